@@ -44,6 +44,19 @@ public sealed class A_visitor : IDisposable
             File.ReadAllText(Exported(world, "state.csv")).ShouldBe(state);
         });
 
+    [Fact]
+    public async Task That_goes_without_a_word_is_no_news()
+    {
+        using World world = new();
+        (_, _, Visitor visit) = await StartTwo(world, _lab.Read(Slow));
+        await visit.Status();
+
+        world.Connects = (a, b) => !$"{a} {b}".Contains("visitor", StringComparison.Ordinal);
+        await world.Run(60);
+
+        world.Story.ShouldNotContain("lost the connection");
+    }
+
     /// <summary>The visitor reaches the restarted process and the first process does not, so it can never rejoin.</summary>
     [Theory]
     [InlineData("first"), InlineData("second")]

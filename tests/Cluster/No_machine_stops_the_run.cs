@@ -263,6 +263,22 @@ public sealed class No_machine_stops_the_run
             await world.Until(() => Fleet.Distance(all[0].Model, [0.5, 0, 0, 0, 0]) < Math.Pow(0.03 / 0.5, 2));
         });
 
+    /// <summary>A process says after 15 s that its seeds do not answer. One that is stopped just before is still saving its nodes then.</summary>
+    [Fact]
+    public async Task A_process_that_is_ending_does_not_say_that_it_retries()
+    {
+        using World world = new();
+        using Lab lab = new();
+        Process lone = world.Node(lab.Read(), "lone", "0", seed: "nobody");
+        await world.Until(() => world.Ports.Count > 0);
+        await world.Run(14.9);
+
+        lone.Interrupt();
+        await lone.Ends();
+
+        lone.Said.ShouldNotContain("retrying");
+    }
+
     /// <summary>A job that waited for its processes would need more than twice its quiet time.</summary>
     [LongFact]
     public async Task A_job_that_lacks_a_process_half_of_the_time_needs_about_half_as_long_again()

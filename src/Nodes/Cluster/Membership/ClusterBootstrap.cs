@@ -102,10 +102,16 @@ internal sealed class ClusterBootstrap : IMembership
     private async Task Complain()
     {
         foreach (PeerAddress seed in _host.Options.Seeds)
-            if (!IPAddress.TryParse(seed.Host, out _) && (await Names(seed.Host).ConfigureAwait(false)).Count() == 1) _host.Notice($"cannot resolve '{seed.Host}', the name of a seed; retrying");
+            if (!IPAddress.TryParse(seed.Host, out _) && (await Names(seed.Host).ConfigureAwait(false)).Count() == 1) TellOfRetry($"cannot resolve '{seed.Host}', the name of a seed");
         // whoever was a member has the right secret
         string doubt = _host.WasMember ? "" : $" (do they run, and {(_host.Port.IsSecured ? "use the same" : "require a")} secret or certificate?)";
-        _host.Notice($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)}{doubt}; retrying");
+        TellOfRetry($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)}{doubt}");
+    }
+
+    /// <summary>A process that is ending tries nothing again, and has a better reason to tell.</summary>
+    private void TellOfRetry(string problem)
+    {
+        if (!_host.IsEnding) _host.Notice($"{problem}; retrying");
     }
 
     /// <summary>A member without a port that has lost all its relays cannot tell whether the other members are still there.</summary>
@@ -115,7 +121,7 @@ internal sealed class ClusterBootstrap : IMembership
         else if (!_hasLostRelays && Now > _relayedAt + RelayPatience && (IsMember || _host.WasMember))
         {
             (_hasLostRelays, _hasComplained) = (true, true);
-            _host.Notice($"no relay answers at {string.Join(", ", _host.Options.Seeds)}, so this process cannot reach the others; retrying");
+            TellOfRetry($"no relay answers at {string.Join(", ", _host.Options.Seeds)}, so this process cannot reach the others");
         }
     }
 

@@ -71,7 +71,11 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         Wire.Refused += refusal =>
         {
             if (refusal is { Cause: RefusalCause.Role, ByPeer: true } && isOffGraph) Fail(2, $"{Name}: {refusal.Line}");
-            else if (refusal.Cause is RefusalCause.Silent or RefusalCause.Stalled) Notice(NoticeKind.Connection, refusal.Line);
+            else if (refusal.Cause is RefusalCause.Silent or RefusalCause.Stalled)
+            {
+                // A visitor may go without a word, and the run loses nothing by that.
+                if (refusal.Peer is not { IsVisitor: true }) Notice(NoticeKind.Connection, refusal.Line);
+            }
             else if (refusal.Cause is not (RefusalCause.Lost or RefusalCause.Leaving or RefusalCause.Duplicate)) Notice(refusal.Line);
         };
     }
@@ -130,6 +134,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     int ICandidate.UnansweredLives { get; set; }
 
     bool ICandidate.WasMember => _wasMember;
+
+    bool ICandidate.IsEnding => Ended.IsCompleted || _stopped.IsCancellationRequested;
 
     IReadOnlyCollection<PeerAddress> ICandidate.Seeds => _seeds;
 

@@ -28,6 +28,9 @@ internal interface ICandidate
     /// <summary>Whether it has been a member in an earlier life.</summary>
     bool WasMember { get; }
 
+    /// <summary>Whether it has failed, or has been told to stop.</summary>
+    bool IsEnding { get; }
+
     /// <summary>Whom to ask for the way in.</summary>
     IReadOnlyCollection<PeerAddress> Seeds { get; }
 
