@@ -1,4 +1,5 @@
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Federated;
 
 namespace Gossip.Federated.Tests;
 
@@ -16,6 +17,30 @@ public sealed class Client_times
         ["log-normal"] = new LogNormalTime(0.8),
         ["measured"] = new MeasuredTime([[0.5, 0.7, 0.9], [1.2, 0.1, 0.1, 0.4]]),
     };
+
+    /// <summary>Five clients whose rounds take one unit could send twenty million updates in four million units. The timer makes them few.</summary>
+    [Fact]
+    public void Are_counted_only_for_a_part_of_a_very_long_run()
+    {
+        FederatedMethod method = FederatedMethod.FedFix(new() { Rate = 0.1 }, interval: 1e5);
+        ClientDurations times = new([1, 1, 1, 1, 1], new LogNormalTime());
+        double end = 0;
+
+        Federation federation = Federation.ForHorizon(method, Toy.Equal.Objectives, times, horizon: 1e9, played: time => end = time);
+
+        end.ShouldBeInRange(3e6, 5e6);
+        federation.UpdatesPerRound[0].ShouldAllBe(updates => updates == 1);
+    }
+
+    [Theory]
+    [InlineData(4, 2e7 / 8), InlineData(2, 2e7 * 0.6875 / 2)]
+    public void Are_counted_for_twenty_million_updates_of_the_clients_at_work(int atWork, double time)
+    {
+        FederatedMethod method = FederatedMethod.AsyncFedAvg(new() { Rate = 0.1 }) with { Trigger = new BufferTrigger(1) { Concurrency = atWork } };
+
+        FederationSchedule.TimeToCount(method, new([1, 1, 0.25, 0.5], new FixedTime())).ShouldBe(time, 1);
+        FederationSchedule.TimeToCount(method, new([1, 1, 1e-3, 1e6], new FixedTime())).ShouldBeGreaterThanOrEqualTo(1e7);
+    }
 
     [Theory]
     [MemberData(nameof(Laws))]

@@ -238,6 +238,44 @@ public sealed class Latest_models
         second.State.Digest().ShouldBe(first.State.Digest());
     }
 
+    /// <summary>That release wrote the table without shares, and left the server's row of x empty. This row is the last but one.</summary>
+    [Theory]
+    [InlineData(3), InlineData(2)]
+    public void Know_the_model_and_who_is_overdue_from_a_table_of_the_sixth_release(int atWork)
+    {
+        Coefficients one = new(["a"], ["a"], 1, "", _ => []);
+        FederatedMethod method = s_method with
+        {
+            Trigger = new BufferTrigger(1) { Concurrency = atWork },
+            Term = new Lasso(1).On(one),
+        };
+        (double[] x, double[] δ) = (Padding.Copy([0]), Padding.Copy([0]));
+        using LatestModels earlier = new(method with { KeepsAllShares = true }, [0.5, 0.3, 0.2], x);
+        using LatestModels later = new(method, [0.5, 0.3, 0.2], x);
+        // Clients 0 and 1 go half of the way to 1. Client 2 hangs if all are at work, and otherwise is not drawn.
+        Array.ForEach([.. Enumerable.Range(0, atWork)], earlier.HandOut);
+        for (int update = 0; update < 20; update++)
+        {
+            δ[0] = (1 - earlier.HandedTo(update % 2)[0]) / 2;
+            earlier.Replace(update % 2, δ, stride: 0.1);
+            earlier.WriteModel(x);
+            earlier.HandOut(update % 2);
+        }
+        using MemoryStream saved = new();
+        earlier.Save(new(saved));
+        byte[] table = saved.ToArray();
+        int row = x.Length * sizeof(double);
+        table.AsSpan(^(2 * row)..^row).Clear();
+
+        later.Load(new(new MemoryStream(table)));
+
+        Enumerable.Range(0, 3).Where(later.IsOverdue).ShouldBe(atWork == 3 ? [2] : []);
+        later.Shares.Staleness(0, now: 20).ShouldBe(1);
+        later.HandOut(0);
+        x[0].ShouldBePositive();
+        later.HandedTo(0)[0].ShouldBe(x[0]);
+    }
+
     [Fact]
     public void Accuse_nobody_when_a_slow_client_returns_to_a_settled_model()
     {
