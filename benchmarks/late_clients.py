@@ -42,12 +42,20 @@ def many(adult: Path, count: int, at_work: int) -> Setting:
     return Setting(problem, clients, at_work, {"steps": 3, "step-size": 0.03}, 100)
 
 
+def some(at_work: int, round_times: object, end: float) -> Setting:
+    clients = {"count": 100, "round-times": round_times, "distribution": "log-normal"}
+    return Setting({**DIGITS, "split": UNLIKE}, clients, at_work, {"steps": 5, "step-size": 0.1}, end)
+
+
 def settings(adult: Path | None) -> dict[str, Setting]:
     chosen = {
         "speeds-1:100": late(np.geomspace(1, 0.01, 20).round(5).tolist(), UNLIKE, 20),
         "one-100-times-slower": late([100.0] + [1.0] * 19, UNLIKE, 300),
         "one-never-answers": late([1e5] + [1.0] * 19, "iid", 200),
     }
+    for at_work in (25, 50, 75):
+        chosen[f"digits-{at_work}-of-100"] = some(at_work, "F80", 100)
+        chosen[f"digits-{at_work}-spread"] = some(at_work, np.geomspace(1, 0.01, 100).round(6).tolist(), 40)
     for count, at_work in ((100, 10), (100, 25), (1000, 20), (1000, 250), (10000, 100)) if adult else ():
         chosen[f"{at_work}-of-{count}"] = many(Path(str(adult)), count, at_work)
     return chosen
