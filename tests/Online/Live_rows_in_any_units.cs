@@ -69,6 +69,29 @@ public sealed class Live_rows_in_any_units
         (predicted / positives).ShouldBe(1, 0.05);
     }
 
+    /// <summary>Rows have ten texts, of which a few are frequent and most are rare. Their step sizes depend most on the target.</summary>
+    [Theory]
+    [InlineData(-4.5, 1)]
+    [InlineData(-6, 1)]
+    [InlineData(-5, 4)]
+    public void Predict_the_sum_of_rare_counts_with_least_squares(double level, int largest)
+    {
+        SparseLearner learner = Squares(20_001);
+        double[] effects = [.. Enumerable.Range(0, 20_000).Select(_ => 0.7 * Noise())];
+        (double predicted, int sum) = (0, 0);
+        for (int t = 0; t < 120_000; t++)
+        {
+            Feature[] row = [.. Enumerable.Range(0, 10).Select(field => Feature.Text(2000 * field + Kind()))];
+            bool isPositive = _random.NextDouble() < 1 / (1 + Math.Exp(-level - row.Sum(text => effects[text.Slot])));
+            int count = isPositive ? 1 + _random.Next(largest) : 0;
+            double score = learner.Learn(row, [count], 1)[0];
+            (predicted, sum) = t < 40_000 ? (0, 0) : (predicted + score, sum + count);
+        }
+        (predicted / sum).ShouldBe(1, 0.03);
+
+        int Kind() => (int)Math.Min(2000, Math.Pow(1 - _random.NextDouble(), -1 / 0.3)) - 1;
+    }
+
     [Fact]
     public void Take_less_than_a_hundred_bytes_for_a_text()
     {

@@ -336,7 +336,7 @@ internal sealed class SparseLearner
     }
 
     /// <summary>
-    /// Both halves of a round for one output. All its step sizes shrink by one factor, which keeps the step below 1/L of the row.
+    /// Both halves of a round for one output. Its step sizes shrink together, which keeps the step below 1/L of the row.
     /// For probabilities and counts, the step sizes allow for a slope of 1 whatever the label, and for more only if more has come.
     /// Otherwise rare labels, whose slopes are large, would count less and be predicted too seldom.
     /// </summary>
@@ -345,7 +345,7 @@ internal sealed class SparseLearner
         if (slope.Unit == 0)
             return;
         Span<Term> terms = _terms.AsSpan(0, _termCount);
-        double length = 0;
+        (double length, double size) = (0, 0);
         double widest = _labels is Labels.Signs or Labels.Classes ? double.MaxValue : WidestRadius * slope.Unit;
         double centre = HasBias ? slope.Centre - _commonLevels[output] : 0;
         bool isBlind = HasProbabilities || _labels == Labels.Counts;
@@ -364,18 +364,34 @@ internal sealed class SparseLearner
             double r = double.MinNative(limit, double.MaxNative(slope.Unit, 2 * Math.Abs(w.Hidden - centre) * term.Unit));
             term.StepSize = term.Pace * C * r / Math.Sqrt(squares);
             length += term.StepSize * term.Z * term.Z;
+            size += term.Pace * term.Z * term.Z;
             (centre, limit) = (0, widest);
         }
-        double bound = 1 / (1 + load * slope.L * length);
-        foreach (ref Term term in terms)
+        double curvature = load * slope.L;
+        double bound = 1 / (1 + curvature * length);
+        if (HasNumericTargets && HasBias)
         {
-            ref Weight w = ref term.Weights[term.First + output];
-            double g = weight * slope.Value * term.Z;
-            double η = bound * term.StepSize / term.Unit;
-            w.Hidden -= η * g;
-            w.Hint = _optimism.Old * w.Hint + _optimism.New * g;
-            w.Played = w.Hidden - η * w.Hint;
+            // The other step sizes depend on the target, which would bias the mean. So the intercept takes them to be like its own.
+            double first = curvature * terms[0].StepSize;
+            double own = 1 / (1 + first * size);
+            bound = own * (1 + first * (size - 1)) / (1 + curvature * (length - terms[0].StepSize));
+            Move(ref terms[0], output, weight * slope.Value, own);
+            terms = terms[1..];
         }
+        foreach (ref Term term in terms)
+            Move(ref term, output, weight * slope.Value, bound);
+    }
+
+    /// <summary>Takes both steps of one weight, with its step size shrunk by a factor.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Move(ref Term term, int output, double slope, double factor)
+    {
+        ref Weight w = ref term.Weights[term.First + output];
+        double g = slope * term.Z;
+        double η = factor * term.StepSize / term.Unit;
+        w.Hidden -= η * g;
+        w.Hint = _optimism.Old * w.Hint + _optimism.New * g;
+        w.Played = w.Hidden - η * w.Hint;
     }
 
     private bool HasHadBadTarget() => Enumerable.Range(0, _outputs).Any(output => Model[LiveModel.TargetKey(output)].Moments.IsRecovering);
