@@ -184,11 +184,13 @@ def measure_idle(gossip: str, seconds: float = 20) -> None:
 def main() -> None:
     parts = ["peers", "dealt", "drift", "calibration", "slots", "replicas", "idle"]
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("folder", type=Path)
+    parser.add_argument("folder", type=Path, nargs="?", help="the real streams, which only the parts peers and dealt need")
     parser.add_argument("--only", nargs="+", choices=parts, default=parts)
     parser.add_argument("--rate", type=float, default=250, help="the rows a second that are dealt to three nodes")
     parser.add_argument("--gossip", help="the program; by default that of this clone, compiled ahead")
     options = parser.parse_args()
+    if options.folder is None and {"peers", "dealt"} & set(options.only):
+        parser.error("the parts peers and dealt need the folder of the streams")
     options.gossip = options.gossip or str(compiled_ahead())
     if "peers" in options.only:
         compare_streams(options.gossip, options.folder, None)

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Core.Texts;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
@@ -17,6 +18,9 @@ internal sealed class ModelStart
     public IReadOnlyList<string>? Classes => _model.Features.Classes is [_, ..] classes ? classes : null;
 
     public int? HashBits => _model.Features.HashBits;
+
+    /// <inheritdoc cref="Objectives.Streams.LineReader.KeepsSpelling"/>
+    public bool KeepsSpelling => _model.Features is { HashBits: not null, ComposesAccents: false };
 
     /// <summary>What the user should know, a sentence each.</summary>
     public IEnumerable<string> Notes =>
@@ -183,7 +187,7 @@ internal sealed class ModelStart
                     "a live stream with the same hash-bits, and no list of features"
                 );
         if (features.HashBits is { } bits)
-            return FeatureHash.Slot(name, bits);
+            return FeatureHash.Slot(SameText.Compose(name), bits);
         if (features.Columns is NumberedNames && features.Columns.Count == _model.Features.Columns.Count)
             return place;
         int slot = Array.IndexOf([.. features.Columns], name);

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
@@ -48,6 +49,9 @@ internal readonly struct FeatureState(FeaturePage page, int index)
 
     /// <inheritdoc cref="FeatureHeader.Repeats"/>
     public ref ushort Repeats => ref Header.Repeats;
+
+    /// <summary>A bound on the bytes that <see cref="Write"/> takes. A count has at most ten.</summary>
+    public int MostBytes => 20 * (2 + page.Versions.Length) + Unsafe.SizeOf<RunningMoments>() + page.Width * Unsafe.SizeOf<Weight>();
 
     private FeaturePage Page => page;
 
@@ -127,28 +131,34 @@ internal readonly struct FeatureState(FeaturePage page, int index)
         }
     }
 
-    /// <summary>Writes all but its key.</summary>
-    public void Write(BinaryWriter to)
+    /// <summary>Writes it with its key plus 1, and returns the length. The bytes need room for <see cref="MostBytes"/>.</summary>
+    public int Write(Span<byte> to)
     {
         int teachers = 0;
         foreach ((_, long[] rows) in page.Versions)
             teachers += rows[index] > 0 ? 1 : 0;
-        to.Write7BitEncodedInt(Header.Author);
-        to.Write(Header.LearnedAt);
-        to.Write7BitEncodedInt(teachers);
+        int at = 0;
+        WriteCount(to, ref at, Key + 1);
+        WriteCount(to, ref at, Header.Author);
+        BinaryPrimitives.WriteDoubleLittleEndian(to[at..], Header.LearnedAt);
+        at += sizeof(double);
+        WriteCount(to, ref at, teachers);
         foreach ((int node, long[] rows) in page.Versions)
         {
             if (rows[index] <= 0)
                 continue;
-            to.Write7BitEncodedInt(node);
-            to.Write7BitEncodedInt64(rows[index]);
+            WriteCount(to, ref at, (uint)node);
+            WriteCount(to, ref at, rows[index]);
         }
-        to.Write(MemoryMarshal.AsBytes(AnyMoments));
-        to.Write(MemoryMarshal.AsBytes(Weights));
+        Span<byte> moments = MemoryMarshal.AsBytes(AnyMoments);
+        Span<byte> weights = MemoryMarshal.AsBytes(Weights);
+        moments.CopyTo(to[at..]);
+        weights.CopyTo(to[(at + moments.Length)..]);
+        return at + moments.Length + weights.Length;
     }
 
     /// <summary>
-    /// Fills a new state with what <see cref="Write"/> wrote in a model of so many outputs. Further classes are left out.
+    /// Fills a new state with what <see cref="Write"/> wrote after the key, in a model of so many outputs. Further classes are left out.
     /// </summary>
     /// <exception cref="InvalidDataException">A number is not finite.</exception>
     public void Read(BinaryReader from, int outputs)
@@ -165,6 +175,15 @@ internal readonly struct FeatureState(FeaturePage page, int index)
                 from.ReadBytes((outputs - page.Outputs) * Unsafe.SizeOf<Weight>());
         }
         AppendClasses(page.KnownOutputs);
+    }
+
+    /// <summary>Writes seven bits to a byte, as <see cref="BinaryWriter.Write7BitEncodedInt64"/> does.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void WriteCount(Span<byte> to, ref int at, long count)
+    {
+        for (; count >= 0x80; count >>= 7)
+            to[at++] = (byte)(count | 0x80);
+        to[at++] = (byte)count;
     }
 
     private static void ReadFinite(BinaryReader from, Span<byte> numbers)

@@ -14,6 +14,9 @@ internal sealed class LiveModel(int slots, int outputs)
     /// <summary>The key of the intercept, which counts all rows. Its moments are those of the rows' weights.</summary>
     public const int Intercept = 0;
 
+    /// <summary>States are written in blocks of so many bytes, since a call of a stream costs more than the few bytes of a number.</summary>
+    private const int BlockBytes = 1 << 13;
+
     /// <summary>The place of each key's state in the pages; 0 where it has none.</summary>
     private readonly int[] _places = new int[1 + 2 * outputs + 2 * slots];
     private readonly KeyQueue _changed = new();
@@ -178,11 +181,20 @@ internal sealed class LiveModel(int slots, int outputs)
     /// <summary>Writes the states of some keys, until the keys end.</summary>
     public void Write(BinaryWriter to, IEnumerable<int> keys)
     {
+        Span<byte> block = stackalloc byte[BlockBytes];
+        int length = 0;
         foreach (int key in keys)
         {
-            to.Write7BitEncodedInt(key + 1);
-            this[key].Write(to);
+            FeatureState state = this[key];
+            if (length + state.MostBytes > block.Length)
+            {
+                to.Write(block[..length]);
+                length = 0;
+                block = state.MostBytes > block.Length ? new byte[state.MostBytes] : block;
+            }
+            length += state.Write(block[length..]);
         }
+        to.Write(block[..length]);
         to.Write7BitEncodedInt(0);
     }
 

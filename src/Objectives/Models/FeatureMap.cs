@@ -33,6 +33,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>Where <see cref="Columns"/> are the numbers of slots of a <see cref="FeatureHash"/>, its bits; else null.</summary>
     internal int? HashBits { get; init; }
 
+    /// <summary>Whether names and texts are hashed with composed accents, and not as they are written.</summary>
+    internal bool ComposesAccents { get; init; }
+
     /// <summary>Of a model that a service has learned, the range to which each number is cut, by column; null for other models.</summary>
     internal IReadOnlyDictionary<string, (double Low, double High)>? Ranges { get; init; }
 

@@ -72,7 +72,7 @@ internal sealed class HashedColumns(FeatureMap map)
     /// <summary>Finds the feature of a cell, or −1. A file cannot show that a number was sent as a text, so the model decides that.</summary>
     private Func<double, (int Feature, double Value)> EntriesOf(RawData data, int column)
     {
-        string name = data.FeatureOf(column);
+        string name = Spelled(data.FeatureOf(column));
         string slot = SlotName(name);
         int ofNumbers = map.Ranges is null || map.Fills.ContainsKey(slot) ? Find(slot) : -1;
         (double low, double high) = map.RangeOf(slot);
@@ -91,8 +91,10 @@ internal sealed class HashedColumns(FeatureMap map)
         (int, double) OfText(string text) =>
             ofNumbers >= 0 && SameText.Truth(text) is { } truth
                 ? (ofNumbers, Math.Clamp(truth ? 1 : 0, low, high))
-                : (FindText(SlotName($"{name}={text}")), 1);
+                : (FindText(SlotName($"{name}={Spelled(text)}")), 1);
     }
+
+    private string Spelled(string text) => map.ComposesAccents ? SameText.Compose(text) : text;
 
     private string SlotName(string feature) => FeatureHash.Slot(feature, _bits).ToString(CultureInfo.InvariantCulture);
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Texts;
 
 namespace Gossip.Objectives.Models;
 
@@ -20,7 +21,7 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
         int[]? numbers = NumbersOf(wanted);
         if (data.Names is { } names && (numbers is null || wanted.All(names.Contains)))
         {
-            int[] found = [.. wanted.Select(name => Array.IndexOf(names, name) is >= 0 and var at ? at : throw InputException.At(data.Source, $"no column '{name}'", $"every feature of the model{Nearest.Hint(name, names)}"))];
+            int[] found = [.. wanted.Select(name => PlaceOf(names, name) is >= 0 and var at ? at : throw InputException.At(data.Source, $"no column '{name}'", $"every feature of the model{Nearest.Hint(name, names)}"))];
             IReadOnlyList<string> sought = map.Targets.Count > 0 ? map.Targets : TargetsOfLines(model);
             int[] targets = [.. sought.Select(name => Array.IndexOf(names, name))];
             return !targets.Contains(-1) ? new(found, targets, null) : new(found, [], $"no column '{string.Join("', '", sought)}': nothing is measured");
@@ -43,4 +44,7 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
         int[] places = [.. names.Select(name => name.StartsWith('x') && int.TryParse(name.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number - 1 : -1)];
         return places.Contains(-1) ? null : places;
     }
+
+    /// <summary>The names of a file are normalised, whereas a service lists its features as they are written.</summary>
+    private static int PlaceOf(string[] names, string name) => Array.IndexOf(names, name) is >= 0 and var at ? at : Array.IndexOf(names, SameText.Normalise(name));
 }

@@ -48,6 +48,7 @@ public static class ModelFile
         if (model.Loss is CoxLoss { Time: { } time }) json["time"] = time;
         if (features.Classes.Count > 0) json["classes"] = Texts(features.Classes);
         if (features.HashBits is { } bits) (json["format"], json["hash_bits"]) = (Hashed, bits);
+        if (features.ComposesAccents) json["composes_accents"] = true;
         if (features.Ranges is not null) json["format"] = WithRanges;
         json["outputs"] = Outputs(model.Terms);
         if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
@@ -116,6 +117,7 @@ public static class ModelFile
         return new(columns, TextsOf(json["targets"]), Numbers("subtracted", 0), Numbers("then_multiplied_by", 1), (bool?)preparation?["intercept"] ?? true, TextsOf(json["classes"]))
         {
             HashBits = HashBitsOf(json, columns),
+            ComposesAccents = (bool?)json["composes_accents"] == true,
             Categories = Each("categories").ToDictionary(column => column.Key, column => TextsOf(column.Value)),
             Ranges = preparation?["cut_to"]?.AsObject().ToDictionary(column => column.Key, column => RangeOf(column.Value!)),
             Fills = Each("gaps_become").ToDictionary(column => column.Key, column => (double)column.Value!),

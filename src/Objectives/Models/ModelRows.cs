@@ -25,7 +25,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     {
         ColumnOptions given = columns ?? model.Features.Reading;
         ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file =>
-            model.Features.HashBits is not null ? OfHashed(DataFile.ReadRaw(file, given, reading), model, given)
+            model.Features.HashBits is not null ? OfHashed(DataFile.ReadRaw(file, given with { KeepsSpelling = true }, reading), model, given)
             : model is TrainedModel { Features.Matrix: not null } linear ? OfFormula(file, linear, given, reading) : Of(ReadFor(model, file, given, reading), model, given))];
         Table? labelled = Array.Find(parts, part => part.IsLabelled)?.Rows;
         Table rows = HeldOut.Joined([.. parts.Select(part => part.IsLabelled || labelled is null ? part.Rows : part.Rows.WithUnknownTargets(labelled.Outputs))]);
@@ -145,8 +145,9 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         return new(new(data.Source, names, ((SparseRows)data.Content).Select(places), targets, data.Lines, labels?.Width ?? 1), labels is not null && model.Loss is not CoxLoss, notes);
     }
 
-    /// <summary>The place of a text, or else of another spelling of the same truth value; −1 for none.</summary>
-    private static int PlaceOf(string[] texts, string text) => Array.IndexOf(texts, text) is >= 0 and var place ? place : Array.FindIndex(texts, other => SameText.AreSame(other, text));
+    /// <summary>The place of a text, or else of another spelling of it; −1 for none.</summary>
+    private static int PlaceOf(string[] texts, string text) => Array.IndexOf(texts, text) is >= 0 and var place ? place
+        : Array.FindIndex(texts, other => SameText.AreSame(SameText.Normalise(other), SameText.Normalise(text)));
 
     private static double[] Numbers(RawData data, int[] columns)
     {

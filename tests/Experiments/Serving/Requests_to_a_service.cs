@@ -209,20 +209,54 @@ public sealed class Requests_to_a_service
             .ShouldBe([false, true]);
     }
 
-    [Fact]
-    public void Find_their_predictions_after_a_restart_from_a_clock_that_was_ahead()
+    /// <summary>The table has room for three ids, each for a minute.</summary>
+    [Theory]
+    [InlineData(1000, true)]
+    [InlineData(1000, false)]
+    [InlineData(-1000, false)]
+    public void Keep_ids_for_their_lifetime_after_a_wrong_clock_is_corrected(int hoursAhead, bool restarts)
     {
         LearnerService service = Service();
-        _wall.Now += TimeSpan.FromHours(2);
+        _wall.Error = TimeSpan.FromHours(hoursAhead);
         Predict(service, WithId("a"), WithId("b"), WithId("c"));
-        using MemoryStream saved = new();
-        service.Save(new(saved), whole: true);
-        saved.Position = 0;
-        _wall.Now -= TimeSpan.FromHours(2);
-        LearnerService again = Service();
-        again.Load([new(saved)], "saved");
-        Predict(again, WithId("new"));
-        Learn(again, """{"id": "new", "y": 1}""", """{"id": "c", "y": 1}""").ShouldAllBe(answer => answer["error"] == null);
+        _wall.Error = TimeSpan.Zero;
+        service = restarts ? Restarted(Saved(service, whole: true)) : service;
+        OpenIdsAfter(seconds: 30).ShouldBe(3);
+        Predict(service, WithId("new"), WithId("unlabelled"));
+        OpenIdsAfter(seconds: 29).ShouldBe(3);
+        Learn(service, """{"id": "c", "y": 1}""")[0]["accepted"].ShouldNotBeNull();
+        Predict(service, WithId("last"));
+        OpenIdsAfter(seconds: 30).ShouldBe(3);
+        Learn(service, """{"id": "new", "y": 1}""")[0]["accepted"].ShouldNotBeNull();
+        OpenIdsAfter(seconds: 2).ShouldBe(1);
+        OpenIdsAfter(seconds: 30).ShouldBe(0);
+
+        int OpenIdsAfter(int seconds)
+        {
+            _wall.Now += TimeSpan.FromSeconds(seconds);
+            service.LearnWaiting();
+            return service.Figures.OpenIds;
+        }
+    }
+
+    [Fact]
+    public void Forget_the_ids_of_a_clock_that_was_ahead_and_restore_their_next_predictions()
+    {
+        LearnerService service = Service();
+        _wall.Error = TimeSpan.FromDays(400);
+        Predict(service, WithId("again"), WithId("unlabelled"));
+        Learn(service, """{"id": "again", "y": 1}""");
+        MemoryStream whole = Saved(service, whole: true);
+        (_wall.Error, _wall.Now) = (TimeSpan.Zero, _wall.Now.AddSeconds(61));
+        service.LearnWaiting();
+        service.Figures.ExpiredIds.ShouldBe(1);
+        Predict(service, WithId("again"));
+
+        service = Restarted(whole, Saved(service, whole: false));
+        Learn(service, """{"id": "again", "y": 0}""")[0]["accepted"].ShouldNotBeNull();
+        _wall.Now += TimeSpan.FromSeconds(61);
+        service.LearnWaiting();
+        service.Figures.OpenIds.ShouldBe(0);
     }
 
     [Fact]
@@ -273,6 +307,21 @@ public sealed class Requests_to_a_service
     private static JsonNode[] Lines(ArrayBufferWriter<byte> answers) =>
         [.. Encoding.UTF8.GetString(answers.WrittenSpan).Split('\n')[..^1].Select(line => JsonNode.Parse(line)!)];
 
+    private static MemoryStream Saved(LearnerService service, bool whole)
+    {
+        MemoryStream saved = new();
+        service.Save(new(saved), whole);
+        saved.Position = 0;
+        return saved;
+    }
+
+    private LearnerService Restarted(params MemoryStream[] parts)
+    {
+        LearnerService service = Service();
+        service.Load(parts.Select(part => new BinaryReader(part)), "saved");
+        return service;
+    }
+
     private LearnerService Service(RowLoss? loss = null)
     {
         loss ??= new LogisticRowLoss();
@@ -288,7 +337,7 @@ public sealed class Requests_to_a_service
         LearnerService service = new(learner, loss, lines, new(OpenIds: 3, TimeSpan.FromMinutes(1), _wall), default)
         {
             Kind = "a test",
-            Export = _ => throw new NotSupportedException(),
+            Export = (_, _) => throw new NotSupportedException(),
         };
         service.Reader.Notice = _told.Add;
         return service;
@@ -296,9 +345,16 @@ public sealed class Requests_to_a_service
 
     private sealed class Wall : TimeProvider
     {
-        public DateTimeOffset Now { get; set; } = DateTimeOffset.UnixEpoch;
+        public DateTimeOffset Now { get; set; } = DateTimeOffset.UnixEpoch.AddYears(50);
 
-        public override DateTimeOffset GetUtcNow() => Now;
+        /// <summary>How far its date is ahead. Its timestamps stay right.</summary>
+        public TimeSpan Error { get; set; }
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override long GetTimestamp() => Now.UtcTicks;
+
+        public override DateTimeOffset GetUtcNow() => Now + Error;
     }
 
     /// <summary>The logistic loss, whose gradient lasts until the test lets it end.</summary>

@@ -11,6 +11,7 @@ public sealed class Services_of_experiment_files
 {
     private const string Three = "loss: softmax, labels: [books, shoes, tools]";
     private const string Four = "loss: softmax, labels: [books, shoes, tools, toys]";
+    private const string Name = "cafe\u0301";
     private const string Composed = """{"x": {"caf\u00e9": "cr\u00e8me"}""";
     private const string Decomposed = """{"x": {"cafe\u0301": "cre\u0300me"}""";
 
@@ -108,6 +109,40 @@ public sealed class Services_of_experiment_files
         Answers(run, 1, Composed + "}", Decomposed + "}").ShouldBe(before);
     }
 
+    /// <summary>The texts look the same, and a table that trains would unite them all.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Export_a_model_that_tells_the_same_spellings_apart_in_files_and_as_a_start(bool keepsSpelling)
+    {
+        const string Stream = "loss: logistic, labels: [no, si\u0301]";
+        string[] texts = ["cr\u00e8me a", "cre\u0300me a", "cr\u00e8me\u00a0a", "cr\u00e8me \uff41"];
+        string[] rows = [.. texts.Select(text => $$"""{"x": {"{{Name}}": "{{text}}"}""")];
+        using SimulatedService run = Replicas(1, Stream);
+        run[0].Reader.KeepsSpelling = keepsSpelling;
+        run.Request(0, isLabelled: true, rows.Select((row, k) => row + (k % 2 == 0 ? """, "y": "no"}""" : """, "y": "si\u0301"}""")));
+        run.Run(3);
+        double[] served = Served(0);
+        served.Distinct().Count().ShouldBe(keepsSpelling ? 4 : 3);
+
+        Scored(run, texts).ShouldBe(served, 1e-12);
+        run.Kill(0);
+        run.Start(1, FileOf(Stream, $"start: {{ from: '{Path.Combine(run.Disk(0), "model.json")}' }}"));
+        Served(1).ShouldBe(served, 1e-12);
+
+        double[] Served(int node) => [.. run.Request(node, isLabelled: false, rows.Select(row => row + "}")).Select(ChanceOfSecond)];
+    }
+
+    [Fact]
+    public void Export_a_model_that_finds_a_listed_name_and_a_label_with_decomposed_accents()
+    {
+        using SimulatedService run = Replicas(1, $"loss: logistic, labels: [no, si\u0301], features: [{Name}]");
+        run.Request(0, isLabelled: true, Enumerable.Range(0, 9).Select(a => $$"""{"x": {"{{Name}}": {{a}}}, "y": "no"}"""));
+        run.Run(3);
+        double served = ChanceOfSecond(run.Request(0, isLabelled: false, $$"""{"x": {"{{Name}}": 2} }""")[0]);
+        Scored(run, "2").ShouldBe([served], 1e-12);
+    }
+
     /// <summary>A Poisson clock ticks about n ± √n times, and 1/e of its waits are longer than their mean.</summary>
     [Theory]
     [InlineData("edge-rates: { total: 0.05 }")]
@@ -199,6 +234,18 @@ public sealed class Services_of_experiment_files
 
     private static string[] Answers(SimulatedService run, int node, params string[] lines) =>
         [.. run.Request(node, isLabelled: false, lines).Select(answer => answer.ToJsonString())];
+
+    private static double ChanceOfSecond(JsonNode answer) => answer["probabilities"]![1]!.GetValue<double>();
+
+    /// <summary>Exports the model of node 0, and returns its probabilities for a file with one column of features.</summary>
+    private static double[] Scored(SimulatedService run, params string[] cells)
+    {
+        (string export, string table) = (Path.Combine(run.Disk(0), "model.json"), Path.Combine(run.Disk(0), "rows.csv"));
+        File.WriteAllText(export, ModelFile.ToJson(run[0].Model()));
+        File.WriteAllLines(table, [$"{Name},y", .. cells.Select(cell => $"{cell},si\u0301")]);
+        TrainedModel model = ModelFile.Read(export);
+        return [.. model.Predict(ModelRows.Read(table, model).Rows).Select(scores => 1 / (1 + Math.Exp(-scores[0])))];
+    }
 
     private static string RowOf(int kind, double noise = 0) =>
         FormattableString.Invariant($$"""{"x": {"size": {{kind + noise}}, "shop": "s{{kind}}"}""");

@@ -75,7 +75,7 @@ internal sealed class SimulatedService : TimeProvider, IDisposable
         {
             Kind = "a line",
             Generation = generation,
-            Export = _ => throw new NotSupportedException(),
+            Export = (_, _) => throw new NotSupportedException(),
         };
         Start(service, new(Replicas, _graph));
     }
@@ -181,8 +181,9 @@ internal sealed class SimulatedService : TimeProvider, IDisposable
             loop.Nodes[0].SetMembers([.. _loops.Keys]);
     }
 
-    private void Send(int from, int to, byte[] bytes)
+    private void Send(int from, int to, ReadOnlySpan<byte> message)
     {
+        byte[] bytes = message.ToArray();
         BytesSent += bytes.Length;
         Cable cable = Cables(Math.Min(from, to), Math.Max(from, to));
         double free = _busyUntil[(from, to)] = Math.Max(Now, _busyUntil.GetValueOrDefault((from, to))) + cable.Busy;

@@ -74,22 +74,26 @@ internal sealed record ClosedId(string Id, long Ticks, uint RowHash) : IdRecord(
     protected override void WriteContent(BinaryWriter to) => to.Write(RowHash);
 }
 
-/// <summary>The ids that a node knows. Beyond its limits, it forgets the oldest. Not for several threads at once.</summary>
+/// <summary>
+/// The ids that a node knows. Beyond its limits, it forgets the oldest. They age by a monotonic clock, so setting the date neither
+/// shortens nor extends their life. Not for several threads at once.
+/// </summary>
 internal sealed class IdTable(ServiceLimits limits)
 {
     /// <summary>The table is also full once its rows have so many numbers for each id of its limit, or the queue's limit if that is more.</summary>
     private const long NumbersPerId = 100;
 
-    private static readonly Comparer<IdRecord> s_byAge = Comparer<IdRecord>.Create(
-        (a, b) => a.Ticks != b.Ticks ? a.Ticks.CompareTo(b.Ticks) : string.CompareOrdinal(a.Id, b.Id)
+    private static readonly Comparer<Entry> s_byAge = Comparer<Entry>.Create(
+        (a, b) => a.Since != b.Since ? a.Since.CompareTo(b.Since) : a.Number.CompareTo(b.Number)
     );
 
-    private readonly Dictionary<string, IdRecord> _records = [];
-    private readonly SortedSet<IdRecord> _open = new(s_byAge);
-    private readonly SortedSet<IdRecord> _closed = new(s_byAge);
+    private readonly Dictionary<string, Entry> _entries = [];
+    private readonly SortedSet<Entry> _open = new(s_byAge);
+    private readonly SortedSet<Entry> _closed = new(s_byAge);
     private readonly HashSet<string> _changed = [];
+    private readonly long _began = limits.Wall.GetTimestamp();
     private long _numbers;
-    private long _lastTicks;
+    private long _arrivals;
 
     public int OpenCount => _open.Count;
 
@@ -98,58 +102,66 @@ internal sealed class IdTable(ServiceLimits limits)
 
     public bool HasChanged => _changed.Count > 0;
 
-    /// <summary>All records, those of open ids first.</summary>
-    public IdRecord[] Copy() => [.. _open, .. _closed];
+    private long Elapsed => limits.Wall.GetElapsedTime(_began).Ticks;
 
-    public IdRecord? Find(string id) => _records.GetValueOrDefault(id);
+    /// <summary>The time of a new record: now, but after the one that it replaces, whatever the clock of that one said.</summary>
+    public static long NextTicks(long now, IdRecord? replaced) => Math.Max(now, 1 + (replaced?.Ticks ?? 0));
+
+    /// <summary>All records, those of open ids first.</summary>
+    public IdRecord[] Copy() => [.. _open.Concat(_closed).Select(entry => entry.Record)];
+
+    public IdRecord? Find(string id) => _entries.GetValueOrDefault(id)?.Record;
 
     /// <summary>
-    /// The time of a new record: now, but after the one that it replaces, and after all that have been here, whatever their clocks.
+    /// Keeps a record, unless a later one of its id is here. The copy of an open record replaces it, and has its age but no lease.
+    /// A record from the future begins to age now.
     /// </summary>
-    public long NextTicks(long now, IdRecord? replaced) => Math.Max(now, 1 + Math.Max(_lastTicks, replaced?.Ticks ?? 0));
-
-    /// <summary>Keeps a record, unless a later one of its id is here. The copy of an open record replaces it, and has no lease.</summary>
-    public void Put(IdRecord record)
+    /// <param name="record">The record.</param>
+    /// <param name="now">The ticks of UTC.</param>
+    public void Put(IdRecord record, long now)
     {
-        if (Find(record.Id) is { } known)
-        {
-            if (known.Ticks > record.Ticks)
-                return;
-            Remove(known);
-        }
-        _lastTicks = Math.Max(_lastTicks, record.Ticks);
-        _records[record.Id] = record;
+        Entry? known = _entries.GetValueOrDefault(record.Id);
+        if (known?.Record.Ticks > record.Ticks)
+            return;
+        Forget(record.Id);
+        long since = known?.Record.Ticks == record.Ticks ? known.Since : Elapsed - Math.Max(0, now - record.Ticks);
+        Entry entry = _entries[record.Id] = new(record, since, ++_arrivals);
         _changed.Add(record.Id);
-        (record is OpenId ? _open : _closed).Add(record);
+        (record is OpenId ? _open : _closed).Add(entry);
         _numbers += NumbersOf(record);
     }
 
-    /// <summary>Forgets the records that are too old, or too many.</summary>
-    public void ForgetOldest(long now)
+    /// <summary>Removes the record of an id, if it has one.</summary>
+    public void Forget(string id)
     {
-        long oldest = now - limits.IdLifetime.Ticks;
+        if (!_entries.Remove(id, out Entry? entry))
+            return;
+        _changed.Remove(id);
+        (entry.Record is OpenId ? _open : _closed).Remove(entry);
+        _numbers -= NumbersOf(entry.Record);
+    }
+
+    /// <summary>Forgets the records that are too old, or too many.</summary>
+    public void ForgetOldest()
+    {
+        long oldest = Elapsed - limits.IdLifetime.Ticks;
         long room = Math.Max(NumbersPerId * limits.OpenIds, ServiceLimits.WaitingFeatures);
-        for (; _open.Min is { } open && (_open.Count > limits.OpenIds || _numbers > room || open.Ticks < oldest); Expired++)
-            Remove(open);
-        while (_closed.Min is { } closed && (_closed.Count > Math.Max(limits.OpenIds, ServiceLimits.WaitingRows) || closed.Ticks < oldest))
-            Remove(closed);
+        for (; _open.Min is { } open && (_open.Count > limits.OpenIds || _numbers > room || open.Since < oldest); Expired++)
+            Forget(open.Record.Id);
+        while (_closed.Min is { } closed && (_closed.Count > Math.Max(limits.OpenIds, ServiceLimits.WaitingRows) || closed.Since < oldest))
+            Forget(closed.Record.Id);
     }
 
     /// <summary>The records that have come since the last call, and are still here.</summary>
     public IdRecord[] TakeChanged()
     {
-        IdRecord[] records = [.. _changed.Select(id => _records[id])];
+        IdRecord[] records = [.. _changed.Select(id => _entries[id].Record)];
         _changed.Clear();
         return records;
     }
 
     private static int NumbersOf(IdRecord record) => record is OpenId open ? open.X.Length + open.Scores.Length : 0;
 
-    private void Remove(IdRecord record)
-    {
-        _records.Remove(record.Id);
-        _changed.Remove(record.Id);
-        (record is OpenId ? _open : _closed).Remove(record);
-        _numbers -= NumbersOf(record);
-    }
+    /// <summary>A record, the <see cref="Elapsed"/> ticks from which its age counts, and its place in the order of arrival.</summary>
+    private sealed record Entry(IdRecord Record, long Since, long Number);
 }

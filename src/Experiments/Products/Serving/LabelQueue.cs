@@ -74,8 +74,8 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
             RequireOpen();
             long now = Now;
             foreach ((string id, Feature[] x, double[] scores) in predictions)
-                _ids.Put(new OpenId(id, _ids.NextTicks(now, _ids.Find(id)), x, scores));
-            _ids.ForgetOldest(now);
+                _ids.Put(new OpenId(id, IdTable.NextTicks(now, _ids.Find(id)), x, scores), now);
+            _ids.ForgetOldest();
         }
     }
 
@@ -133,7 +133,7 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
     {
         lock (_gate)
         {
-            _ids.ForgetOldest(Now);
+            _ids.ForgetOldest();
             _waitingFeatures = 0;
             return Interlocked.Exchange(ref _waiting, []);
         }
@@ -165,15 +165,20 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
     /// <summary>Takes in the records of another node.</summary>
     public void AddIds(List<IdRecord> records)
     {
+        long now = Now;
         lock (_gate)
-            records.ForEach(_ids.Put);
+            foreach (IdRecord record in records)
+                _ids.Put(record, now);
     }
 
     /// <summary>Takes in the records of a checkpoint, before the first request. Those that it forgets again have been counted before.</summary>
     public void RestoreIds(List<IdRecord> records)
     {
+        // What was saved later holds, even if the clock has been set back in between.
+        foreach (IdRecord record in records)
+            _ids.Forget(record.Id);
         AddIds(records);
-        _ids.ForgetOldest(Now);
+        _ids.ForgetOldest();
         _ids.Expired = 0;
     }
 
@@ -186,7 +191,7 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
         foreach (LiveLine row in rows)
             RequireKnownFate(row, found, now);
         Acceptance[] outcomes = [.. rows.Select(row => Queue(row, Latest(row.Id, found), now))];
-        _ids.ForgetOldest(now);
+        _ids.ForgetOldest();
         return outcomes;
     }
 
@@ -238,7 +243,7 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
                 _repeated++;
                 return Acceptance.Accepted;
             }
-            _ids.Put(new ClosedId(id, _ids.NextTicks(now, known), hash));
+            _ids.Put(new ClosedId(id, IdTable.NextTicks(now, known), hash), now);
         }
         _waiting.Add(new(x, y, row.Weight, open?.Scores));
         _waitingFeatures += x.Length;

@@ -16,7 +16,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     private const string SecondMark = "gossip service 2";
     private const string FirstMark = "gossip service 1";
 
-    private static readonly TimeSpan s_betweenComplaints = TimeSpan.FromMinutes(1);
+    private const int SecondsBetweenComplaints = 60;
 
     /// <summary>Held while the model changes or is exported. Predictions do not wait for it.</summary>
     private readonly Lock _learning = new();
@@ -49,8 +49,8 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     /// <inheritdoc cref="ServiceMessage.Classes"/>
     public IReadOnlyList<uint> ClassHashes { get; init; } = [];
 
-    /// <summary>Makes the model that users get of the weights.</summary>
-    public required Func<LiveModel, TrainedModel> Export { get; init; }
+    /// <summary>Makes the model that users get of the weights, and of <see cref="LineReader.KeepsSpelling"/>.</summary>
+    public required Func<LiveModel, bool, TrainedModel> Export { get; init; }
 
     /// <summary>The number of the start from which the weights descend.</summary>
     public int Generation { get; set; }
@@ -100,7 +100,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     public TrainedModel Model()
     {
         lock (_learning)
-            return Export(Weights);
+            return Export(Weights, Reader.KeepsSpelling);
     }
 
     /// <summary>Predicts rows, and remembers those with an id.</summary>
@@ -138,8 +138,9 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     public void CountWrongLine(string mistake)
     {
         long count = Interlocked.Increment(ref _wrongLines);
-        (long now, long due) = (limits.Wall.GetUtcNow().UtcTicks, Interlocked.Read(ref _nextComplaint));
-        if (now >= due && Interlocked.CompareExchange(ref _nextComplaint, now + s_betweenComplaints.Ticks, due) == due)
+        (long now, long due) = (limits.Wall.GetTimestamp(), Interlocked.Read(ref _nextComplaint));
+        long next = now + SecondsBetweenComplaints * limits.Wall.TimestampFrequency;
+        if (now >= due && Interlocked.CompareExchange(ref _nextComplaint, next, due) == due)
             Reader.Notice($"a line got an error ({count} so far; one a minute is logged): {Core.Texts.ControlCharacters.Show(mistake)}");
     }
 

@@ -145,7 +145,7 @@ internal sealed class ServiceHost : ProcessHost
         _addresses.TryGetValue(node, out PeerAddress address) && address != Lane && !Orders.Excluded.Contains(node) ? address : null;
 
     /// <summary>The bytes travel as a vector, which may have any length.</summary>
-    private void Send(int from, int to, byte[] bytes)
+    private void Send(int from, int to, ReadOnlySpan<byte> bytes)
     {
         if (AddressOf(to) is { } address && bytes.Length <= sizeof(double) * LongestVector)
             Wire.TrySend(address, new(EdgeMessageKind.Message, from, to, 0, 0, 0, 0, 0), MemoryMarshal.Cast<byte, double>(bytes));
@@ -154,7 +154,7 @@ internal sealed class ServiceHost : ProcessHost
     private void Receive(PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector)
     {
         if (header.Kind == EdgeMessageKind.Message && AddressOf(header.From) == from)
-            _loop.Find(header.To)?.Receive(header.From, MemoryMarshal.AsBytes(vector).ToArray());
+            _loop.Find(header.To)?.Receive(header.From, MemoryMarshal.AsBytes(vector));
     }
 
     /// <summary>A unit of a service's time is a second.</summary>

@@ -32,6 +32,9 @@ internal sealed class ServiceLink(int node, double since, Func<double>? clock)
     private const double ShortestRelayDelay = 1;
     private const double LongestRelayDelay = 30;
 
+    /// <summary>Between rounds, a link keeps room for so many states, so that it need not allocate a large list for each.</summary>
+    private const int KeptStates = 1 << 15;
+
     private const double BurstSeconds = 1;
     private const double FirstPatience = 1;
     private const double LongestPatience = 16;
@@ -72,7 +75,7 @@ internal sealed class ServiceLink(int node, double since, Func<double>? clock)
     public double Patience { get; private set; } = FirstPatience;
 
     /// <summary>The part of its present round that has come so far. A round is taken in only as a whole.</summary>
-    public List<FeatureState> Arrived { get; set; } = [];
+    public List<FeatureState> Arrived { get; } = [];
 
     /// <summary>The records of ids that it is to get.</summary>
     public Queue<IdRecord> Records { get; } = new();
@@ -120,6 +123,12 @@ internal sealed class ServiceLink(int node, double since, Func<double>? clock)
         _relayedSince = _relayed.Count == 0 ? now : _relayedSince;
         foreach (int key in keys)
             _relayed.Add(key);
+    }
+
+    public void ClearArrived()
+    {
+        Arrived.Clear();
+        Arrived.Capacity = Math.Min(Arrived.Capacity, KeptStates);
     }
 
     public void ReleaseRelayed(double now) => Queue(_relayed.TakeAll(), now);

@@ -47,7 +47,7 @@ internal sealed class ServiceLoop
     public double SaveSeconds { get; init; }
 
     /// <summary>Hands a message to the wire, from a node to one of another process.</summary>
-    public Action<int, int, byte[]> Send { get; set; } = (_, _, _) => { };
+    public Action<int, int, ReadOnlySpan<byte>> Send { get; set; } = (_, _, _) => { };
 
     /// <summary>Whether the cluster has excluded a node. Even the nodes of its own process then no longer hear it.</summary>
     public Func<int, bool> IsExcluded { get; set; } = _ => false;
@@ -95,7 +95,7 @@ internal sealed class ServiceLoop
         HasSaved = true;
     }
 
-    private void Route(int from, int to, byte[] bytes)
+    private void Route(int from, int to, ReadOnlySpan<byte> bytes)
     {
         if (IsExcluded(from) || IsExcluded(to))
             return;

@@ -1,3 +1,4 @@
+using System.Buffers;
 using Gossip.Methods.Online;
 
 namespace Gossip.Experiments.Products.Serving;
@@ -43,6 +44,13 @@ internal enum ServiceMessageKind : byte
 /// <param name="Number">The number of a batch or of a search, which its answer repeats.</param>
 internal sealed record ServiceMessage(ServiceMessageKind Kind, long Number = 0)
 {
+    /// <summary>A thread keeps its buffer for messages of up to so many bytes.</summary>
+    private const int KeptBytes = 1 << 20;
+
+    /// <summary>Batches are large objects. A new array for each would cause a full garbage collection every second.</summary>
+    [ThreadStatic]
+    private static MemoryStream? t_bytes;
+
     public ServiceStanding Sender { get; init; } = null!;
 
     /// <summary>The life of the receiver for which it is meant; 0 where the sender has not heard of any.</summary>
@@ -68,9 +76,11 @@ internal sealed record ServiceMessage(ServiceMessageKind Kind, long Number = 0)
     public IReadOnlyList<string> Ids { get; init; } = [];
 
     /// <summary>Reads a message for a model; null for bytes that are none.</summary>
-    public static ServiceMessage? Parse(byte[] bytes, LiveModel model)
+    public static ServiceMessage? Parse(ReadOnlySpan<byte> bytes, LiveModel model)
     {
-        using BinaryReader from = new(new MemoryStream(bytes));
+        byte[] copy = ArrayPool<byte>.Shared.Rent(bytes.Length);
+        bytes.CopyTo(copy);
+        using BinaryReader from = new(new MemoryStream(copy, 0, bytes.Length));
         try
         {
             ServiceMessage message = new((ServiceMessageKind)from.ReadByte(), from.ReadInt64())
@@ -95,13 +105,18 @@ internal sealed record ServiceMessage(ServiceMessageKind Kind, long Number = 0)
         {
             return null;
         }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(copy);
+        }
     }
 
-    /// <summary>Its bytes, filled up with zeros to a multiple of eight.</summary>
-    public byte[] ToBytes(LiveModel model)
+    /// <summary>Its bytes, filled up with zeros to a multiple of eight. They last until the thread's next call.</summary>
+    public ReadOnlySpan<byte> ToBytes(LiveModel model)
     {
-        using MemoryStream bytes = new();
-        using BinaryWriter to = new(bytes);
+        MemoryStream bytes = t_bytes ?? new();
+        bytes.SetLength(0);
+        BinaryWriter to = new(bytes);
         to.Write((byte)Kind);
         to.Write(Number);
         to.Write(Sender.Life);
@@ -121,6 +136,7 @@ internal sealed record ServiceMessage(ServiceMessageKind Kind, long Number = 0)
         foreach (string id in Ids)
             to.Write(id);
         bytes.SetLength((bytes.Length + 7) / 8 * 8);
-        return bytes.ToArray();
+        t_bytes = bytes.Capacity <= KeptBytes ? bytes : null;
+        return bytes.GetBuffer().AsSpan(0, (int)bytes.Length);
     }
 }

@@ -25,6 +25,7 @@ internal sealed class ServiceModel
     private readonly Experiment _experiment;
     private readonly StreamSettings _stream;
     private readonly LiveModel _start;
+    private readonly bool _startKeepsSpelling;
 
     /// <summary>The labels of the classes before any row, which may name them.</summary>
     private readonly IReadOnlyList<string> _classes;
@@ -50,7 +51,7 @@ internal sealed class ServiceModel
             Give(model, start);
         else if (experiment.Start.From is not (StartSettings.Auto or StartSettings.Origin))
             start.AddVector(StartingPoints.Of(experiment, (int)weights));
-        _start = start.Model;
+        (_start, _startKeepsSpelling) = (start.Model, model?.KeepsSpelling == true);
         Notes = [.. experiment.Choices, .. Lines.Bias ? [] : model?.Notes ?? []];
     }
 
@@ -95,7 +96,7 @@ internal sealed class ServiceModel
     {
         SparseLearner learner = new(Loss, _stream.OfRows!.Labels, _start, Lines.Bias, (LearnerOptions)_experiment.Method) { Node = node };
         TimeSpan lifetime = TimeSpan.FromSeconds(Math.Min(_stream.IdLifetime ?? UsualIdLifetime, int.MaxValue));
-        return new(learner, Loss, Lines, new(_stream.OpenIds ?? UsualOpenIds, lifetime, wall), stop)
+        LearnerService service = new(learner, Loss, Lines, new(_stream.OpenIds ?? UsualOpenIds, lifetime, wall), stop)
         {
             Kind = KindWith(_classes.Count),
             KindWith = TakesNewClasses ? KindWith : null,
@@ -103,6 +104,8 @@ internal sealed class ServiceModel
             Generation = _stream.Generation ?? 0,
             Export = Export,
         };
+        service.Reader.KeepsSpelling = _startKeepsSpelling;
+        return service;
     }
 
     /// <summary>What gives the weights of the first so many classes their meaning. Checkpoints hold these very words.</summary>
@@ -132,7 +135,7 @@ internal sealed class ServiceModel
     /// The same model as coefficients of columns. A gap in a number becomes its mean, and the column <c>name=?</c> takes the number's level
     /// away. Of hashed features, it lists the slots that have occurred.
     /// </summary>
-    private TrainedModel Export(LiveModel model)
+    private TrainedModel Export(LiveModel model, bool keepsSpelling)
     {
         bool isHashed = Lines.HashBits is not null;
         double[] intercepts = PlayedOf(model.Find(LiveModel.Intercept), first: 0);
@@ -158,7 +161,8 @@ internal sealed class ServiceModel
         if (Lines.Bias)
             columns.Add(("", intercepts));
         double[] x = [.. Enumerable.Range(0, model.Outputs).SelectMany(output => columns.Select(column => column.Coefficients[output]))];
-        return TrainedModel.Of(_stream.OfRows!, Features(names) with { Fills = fills, Ranges = ranges }, x);
+        FeatureMap features = Features(names) with { Fills = fills, Ranges = ranges, ComposesAccents = isHashed && !keepsSpelling };
+        return TrainedModel.Of(_stream.OfRows!, features, x);
 
         double[] PlayedOf(FeatureState? state, int first) =>
             [.. Enumerable.Range(first, model.Outputs).Select(k => state?.Weights[k].Played ?? 0)];

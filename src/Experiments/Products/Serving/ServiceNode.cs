@@ -62,7 +62,7 @@ internal sealed class ServiceNode
     private const double PatienceToLeave = 8;
 
     private readonly ServiceTopology _topology;
-    private readonly Action<int, byte[]> _send;
+    private readonly Action<int, ReadOnlySpan<byte>> _send;
     private readonly ConcurrentQueue<Action> _inbox = new();
     private readonly Dictionary<int, ServiceLink> _links = [];
     private readonly ConcurrentDictionary<long, IdSearch> _searches = [];
@@ -83,7 +83,7 @@ internal sealed class ServiceNode
     /// <param name="topology">The other nodes.</param>
     /// <param name="life">A number that no other start of this node has.</param>
     /// <param name="send">Hands a message to the wire, for a node.</param>
-    public ServiceNode(LearnerService service, ServiceTopology topology, long life, Action<int, byte[]> send)
+    public ServiceNode(LearnerService service, ServiceTopology topology, long life, Action<int, ReadOnlySpan<byte>> send)
     {
         (Service, _topology, _life, _send) = (service, topology, life, send);
         _standing = new(life, _stage, ServiceStanding.NoModel);
@@ -130,7 +130,7 @@ internal sealed class ServiceNode
         });
 
     /// <summary>Takes a message. Any thread may call it. A search is answered at once, so that no request waits for this node's learning.</summary>
-    public void Receive(int from, byte[] bytes)
+    public void Receive(int from, ReadOnlySpan<byte> bytes)
     {
         if (ServiceMessage.Parse(bytes, Service.Weights) is not { } message)
             return;
@@ -231,7 +231,7 @@ internal sealed class ServiceNode
             _heartbeatAt = 0;
         }
         if (sender.Generation != known?.Generation)
-            link.Arrived = [];
+            link.ClearArrived();
         (link.Standing, link.Totals, link.HeardAt) = (sender.Stage < known?.Stage ? known : sender, message.Totals, _now);
         link.Messages++;
         return true;
@@ -254,7 +254,8 @@ internal sealed class ServiceNode
             Adopt(link, generation, batch.KeepsSpelling);
         else if (PassesScreen(link))
             Merge(link, batch.KeepsSpelling);
-        (link.Arrived, _hasHeardModel) = ([], true);
+        link.ClearArrived();
+        _hasHeardModel = true;
     }
 
     /// <summary>Both ends see the same distance, so it is the fault of the one with the longer weights.</summary>
@@ -438,7 +439,7 @@ internal sealed class ServiceNode
             Classes = Service.ClassHashes,
             KeepsSpelling = Service.Reader.KeepsSpelling,
         };
-        byte[] bytes = signed.ToBytes(Service.Weights);
+        ReadOnlySpan<byte> bytes = signed.ToBytes(Service.Weights);
         _send(node, bytes);
         return bytes.Length;
     }

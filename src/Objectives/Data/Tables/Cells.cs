@@ -161,7 +161,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     /// <summary>Adds a text, or a gap where it stands for one.</summary>
     public void AddText(ReadOnlySpan<char> text)
     {
-        if (options.Follows(Editions.UnifiedTexts)) text = SameText.Normalise(text);
+        if (options.Follows(Editions.UnifiedTexts)) text = Unified(text);
         // NA is also North America
         if (TextNumbers.IsGap(text) && !(IsAtClient && text is "NA" or "None"))
         {
@@ -223,7 +223,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
                 if (TextOf(values[at]) is { } text) values[at] = hasNumbers ? BitConverter.Int64BitsToDouble(OfText + place[text] + 1) : place[text];
             (hasNumbers ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
-        string[]? names = given is null ? null : !options.Follows(Editions.UnifiedTexts) ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(SameText.Normalise(name)).ToString())];
+        string[]? names = given is null ? null : !options.Follows(Editions.UnifiedTexts) ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(Unified(name)).ToString())];
         return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, Unreadable = _unreadable, Padded = _padded, Truths = _truths, HasGaps = _hasGaps, GapWords = _gapWords, Client = _client };
     }
 
@@ -270,11 +270,13 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         Put(index < _gapWords.Count ? GapWords.Gap(index) : double.NaN);
     }
 
+    private ReadOnlySpan<char> Unified(ReadOnlySpan<char> text) => options.KeepsSpelling ? text.Trim() : SameText.Normalise(text);
+
     /// <summary>Finds another spelling of the same truth value among the texts of a column.</summary>
     private bool TryFindTruth(Dictionary<string, int> texts, ReadOnlySpan<char> text, out int number)
     {
         number = 0;
-        if (!options.Follows(Editions.UnifiedTexts) || SameText.Truth(text) is not { } truth) return false;
+        if (!options.Follows(Editions.UnifiedTexts) || options.KeepsSpelling || SameText.Truth(text) is not { } truth) return false;
         return texts.Keys.FirstOrDefault(known => SameText.Truth(known) == truth) is { } same && texts.TryGetValue(same, out number);
     }
 

@@ -85,6 +85,9 @@ public sealed record ColumnOptions
     /// <summary>Whether a target of two classes may be the share of the positive one.</summary>
     internal bool AdmitsProportions { get; init; }
 
+    /// <summary>Whether texts and names lose only their outer blanks, as a model needs that hashes them.</summary>
+    internal bool KeepsSpelling { get; init; }
+
     /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>
     internal bool Follows(EditionRule rule) => rule.HoldsIn(Edition);
 
