@@ -522,6 +522,18 @@ public sealed class A_program_hosts_a_node : IDisposable
         await host.StopAsync(Never);
     }
 
+    /// <summary>A full table of 22 bits takes 288 MiB. The member has one node more than a quarter of the memory has room for.</summary>
+    [Fact]
+    public async Task Not_as_a_service_whose_tables_cannot_fit()
+    {
+        int count = 1 + (int)(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 / (288 << 20));
+        string keys = $"problem: {{ stream: {{ input: http, loss: logistic, hash-bits: 22 }} }}\nmethod: sea-omd\ngraph: ring:{count + 2}";
+        await using GossipNode node = new(Parse(keys), Options([.. Enumerable.Range(0, count)]));
+        InputException refusal = await Should.ThrowAsync<InputException>(Ends(node));
+        refusal.Message.ShouldContain($"a table of weights that can grow to {288 * count} MiB");
+        _notices.ShouldNotContain(line => line.Contains("listens"));
+    }
+
     [Fact]
     public async Task Goes_on_when_a_gradient_that_was_no_number_is_mended()
     {

@@ -27,8 +27,7 @@ internal sealed class ServiceParts
         Learners = [.. own.Select(node => model.Service(node, wall, options.Stop))];
         LearnerGraph? paced = RateUse.IsPaced(experiment) ? LearnerGraph.Of(experiment, options) : null;
         _clocks = paced is null ? null : new(paced.Schedule.Graphs[0], UnitOf(experiment.Cluster), experiment.Seed);
-        string[] unused = experiment.Cluster.Float32 ? ["cluster.float32 has no effect: a service sends exact weights"] : [];
-        Notes = [.. model.Notes, .. paced?.Notes ?? file.Notes, .. unused];
+        Notes = [.. model.Notes, .. paced?.Notes ?? file.Notes];
     }
 
     public Graph Graph { get; }
