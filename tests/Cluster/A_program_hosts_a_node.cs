@@ -74,7 +74,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Reads_it_while_it_runs_and_goes_on_after_a_stop()
     {
-        _world = new();
+        await Simulate();
         Experiment experiment = Parse(Pair + Endless);
         GossipNode first = Member(experiment, 0);
         GossipNode second = Member(experiment, 1, options => options with { Folder = _lab["second"] });
@@ -176,7 +176,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Is_refused_by_name_if_its_objective_does_not_fit_the_others()
     {
-        _world = new();
+        await Simulate();
         Experiment experiment = Parse(OwnObjectives + "graph: complete:3\n" + Endless);
         GossipNode first = Member(experiment, 0);
         GossipNode second = Member(experiment, 1);
@@ -202,7 +202,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Never_gets_the_result_of_other_objectives_or_rows()
     {
-        _world = new();
+        await Simulate();
         Experiment own = Parse(Pair + "stop: { time: 5 }");
         GossipNode OfBowls(int second) => new(own, Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(second)], Folder = _lab["a"] });
         IReadOnlyList<double> first = (await Ends(OfBowls(1)))[0].Parameters;
@@ -368,7 +368,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Trains_anew_when_only_another_member_has_changed()
     {
-        _world = new();
+        await Simulate();
         Experiment experiment = Parse(Pair + "stop: { error: 1e-10 }\ncluster: { wait-to-start: 600 }");
         GossipNode With(int node, int bowl) =>
             new(experiment, Options(node) with { Objectives = [new Bowl(bowl)], Folder = _lab[$"{node}"] });
@@ -404,7 +404,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [InlineData("graph: complete:2\nmethod: newton")]
     public async Task Never_trains_with_a_member_that_has_scaled_its_rows_otherwise(string keys)
     {
-        _world = new();
+        await Simulate();
         GossipNode WithOwnCopy(int node)
         {
             for (int k = 0; k < 2; k++)
@@ -537,7 +537,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Goes_on_when_a_gradient_that_was_no_number_is_mended()
     {
-        _world = new();
+        await Simulate();
         GossipNode With(Bowl f) =>
             new(Parse(Pair + "stop: { error: 1e-10 }"), Options(0, 1) with { Objectives = [new Bowl(0), f], Folder = _lab["out"] });
         RunFailedException failure = await Should.ThrowAsync<RunFailedException>(Ends(With(new(1) { NaNFrom = 0.3 })));
@@ -549,13 +549,16 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Trains_anew_for_code_that_differs_only_far_from_the_start()
     {
-        _world = new();
+        await Simulate();
         GossipNode With(Bowl f) =>
             new(Parse(Pair + "stop: { time: 200 }"), Options(0, 1) with { Objectives = [f, f], Folder = _lab["out"] });
         (await Ends(With(new(20))))[0].Parameters[0].ShouldBe(20, 1e-3);
 
         (await Ends(With(new(20) { PushedFrom = 15 })))[0].Parameters[0].ShouldBe(19, 1e-3);
     }
+
+    /// <summary>The simulation must own the thread pool before a node starts, or its time could pass while the node's first steps run.</summary>
+    private Task Simulate() => (_world = new()).Run(0);
 
     private async Task Leave(params GossipNode[] nodes)
     {
