@@ -38,7 +38,7 @@ internal static class ClusterRunner
         if (options.Resume) RequireCheckpoints(folder, checkpoints);
         else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
         (MemberCheckpoints stored, RunIdentity identity) = (new(checkpoints, NodeCheckpoints.Launcher), setup.Identity);
-        Verdict verdict = options.Resume || kept is not null ? new SecondStart(stored).Decide(identity, isBuilt: true) : new();
+        Verdict verdict = options.Resume || kept is not null ? new SecondStart(stored) { Experiment = experiment }.Decide(identity, isBuilt: true) : new();
         if (verdict.WhyAnew is not null) ExactStatistics.Refuse(experiment);
         IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, setup.Columns) : [];
         RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
