@@ -45,7 +45,7 @@ public sealed class A_mean_of_latest_models : IDisposable
     [Theory]
     [InlineData("seed=1", 1e-9)]
     [InlineData("method.momentum=0", 1e-9)]
-    [InlineData("method.concurrency=3", 1e-6)]
+    [InlineData("method.concurrency=6", 1e-6)]
     [InlineData("method.server-step-size=4", 1e-9)]
     [InlineData("clients.lost-updates=0.3", 1e-9)]
     [InlineData("clients.distribution=log-normal", 1e-9)]
@@ -103,11 +103,12 @@ public sealed class A_mean_of_latest_models : IDisposable
             .Advice.ShouldStartWith(advice);
 
     /// <summary>The site with half of the rows is also the slowest, so both its weight and its speed must be made up for.</summary>
-    [Fact]
-    public void Moves_about_the_pooled_fit_with_a_small_sample_and_calls_nobody_silent()
+    [Theory]
+    [InlineData(2), InlineData(5)]
+    public void Moves_about_the_pooled_fit_with_a_small_sample_and_calls_nobody_silent(int atWork)
     {
         const string Late = "record={ every: 5000, average-from: 0.25 }";
-        Summary run = _bench.Run("method.concurrency=2", "method.local.step-size=0.001", "stop.time=20000", Late);
+        Summary run = _bench.Run($"method.concurrency={atWork}", "method.local.step-size=0.001", "stop.time=20000", Late);
 
         run.AveragedModel!.ShouldBe(UnequalSites.Fit, 0.01);
         (run.Advice ?? "").ShouldNotContain("silent");

@@ -188,10 +188,10 @@ public sealed class Latest_models
 
     /// <summary>Some clients go half of the way to 0, as with the default step size, and the others do not see that direction.</summary>
     [Fact]
-    public void Never_diverge_with_a_small_sample_of_unequal_clients() => Effort.Seeds(200, seed =>
+    public void Never_diverge_with_a_sample_of_unequal_clients() => Effort.Seeds(1000, seed =>
         {
             Random random = new((int)seed);
-            (int places, int clients) = (1 + random.Next(random.Next(24)), 100);
+            (int places, int clients) = (1 + random.Next(seed % 2 == 0 ? 50 : random.Next(24)), 100);
             (double skew, double spread, double seeing) = (random.Next(3), 2 * random.NextDouble(), Math.Pow(random.NextDouble(), 2));
             double[] p = Surrogate.Normalised([.. Enumerable.Range(1, clients).Select(rank => Math.Pow(rank, -skew))]);
             double[] times = [.. p.Select(_ => Math.Pow(10, spread * random.NextDouble()))];

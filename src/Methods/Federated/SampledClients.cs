@@ -8,9 +8,6 @@ namespace Gossip.Methods.Federated;
 /// </summary>
 internal sealed class SampledClients
 {
-    /// <summary>With up to so many clients for each place, every client keeps an entry of its own, and the model settles exactly.</summary>
-    private const int MostClientsPerPlace = 4;
-
     private const int Nobody = -1;
 
     private readonly double[] _p;
@@ -20,21 +17,27 @@ internal sealed class SampledClients
 
     private readonly bool[] _isTaken;
 
-    /// <summary>The part of a round of FedAvg that one update of the heaviest client would make.</summary>
-    private readonly double _heaviest;
+    /// <summary>The largest factor of an update so far, before it was shrunk.</summary>
+    private double _largestFactor;
 
     public SampledClients(double[] importance, int places)
     {
         (_p, _owners, _isTaken) = (importance, new int[places], new bool[places]);
-        _heaviest = importance.Max() * importance.Length / places;
+        _largestFactor = importance.Max() * importance.Length;
         Array.Fill(_owners, Nobody);
     }
 
     /// <summary>Momentum amplifies the noise of sampling, so a small sample or a heavy client bears less of it.</summary>
-    public double MostMomentum => 1 - Math.Min(1, _heaviest) / 4;
+    public double MostMomentum => 1 - Math.Min(1, Heaviest) / 4;
 
-    /// <summary>Whether a number of places at work is a small sample of the clients.</summary>
-    public static bool AreFew(int? places, long clients) => (long?)places * MostClientsPerPlace < clients;
+    /// <summary>
+    /// The part of a round of FedAvg that the update with the largest factor makes, over the share of idle clients.
+    /// The fewer are idle, the sooner its client is drawn again, at a model that does not yet show that update.
+    /// </summary>
+    private double Heaviest => _largestFactor / _owners.Length / (1 - (double)_owners.Length / _p.Length);
+
+    /// <summary>Whether at most half of the clients are at work. Otherwise each keeps an entry of its own, and the model settles exactly.</summary>
+    public static bool AreFew(int? places, long clients) => 2L * places <= clients;
 
     /// <summary>The place that holds the client's last model; null once that place has gone to another client.</summary>
     public int? PlaceOf(int client) => _owners.IndexOf(client) is >= 0 and var place ? place : null;
@@ -57,22 +60,26 @@ internal sealed class SampledClients
 
     /// <summary>
     /// The factor of an update: pᵢ times the updates that pass between two of this client's. These are the τ during its local round,
-    /// its own, and on average M − C until it is drawn again. All factors shrink where the heaviest client's update would overshoot.
+    /// its own, and on average M − C until it is drawn again. All factors shrink alike where the largest would overshoot.
     /// </summary>
-    public double Weight(int client, long τ)
+    public double Weigh(int client, long τ)
     {
         double gap = Math.Min(τ + 1 + _p.Length - _owners.Length, (double)Weighting.MostCompensation * _p.Length);
-        return _p[client] * gap / Math.Max(1, _heaviest);
+        double factor = _p[client] * gap;
+        _largestFactor = Math.Max(_largestFactor, factor);
+        return factor / Math.Max(1, Heaviest);
     }
 
     public void Save(BinaryWriter to)
     {
+        to.Write(_largestFactor);
         to.Write(MemoryMarshal.AsBytes(_owners.AsSpan()));
         to.Write(MemoryMarshal.AsBytes(_isTaken.AsSpan()));
     }
 
     public void Load(BinaryReader from)
     {
+        _largestFactor = from.ReadDouble();
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_owners.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_isTaken.AsSpan()));
     }
