@@ -12,6 +12,7 @@ public sealed class Latest_models
     private static readonly FederatedMethod s_method = FederatedMethod.AsyncFedAvg(new() { Rate = 0.1 }) with
     {
         Combine = CombineRule.LatestModels,
+        KeepsAllShares = false,
     };
     private static readonly ClientDurations s_times = new([1, .9, .7, .5, .2], new FixedTime(), 0.1);
 

@@ -46,8 +46,11 @@ public sealed record FederatedMethod
 
     internal bool KeepsLatestModels => Combine == CombineRule.LatestModels;
 
-    /// <summary>Whether every client has an entry among the latest models, and its whole share, however rarely it answers.</summary>
-    internal bool KeepsAllShares { get; init; }
+    /// <summary>
+    /// Whether every client has an entry among the latest models, and its whole share, however rarely it answers. With false, as in
+    /// experiments since <c>reading: 6</c>, a silent client loses its share, and a small sample of clients keeps only its latest updates.
+    /// </summary>
+    public bool KeepsAllShares { get; init; } = true;
 
     /// <summary>The entries of a table of latest models: one for each client, or for each place at work where these are few.</summary>
     internal int TablePlaces(int clients) =>

@@ -304,6 +304,7 @@ internal sealed class LatestModels : IDisposable
         int from = τ <= MostStaleness * _places.Length ? sample.PlaceOf(client) ?? Server : Server;
         if (from == Server)
             HandTo(Server);
+        Shares[client] = sample.Share(τ);
         double ω = sample.Weigh(client, τ);
         Write((int)(_totals.Updates % _places.Length), from, ω * _method.ServerRate, δ, ω * stride);
     }

@@ -8,22 +8,28 @@ namespace Gossip.Methods.Federated;
 /// </summary>
 internal sealed class SampledClients
 {
+    /// <summary>The largest factor fades within so many times M updates, so that one pause does not shorten all later steps.</summary>
+    private const double Memory = 100;
+
     private const int Nobody = -1;
 
     private readonly double[] _p;
+
+    /// <summary>The factor of the heaviest client, if it has the mean speed.</summary>
+    private readonly double _usualLargest;
 
     /// <summary>The client that each place was given to last.</summary>
     private readonly int[] _owners;
 
     private readonly bool[] _isTaken;
 
-    /// <summary>The largest factor of an update so far, before it was shrunk.</summary>
+    /// <summary>The largest factor of the recent updates, before it was shrunk.</summary>
     private double _largestFactor;
 
     public SampledClients(double[] importance, int places)
     {
         (_p, _owners, _isTaken) = (importance, new int[places], new bool[places]);
-        _largestFactor = importance.Max() * importance.Length;
+        _largestFactor = _usualLargest = importance.Max() * importance.Length;
         Array.Fill(_owners, Nobody);
     }
 
@@ -64,11 +70,14 @@ internal sealed class SampledClients
     /// </summary>
     public double Weigh(int client, long τ)
     {
-        double gap = Math.Min(τ + 1 + _p.Length - _owners.Length, (double)Weighting.MostCompensation * _p.Length);
-        double factor = _p[client] * gap;
+        double factor = _p[client] * Gap(τ) * Share(τ);
+        _largestFactor -= (_largestFactor - _usualLargest) / (Memory * _p.Length);
         _largestFactor = Math.Max(_largestFactor, factor);
         return factor / Math.Max(1, Heaviest);
     }
+
+    /// <summary>How much of its weight a client has whose local round lasts τ updates. A very long gap is not made up for.</summary>
+    public double Share(long τ) => Math.Min(1, (double)Weighting.MostCompensation * _p.Length / Gap(τ));
 
     public void Save(BinaryWriter to)
     {
@@ -83,4 +92,6 @@ internal sealed class SampledClients
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_owners.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_isTaken.AsSpan()));
     }
+
+    private long Gap(long τ) => τ + 1 + _p.Length - _owners.Length;
 }
