@@ -75,6 +75,21 @@ public sealed class A_member_that_was_given_up
             others.Select(process => File.ReadAllText(fleet.All[process]["out/earlier/state.csv"])).ShouldAllBe(kept => kept == old);
         });
 
+    [Theory, InlineData(Constants), InlineData("")]
+    public Task Does_not_hide_other_inputs_behind_a_later_stop(string problem) => World.Each(10, async world =>
+        {
+            (Fleet fleet, _, int[] others) = await FinishWithoutOne(world, problem);
+            StartAll(fleet);
+            await world.ShouldAllEndWell(fleet.All);
+            fleet.MoveCentre(others[world.Random.Next(3)]);
+
+            fleet.StartAllWith(Keys.Replace("1e-8", "1e-10"));
+            await world.ShouldAllEndWell(fleet.All);
+
+            fleet.All.ShouldAllBe(process => process.Said.Contains("anew"), world.Story);
+            ShouldBeNear(fleet.All.Select(ResultOf).Distinct().ShouldHaveSingleItem(), fleet.OptimumOf([0, 1, 2, 3]));
+        });
+
     private static async Task<(Fleet Fleet, int Late, int[] Others)> FinishWithoutOne(World world, string problem)
     {
         Fleet fleet = new(world, Keys, processes: 4, κ: 10, isJob: true, problem: problem);

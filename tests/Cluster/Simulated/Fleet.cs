@@ -12,6 +12,7 @@ internal sealed class Fleet
     private const int Dimension = 8;
 
     private readonly World _world;
+    private readonly Func<int, string, Process> _start;
     private readonly Parabola[] _parabolas;
     private readonly HashSet<int> _hung = [];
     private readonly int _each;
@@ -39,9 +40,12 @@ internal sealed class Fleet
         _parabolas = [.. Enumerable.Range(0, processes * each).Select(node => new Parabola(this, new(node), κ))];
         Optimum = OptimumOf(Enumerable.Range(0, _parabolas.Length));
         world.WorkSeconds = node => _hung.Contains(node) ? HangSeconds : 1e-4;
-        Experiment experiment = Experiment.Parse($"problem: {{ loss: process, command: given, {problem} }}\n{keys}", "fleet.yaml");
         string seeds = string.Join(',', Enumerable.Range(0, Math.Min(processes, 4)).Select(p => world.AddressOf($"p{p}")));
-        All = [.. Enumerable.Range(0, processes).Select(p => world.Start(experiment, OptionsOf(p)))];
+        _start = (p, text) => world.Start(ExperimentOf(text), OptionsOf(p));
+        All = [.. Enumerable.Range(0, processes).Select(p => _start(p, keys))];
+
+        Experiment ExperimentOf(string text) =>
+            Experiment.Parse($"problem: {{ loss: process, command: given, {problem} }}\n{text}", "fleet.yaml");
 
         GossipNodeOptions OptionsOf(int p) =>
             new()
@@ -95,6 +99,13 @@ internal sealed class Fleet
     }
 
     public void StartAgain(int process) => All[process] = All[process].StartAgain();
+
+    /// <summary>Starts all processes again, with other keys.</summary>
+    public void StartAllWith(string keys)
+    {
+        for (int process = 0; process < All.Length; process++)
+            All[process] = _start(process, keys);
+    }
 
     /// <summary>Gives a node another objective, with the same curvature.</summary>
     public void MoveCentre(int node) => _parabolas[node].Centre[0] += 1;

@@ -99,7 +99,8 @@ internal sealed class MemberHistory
     /// result may have to be handed over compare in their agreement instead, where a latecomer finds them.
     /// </summary>
     public bool MustAskOthers(int nodes) =>
-        Agreement is { State: { IsOver: true, Latecomers: [], HasGivenUpMember: false } }
+        Agreement is { State: { IsOver: true, Latecomers: [] } state }
+        && (Reopens || !state.HasGivenUpMember)
         && MayTrainAnew
         && !_start.IsPrivate
         && !SeesAll(nodes);
