@@ -74,13 +74,24 @@ public sealed class A_cluster_of_processes : IDisposable
     }
 
     [LongFact]
-    public void Fails_like_a_job_when_half_of_the_nodes_are_lost()
+    public void Goes_on_with_half_of_the_nodes()
     {
         Running run = _lab.Start("cluster", "lab.yaml", "--processes", "2", "--out", "out");
         _lab.WaitForTime("out", 4, run);
+        Running.Signal(run.Child("p0"), Running.Kill);
+        run.Code().ShouldBe(0, run.Said);
+        Lab.Distance(_lab.Estimates("out").Values, [4, 5, 6, 7]).ShouldBeLessThan(1e-6, run.Said);
+    }
+
+    [LongFact]
+    public void Fails_when_most_nodes_are_lost()
+    {
+        Running run = _lab.Start("cluster", "lab.yaml", "--processes", "3", "--out", "out");
+        _lab.WaitForTime("out", 4, run);
+        Running.Signal(run.Child("p0"), Running.Kill);
         Running.Signal(run.Child("p1"), Running.Kill);
         run.Code().ShouldBe(1, run.Said);
-        run.Tells("^error: lab lost too many nodes .4 of 8 are left");
+        run.Tells("^error: lab lost too many nodes .2 of 8 are left");
     }
 
     [LongFact]

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -558,6 +559,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     }
 
     /// <summary>The simulation must own the thread pool before a node starts, or its time could pass while the node's first steps run.</summary>
+    [MemberNotNull(nameof(_world))]
     private Task Simulate() => (_world = new()).Run(0);
 
     private async Task Leave(params GossipNode[] nodes)

@@ -270,7 +270,7 @@ public sealed class No_machine_stops_the_run
         using World world = new();
         using Lab lab = new();
         Process lone = world.Node(lab.Read(), "lone", "0", seed: "nobody");
-        await world.Until(() => world.Ports.Count > 0);
+        await world.Until(() => !world.Ports.IsEmpty);
         await world.Run(14.9);
 
         lone.Interrupt();

@@ -6,6 +6,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -133,8 +134,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         return _reading is { IsWhole: true } last ? TooFew(last.Members.Union(_excluded).Count()) : null;
     }
 
-    /// <summary>Nodes that set others aside train without a majority, but a result needs one. Says why so many do not suffice; null where they do.</summary>
-    private string? TooFew(int left) => _setsAside && 2 * left <= setup.Nodes ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs more than half)" : null;
+    /// <summary>Nodes that set others aside train without a majority, but a result needs half of them. Says why so many do not suffice; null where they do.</summary>
+    private string? TooFew(int left) => _setsAside && 2 * left < setup.Nodes ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs half of them)" : null;
 
     /// <summary>Names the nodes that took part in the last measurement, but are not in the final reports.</summary>
     private IEnumerable<string> LackOf(IReadOnlyList<ProcessReport> reports)
@@ -333,11 +334,20 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         if (!supervisor.HasHope && reports.Length == 0) return "all processes have ended";
         if (supervisor.HasHope && TooFew(supervisor.Expected.Count()) is { } few) return few;
+        if (NeverReturning(reports) is [_, ..] hung) return $"waited in vain for nodes {NodeList.Text(hung)}, whose gradients hang (see problem.timeout)";
         if (_counters.Time > _movedTo || IsAnyAway || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, client.Platform.GetTimestamp());
         TimeSpan patience = Patience + 5 * ClusterClient.TimeFor(setup.Dimension);
         if (client.Platform.GetElapsedTime(_movedAt) < patience) return null;
         string paused = reports.Select(r => r.Paused).Concat(reports.Select(r => r.Trouble)).FirstOrDefault(p => p.Length > 0) ?? (reports.Length == 0 ? "no process answers" : "the run has not started");
         return $"no progress for {patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
+    }
+
+    /// <summary>The nodes that are still away although any gradient should have ended. Nobody gives them up, since their processes live.</summary>
+    private int[] NeverReturning(ProcessReport[] reports)
+    {
+        double wait = _experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn;
+        double earliest = client.Platform.GetUtcNow().ToUnixTimeSeconds() - wait - _experiment.Problem.GradientTimeout - Patience.TotalSeconds;
+        return [.. reports.SelectMany(report => report.Away).Where(away => away.Value < earliest).Select(away => away.Key).Distinct().Order()];
     }
 
     private void Tell(Measurement reading)
