@@ -1,6 +1,6 @@
 namespace Gossip.Nodes.Cluster.Connections;
 
-/// <summary>What a connection can be asked for. A request is the service, the caller's address and an argument (docs/adr/sites.md).</summary>
+/// <summary>What a connection can be asked for. A request is the service, the caller's address and an argument.</summary>
 internal static class Service
 {
     /// <summary>Vectors, sums and reports.</summary>

@@ -5,7 +5,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
-/// Lets checkpoints follow their nodes between replicas that each have their own disk (docs/adr/cluster.md).
+/// Lets checkpoints follow their nodes between replicas that each have their own disk.
 /// A replica that leaves gives its checkpoints to the lowest others, which outlive any scaling. One that starts asks all others for later ones.
 /// </summary>
 internal sealed class CheckpointTransfer(HostOptions options, CheckpointStore shelf, IReadOnlyList<int> own, int dimension)
