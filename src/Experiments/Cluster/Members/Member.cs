@@ -153,7 +153,7 @@ internal sealed class Member : IMember, IDisposable
             return;
         }
         IReadOnlyList<string> late = _earlier!.Latecomers;
-        bool mustCompare = _earlier.HasGivenUpMember && History!.MayTrainAnew;
+        bool mustCompare = _earlier.HasGivenUpMember && History is { MayTrainAnew: true, Reopens: false };
         if (Others is null || Request.WithParent || (late.Count == 0 && !mustCompare))
             return;
         if (late.Count > 0)
