@@ -156,17 +156,19 @@ def deal(nodes: list[Service], requests: list[bytes], seconds: float) -> None:
 def compare_replicas(gossip: str, rate: int = 5000, size: int = 25) -> None:
     """Rows of twenty texts come in requests of 25. Forty seconds let the runtime compile its code, and the next twenty count."""
     requests, costs = bodies(clicks(0.1, 20, 0, 20 * rate), size), []
-    for count in 1, 3:
+    # With the long pause, replicas exchange no weights, which leaves the cost of three runtimes and their membership.
+    for count, pause in (1, []), (3, []), (3, ["--set", "cluster.min-time-scale=600"]):
         [seed] = free_ports(1)
         places = [["--replica", str(k), "--replicas", str(count), "--port", str(0 if k else seed)] for k in range(count)]
         with ExitStack() as stack:
-            nodes = [Service(stack, [gossip, "node", "--seeds", f"127.0.0.1:{seed}", *place], "complete:2") for place in places]
+            nodes = [Service(stack, [gossip, "node", "--seeds", f"127.0.0.1:{seed}", *place, *pause], "complete:2") for place in places]
             deal([node.ready() for node in nodes], 2 * requests, size / rate)
             before = sum(cpu_seconds(node.id) for node in nodes)
             deal(nodes, requests, size / rate)
             costs.append(1e6 * (sum(cpu_seconds(node.id) for node in nodes) - before) / (20 * rate))
-    one, three = costs
+    one, three, apart = costs
     print(f"CPU for a row: {three:.0f} µs with three replicas, {one:.0f} µs with one, {three / one:.2f} times", flush=True)
+    print(f"the same if the replicas exchange no weights: {apart:.0f} µs, {apart / one:.2f} times", flush=True)
 
 
 def measure_idle(gossip: str, seconds: float = 20) -> None:
