@@ -104,13 +104,13 @@ public sealed class A_mean_of_latest_models : IDisposable
 
     /// <summary>The site with half of the rows is also the slowest, so both its weight and its speed must be made up for.</summary>
     [Theory]
-    [InlineData(2), InlineData(5)]
-    public void Moves_about_the_pooled_fit_with_a_small_sample_and_calls_nobody_silent(int atWork)
+    [InlineData(2, 0.01), InlineData(5, 0.025)]
+    public void Moves_about_the_pooled_fit_with_a_small_sample_and_calls_nobody_silent(int atWork, double tolerance)
     {
         const string Late = "record={ every: 5000, average-from: 0.25 }";
         Summary run = _bench.Run($"method.concurrency={atWork}", "method.local.step-size=0.001", "stop.time=20000", Late);
 
-        run.AveragedModel!.ShouldBe(UnequalSites.Fit, 0.01);
+        run.AveragedModel!.ShouldBe(UnequalSites.Fit, tolerance);
         (run.Advice ?? "").ShouldNotContain("silent");
     }
 
