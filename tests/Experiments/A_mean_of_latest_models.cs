@@ -114,13 +114,13 @@ public sealed class A_mean_of_latest_models : IDisposable
         (run.Advice ?? "").ShouldNotContain("silent");
     }
 
-    /// <summary>About 400 updates pass in a round of the last client, of which 40 are made up for.</summary>
-    [Fact]
-    public void Names_a_sampled_client_that_is_too_slow_to_keep_its_weight() =>
+    /// <summary>Between 300 and 400 updates pass in a round of the last client, of which 40 are made up for.</summary>
+    [Theory, InlineData("1", "^"), InlineData("1e9", "^client 8 is silent, .*; ")]
+    public void Names_a_sampled_client_that_is_too_slow_to_keep_its_weight(string timeOfAnother, string before) =>
         _bench
-            .Run("method.concurrency=5", "clients.round-times=[1, 1, 1, 1, 1, 1, 1, 1, 1, 100]", "stop.time=2000")
+            .Run("method.concurrency=5", $"clients.round-times=[1, 1, 1, 1, 1, 1, 1, 1, {timeOfAnother}, 100]", "stop.time=2000")
             .Advice.ShouldNotBeNull()
-            .ShouldMatch("client 9 is .* slower than the mean, and has only (9|10) % of its weight");
+            .ShouldMatch($"{before}client 9 is .* slower than the mean, and has only (9|1[0-3]) % of its weight");
 
     [Theory]
     [InlineData("method.local.correction=scaffold"), InlineData("reading=5")]

@@ -26,10 +26,10 @@ internal static class LatestModelsAdvice
         if (server.Latest is not { } table || run.Reason == StopReason.Error)
             return null;
         int[] silent = [.. Weighted(setup).Where(client => IsSilent(client, server, table))];
+        int? slowest = table.Shares.Slowest(Weighted(setup).Except(silent).Where(client => table.Shares[client] < 1));
         // No other remedy brings the missing data back.
         if (ServerReport.OfSilence(silent) is { } silence)
-            return silence;
-        int? slowest = table.Shares.Slowest(Weighted(setup).Where(client => table.Shares[client] < 1));
+            return OfSlowness(slowest, table) is { } slowness ? $"{silence}; {slowness}" : silence;
         string? lack = OfRareClient(setup, run, server) ?? OfSlowness(slowest, table);
         if ((lack ?? OfSlowness(table.Slowest, table)) is not { } cause)
             return null;
