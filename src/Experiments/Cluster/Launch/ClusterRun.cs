@@ -37,6 +37,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private (string Members, bool AwaitsOthers) _told = ("", false);
     private string _why = "";
     private Measurement? _reading;
+    private Row? _shown;
     private Shortfall _shortfall = Shortfall.None;
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
     private Action<Row> _record = _ => { };
@@ -249,11 +250,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (HasFailed()) return [];
         // where all processes begin again, none of them knows the time
         if (_isResumed || supervisor.Restarts > 0) client.Reached = _counters.Time + _clock.Uncounted;
-        foreach (PeerAddress lane in supervisor.Lanes) _watch.Follow(lane);
         IReadOnlyList<ProcessReport> answers = [.. _watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))];
         bool counts = !_trainsOn || _clock.Take(answers, _counters.Time);
         client.News = _setsAside ? new(_clock.Uncounted, [.. Enumerable.Range(0, setup.Nodes).Except(supervisor.Expected)]) : null;
         client.LastSnapshot = _points[^1].Time + _clock.Uncounted;
+        // even the first question to a process must ask for snapshots
+        foreach (PeerAddress lane in supervisor.Lanes) _watch.Follow(lane);
         IReadOnlyList<ProcessReport> reports = Present(answers);
         if (counts) _counters.Take(reports);
         else _counters.Skip(reports);
@@ -368,7 +370,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 });
             _told = (members, awaitsOthers);
         }
-        (Row shown, ClusterState state) = IsAnyAway ? (_points[^1], reading.State with { ErrorOfAll = double.NaN }) : (reading.Point, reading.State);
+        Row shown = _shown = IsAnyAway ? _shown ?? _points[^1] : reading.Point;
+        ClusterState state = IsAnyAway ? reading.State with { ErrorOfAll = double.NaN } : reading.State;
         options.Progress?.Invoke(new(setup.Words, shown.Time, shown[setup.Words.Measured], EventsPerSecond, null, state));
     }
 }
