@@ -14,9 +14,6 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// </summary>
 internal static class FinishedMembers
 {
-    /// <summary>Seconds for which a member looks, unless it needs all others. These may have ended long ago.</summary>
-    public const double UsualPatience = 10;
-
     /// <summary>How long the last total is given to reach the other members.</summary>
     private static readonly TimeSpan s_linger = TimeSpan.FromSeconds(1.5);
 

@@ -249,7 +249,7 @@ internal sealed class ProcessStages(
         if (history.MustAskOthers(nodes))
         {
             observer.Progress("asking the other members whether their inputs are the same");
-            double seconds = _experiment.Cluster.WaitToStart ?? (_asked.NeedsAll || history.Reopens ? 3600 : FinishedMembers.UsualPatience);
+            double seconds = _experiment.Cluster.WaitToStart ?? (_asked.NeedsAll || history.Reopens ? 3600 : Member.UsualWaitToCompare);
             Task patience = Task.WhenAny(_stopped, Task.Delay(TimeSpan.FromSeconds(Math.Min(seconds, 86_400)), _platform, stop));
             isSame = await FinishedMembers.Confirm(options, member, Listen, patience);
             if (isSame == false)

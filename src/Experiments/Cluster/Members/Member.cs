@@ -26,7 +26,7 @@ internal sealed class Member : IMember, IDisposable
     private const double FirstContact = 4;
 
     /// <summary>Seconds for which a member with a stored result looks for the others. These may have ended long ago.</summary>
-    private const double UsualWaitToCompare = 10;
+    public const double UsualWaitToCompare = 10;
 
     private readonly AgreementState? _earlier;
     private readonly long _began;
