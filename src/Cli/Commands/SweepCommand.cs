@@ -102,7 +102,7 @@ internal static class SweepCommand
         int[] widths = [.. keys.Select(key => shown.Max(rank => Math.Max(key.Length, rank.Values[key].Length)))];
         Console.Out.WriteLine($"  rank  {Cells(keys)}  {summary.RankedBy}");
         // leaders share the first place
-        foreach ((int k, SweepSummary.Rank rank) in shown.GroupBy(rank => string.Join('\n', summary.RankedWithin.Select(axis => rank.Values[axis]))).SelectMany(Enumerable.Index))
+        foreach ((int k, SweepSummary.Rank rank) in shown.GroupBy(summary.ProblemOf).SelectMany(Enumerable.Index))
             Console.Out.WriteLine($"  {(rank.Leads ? 1 : k + 1),4}  {Cells(keys.Select(key => rank.Values[key]))}  {PagePlan.Read(rank.Estimate)}");
         if (summary.Ranking.Count > MostLines) Console.Out.WriteLine($"        and {summary.Ranking.Count - MostLines} more in {RunFolder.Summary}");
 

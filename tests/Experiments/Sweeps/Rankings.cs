@@ -42,6 +42,34 @@ public sealed class Rankings : IDisposable
         File.ReadAllText(_temp["out/report.html"]).ShouldContain("the seeds cannot tell");
     }
 
+    /// <summary>A larger penalty is an easier problem, and the complete graph needs fewer exchanges than a barbell on each.</summary>
+    [Theory]
+    [InlineData("sweep: { problem.l2: [0.1, 10], GRAPHS }", "problem.l2")]
+    [InlineData("sweep: { GRAPHS }\nvariants: { case: { hard: { problem.l2: 0.1, stop.time: 9000 }, easy: { problem.l2: 10 } } }", "case")]
+    public void Begin_anew_for_each_problem(string keys, string axis)
+    {
+        string sweep = $"experiment: {SomeSweep.Experiment}\n{keys.Replace("GRAPHS", "graph: [barbell:16, complete:16]")}\n";
+
+        SweepSummary summary = SomeSweep.Run(SomeSweep.Of(sweep), _temp["out"]);
+
+        summary.Ranking.Select(rank => rank.Values["graph"]).ShouldBe(["complete:16", "barbell:16", "complete:16", "barbell:16"]);
+        summary.Best.ShouldBeNull();
+        summary.Verdict().ShouldBe($"graph complete:16, for all values of {axis}");
+    }
+
+    [Fact]
+    public void List_problems_without_a_winner_unless_the_sweep_names_a_measure_for_penalties()
+    {
+        string sweep = $"experiment: {SomeSweep.Experiment}\nsweep: {{ problem.l2: [10, 0.1] }}\n";
+
+        SweepSummary apart = SomeSweep.Run(SomeSweep.Of(sweep), _temp["apart"]);
+        SweepSummary measured = SomeSweep.Run(SomeSweep.Of(sweep + "measure: loss"), _temp["measured"]);
+
+        apart.Ranking.Select(rank => rank.Values["problem.l2"]).ShouldBe(["10", "0.1"]);
+        apart.Verdict().ShouldBe("none, since each value of problem.l2 is another problem");
+        measured.Best!.Values["problem.l2"].ShouldBe("0.1");
+    }
+
     [Fact]
     public void Have_all_their_bars_sorted_and_the_best_curves()
     {

@@ -48,7 +48,8 @@ internal sealed class PagePlan
         bool differsInBytes = Pictures.Any(picture => picture.Groups.Select(g => sweep.Experiments[g.Rows[0].Cell.Group]).OfType<Experiment>().DistinctBy(e => (e.Exchange, e.Messages)).Count() > 1);
         // default rates give all graphs about the same gradients, so networks differ in their exchanges
         int[] varied = [.. Enumerable.Range(0, axes.Count).Where(a => axes[a].Values.Count > 1)];
-        ComparesNetworks = hasExchanges && varied.Length > 0 && varied.All(a => IsOfNetwork(axes[a]));
+        int[] rivals = [.. varied.Except(Ranking.AxesOfProblem(sweep))];
+        ComparesNetworks = hasExchanges && rivals.Length > 0 && rivals.All(a => IsOfNetwork(axes[a]));
         SharesAxes = varied.Intersect(Others).All(a => IsOfNetwork(axes[a]));
         Against = Measure.Name.EndsWith("regret", StringComparison.Ordinal) ? [Of("time")]
             : hasSeconds ? [Of("simulated_seconds"), Of(differsInBytes ? "bytes" : "exchanges")]
@@ -80,7 +81,7 @@ internal sealed class PagePlan
     /// <summary>The curves that are drawn: where there are too many, the best.</summary>
     public IReadOnlyList<string> ShownCurves => _drawn;
 
-    /// <summary>Whether only graphs or rates are swept.</summary>
+    /// <summary>Whether only graphs or rates are swept, on each problem.</summary>
     public bool ComparesNetworks { get; }
 
     /// <summary>Whether the pictures differ only in graphs or rates, and so have the same axes.</summary>
@@ -130,7 +131,7 @@ internal sealed class PagePlan
     public string NameOf(SweepGroup group) => ByColour < 0 ? Curves[0] : group.Values[ByColour].Label;
 
     /// <summary>The classes that a curve is drawn with.</summary>
-    public static string StyleOf(int curve) => curve < MostCurves / 2 ? $"c{curve}" : $"c{curve - MostCurves / 2} again";
+    public static string StyleOf(int curve) => curve < MostDrawn ? $"c{curve}" : $"c{curve - MostDrawn} again";
 
     /// <summary>The two axes of a map: of those with several values the last two of numbers, or else the last two.</summary>
     public static (int Down, int Across) MapAxes(IReadOnlyList<Axis> axes)

@@ -7,12 +7,15 @@ namespace Gossip.Experiments.Tools.Sweeps;
 
 /// <summary>
 /// The combinations of a sweep, the best first. With a target, the best reached it most often, and of those with the least effort.
-/// Where nobody reached a target, the best ended with the best value. Combinations with other data are ranked apart, or the easiest data would win.
+/// Where nobody reached a target, the best ended with the best value. Different problems are ranked apart, or the easiest would win.
 /// </summary>
 internal sealed class Ranking
 {
     /// <summary>The keys that say what is to be learned.</summary>
     private static readonly string[] s_keysOfData = ["problem.data", "problem.target", "problem.loss", "problem.split", "problem.stream"];
+
+    /// <summary>The keys that move the optimum. Only a measure that the sweep names, such as a test loss, can compare their values.</summary>
+    private static readonly string[] s_keysOfPenalty = ["problem.l2", "problem.regulariser", "problem.domain"];
 
     private readonly Column _measure;
     private readonly Quantity? _effort;
@@ -25,9 +28,9 @@ internal sealed class Ranking
         _effort = groups.Any(group => group.Reached > 0) ? effort : null;
         _caveat = _effort is null && effort.Name == "exchanges" ? UnequalExchanges(groups) : "";
         double sign = _effort is null && measure.Kind == MeasureKind.Quality ? -1 : 1;
-        int[] ofData = AxesOfData(sweep);
-        Within = [.. ofData.Select(axis => sweep.Axes[axis].Name)];
-        SweepGroup[][] orders = [.. groups.GroupBy(group => group.NameBy(sweep.Axes, ofData)).Select(BestFirst)];
+        int[] ofProblem = AxesOfProblem(sweep);
+        Within = [.. ofProblem.Select(axis => sweep.Axes[axis].Name)];
+        SweepGroup[][] orders = [.. groups.GroupBy(group => group.NameBy(sweep.Axes, ofProblem)).Select(BestFirst)];
         Order = [.. orders.SelectMany(order => order)];
         Leaders = [.. orders.SelectMany(order => order.Where(group => group == order[0] || IsWithinNoise(group, order[0])))];
 
@@ -39,13 +42,13 @@ internal sealed class Ranking
             ];
     }
 
-    /// <summary>The axes that change the data. Only combinations with the same values there are compared.</summary>
+    /// <summary>The axes that change the problem. Only combinations with the same values there are compared.</summary>
     public IReadOnlyList<string> Within { get; }
 
-    /// <summary>All combinations, the best first among those with the same data.</summary>
+    /// <summary>All combinations, the best first among those of the same problem.</summary>
     public IReadOnlyList<SweepGroup> Order { get; }
 
-    /// <summary>The first combination on the same data, and those that the seeds cannot tell from it.</summary>
+    /// <summary>The first combination of each problem, and those that the seeds cannot tell from it.</summary>
     public IReadOnlyList<SweepGroup> Leaders { get; }
 
     /// <summary>What decides the order, such as "exchanges to the target".</summary>
@@ -54,8 +57,7 @@ internal sealed class Ranking
     /// <summary>Null where there is nothing to compare, or the combinations have different measures.</summary>
     public static Ranking? Of(Sweep sweep, IReadOnlyList<SweepGroup> groups, Quantity effort)
     {
-        bool hasRivals = groups.DistinctBy(group => group.NameBy(sweep.Axes, AxesOfData(sweep))).Count() < groups.Count;
-        if (!hasRivals || groups.Select(group => group.Measure).OfType<Column>().Distinct().ToArray() is not [var measure])
+        if (groups.Count < 2 || groups.Select(group => group.Measure).OfType<Column>().Distinct().ToArray() is not [var measure])
             return null;
         return groups.Any(group => group.Reached > 0 || double.IsFinite(group.Final.Center)) ? new(sweep, groups, measure, effort) : null;
     }
@@ -73,13 +75,21 @@ internal sealed class Ranking
         return $"{value} {_effort.Title} to {_measure.Title} {Display.Number(group.Target)}{share}";
     }
 
-    private static int[] AxesOfData(Sweep sweep) =>
-        [
-            .. from axis in sweep.Axes.Index()
-            let changes = axis.Item.Values.SelectMany(value => value.Changes).ToArray()
-            where axis.Item.Values.Count > 1 && changes.Length > 0 && changes.All(change => s_keysOfData.Any(change.IsWithin))
-            select axis.Index,
-        ];
+    /// <summary>The axes whose values are different problems.</summary>
+    public static int[] AxesOfProblem(Sweep sweep)
+    {
+        string[] keys = sweep.Measure is null ? [.. s_keysOfData, .. s_keysOfPenalty] : s_keysOfData;
+        return [.. sweep.Axes.Index().Where(axis => axis.Item.Values.DistinctBy(ProblemOf).Count() > 1).Select(axis => axis.Index)];
+
+        string ProblemOf(AxisValue value) =>
+            string.Join(
+                '\n',
+                from change in value.Changes
+                where change.Key == "problem" || keys.Any(change.IsWithin)
+                orderby change.Key
+                select $"{change.Key}: {change.Value}"
+            );
+    }
 
     /// <summary>Default rates give a poor graph more exchanges in the same time, so last values alone can favour it.</summary>
     private static string UnequalExchanges(IReadOnlyList<SweepGroup> groups)

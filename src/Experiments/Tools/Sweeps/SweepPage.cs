@@ -201,8 +201,9 @@ internal static class SweepPage
     private static string LeftOut(PagePlan plan)
     {
         List<string> parts = [];
-        if (plan.Curves.Count > PagePlan.MostDrawn) parts.Add($"the {(plan.Ranking is null ? "first" : "best")} {PagePlan.MostDrawn} of {plan.Curves.Count} curves");
-        if (plan.Pictures.Count > PagePlan.MostPictures) parts.Add($"the {(plan.Ranking is null ? "first" : "best")} {PagePlan.MostPictures} of {plan.Pictures.Count} combinations");
+        string which = plan.Ranking is { Within: [] } ? "best" : "first";
+        if (plan.Curves.Count > PagePlan.MostDrawn) parts.Add($"the {which} {PagePlan.MostDrawn} of {plan.Curves.Count} curves");
+        if (plan.Pictures.Count > PagePlan.MostPictures) parts.Add($"the {which} {PagePlan.MostPictures} of {plan.Pictures.Count} combinations");
         return parts.Count == 0 ? "" : $" The plots show {string.Join(" and ", parts)}; all are in curves.csv.";
     }
 

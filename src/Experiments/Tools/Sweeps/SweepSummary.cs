@@ -40,7 +40,7 @@ public sealed record SweepSummary
     /// <summary>The combinations, the best first; empty where they cannot be compared.</summary>
     public IReadOnlyList<Rank> Ranking { get; init; } = [];
 
-    /// <summary>The axes that change the data. <see cref="Ranking"/> begins anew for each of their values.</summary>
+    /// <summary>The axes that change the problem. <see cref="Ranking"/> begins anew for each of their values.</summary>
     [System.Text.Json.Serialization.JsonInclude]
     internal IReadOnlyList<string> RankedWithin { get; init; } = [];
 
@@ -62,11 +62,16 @@ public sealed record SweepSummary
     /// <summary>As one JSON object.</summary>
     public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Summary.Options)!).ToJsonString(Summary.Options);
 
+    /// <summary>The problem of a combination. Only those of the same problem compete.</summary>
+    internal string ProblemOf(Rank rank) => string.Join('\n', RankedWithin.Select(axis => rank.Values[axis]));
+
     /// <summary>The best combination, or why there is none, in words; null without a ranking.</summary>
     internal string? Verdict()
     {
+        string axes = string.Join(" and ", RankedWithin);
+        if (RankedWithin.Count > 0 && Ranking.DistinctBy(ProblemOf).Count() == Ranking.Count) return $"none, since each value of {axes} is another problem";
         string[] leaders = [.. Ranking.Where(rank => rank.Leads).Select(rank => string.Join(", ", rank.Values.ExceptBy(RankedWithin, pair => pair.Key).Select(pair => $"{pair.Key} {pair.Value}")))];
-        if (RankedWithin.Count > 0) return $"{(leaders.Distinct().Count() == 1 ? leaders[0] : "no single one")}, for all values of {string.Join(" and ", RankedWithin)}";
+        if (RankedWithin.Count > 0) return $"{(leaders.Distinct().Count() == 1 ? leaders[0] : "no single one")}, for all values of {axes}";
         if (leaders.Length < 2) return Best?.ToString();
         string others = leaders.Length == 2 ? leaders[1] : $"{leaders.Length - 1} others";
         return $"none, since the seeds cannot tell {leaders[0]} from {others}";

@@ -5,7 +5,7 @@ namespace Gossip.Experiments.Sweeps.Page;
 /// <summary>Bytes against simulated time to the target, one point for each combination. The axis with most values names the points, and the others colour them.</summary>
 internal sealed class TradeOff
 {
-    private const int MostPoints = 64, MostColours = PagePlan.MostCurves / 2;
+    private const int MostPoints = 64, MostColours = PagePlan.MostDrawn;
 
     public TradeOff(SweepReport report, PagePlan plan)
     {
