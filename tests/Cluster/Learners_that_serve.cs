@@ -158,7 +158,9 @@ public sealed class Learners_that_serve : IDisposable
         HttpStatusCode[] codes = await Task.WhenAll(Enumerable.Range(0, 24).Select(_ => Send(large, "identity")));
         codes.Except([HttpStatusCode.TooManyRequests]).ShouldBe([HttpStatusCode.OK]);
         File.Delete(_lab["out"]);
+        using StreamReader page = new(await s_http.GetStreamAsync(Address(service, "events"), Never));
         service.Signal(Running.Terminate);
+        (await page.ReadToEndAsync(Never)).TrimEnd().Split('\n')[^1].ShouldContain("\"state\":\"stopped\"");
         service.Code();
         _lab.Summary("out")["rounds"]!.GetValue<long>().ShouldBe(10 + 90_000 * codes.Count(code => code == HttpStatusCode.OK));
 

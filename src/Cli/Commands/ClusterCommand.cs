@@ -72,6 +72,6 @@ internal static class ClusterCommand
             Told = line => board.Note("", line),
             Seen = site.IsOpen ? feed.Take : null,
         };
-        return Execution.Run(experiment, parsed.GetValue(Execution.Out) ?? Path.Combine("runs", experiment.Name), resume: false, parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose), launch, ended: board.End);
+        return Execution.Run(experiment, parsed.GetValue(Execution.Out) ?? Path.Combine("runs", experiment.Name), resume: false, parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose), launch, board: board);
     }
 }

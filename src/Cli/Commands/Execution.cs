@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Gossip.Core;
+using Gossip.Dashboard.Views;
 using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
@@ -38,14 +39,14 @@ internal static class Execution
     /// <summary>What a rate of convergence measures.</summary>
     public const string RateUnit = "(fall of ln error per unit of time)";
 
-    public static int Run(Experiment experiment, string folder, bool resume, bool json, bool verbose, ClusterLaunch? cluster = null, ServedNodes? services = null, Action<Summary>? ended = null)
+    public static int Run(Experiment experiment, string folder, bool resume, bool json, bool verbose, ClusterLaunch? cluster = null, ServedNodes? services = null, DashboardState? board = null)
     {
         using Signals signals = new();
         using ProgressView view = new();
         RunResult result;
         try
         {
-            result = view.Show(experiment.Name, "reading", told => Runner.Run(experiment, new()
+            result = Follow(board, () => view.Show(experiment.Name, "reading", told => Runner.Run(experiment, new()
             {
                 Folder = folder,
                 Resume = resume,
@@ -64,7 +65,7 @@ internal static class Execution
                 },
                 Stop = signals.Token,
                 Late = signals.Late,
-            }, services));
+            }, services)));
         }
         catch (OperationCanceledException) when (File.Exists(new RunFolder(folder)[RunFolder.Checkpoint]))
         {
@@ -75,7 +76,6 @@ internal static class Execution
         {
             throw new RunFailedException($"{failure.Message}; resume with: gossip run --resume {Shown(folder)}");
         }
-        ended?.Invoke(result.Summary);
         Print(experiment, result.Summary, json, verbose);
         return ExitCode.Of(result.Summary);
     }
@@ -88,6 +88,27 @@ internal static class Execution
         if (isSelf) return [Environment.ProcessPath!];
         bool isRuntime = Path.GetFileNameWithoutExtension(Environment.ProcessPath) == "dotnet";
         return [isRuntime ? Environment.ProcessPath! : "dotnet", library];
+    }
+
+    /// <summary>Runs, and says on the page how that has ended.</summary>
+    private static RunResult Follow(DashboardState? board, Func<RunResult> run)
+    {
+        try
+        {
+            RunResult result = run();
+            board?.End(result.Summary);
+            return result;
+        }
+        catch (OperationCanceledException)
+        {
+            board?.End("stopped", "interrupted");
+            throw;
+        }
+        catch (Exception error)
+        {
+            board?.End("failed", error.Message);
+            throw;
+        }
     }
 
     private static void Print(Experiment experiment, Summary summary, bool json, bool verbose)

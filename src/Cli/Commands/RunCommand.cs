@@ -55,7 +55,7 @@ internal static class RunCommand
         if (!experiment.Serves && SiteSettings.All.FirstOrDefault(option => parsed.GetValue(option.Option) is not null) is { } unused)
             throw InputException.At(unused.Option.Name, "a run that serves nothing", "problem.stream.input: http as well; 'gossip dashboard' shows other runs");
         using ServicePage? page = experiment is { Serves: true, Graph.Specs.Count: 0 } ? new(experiment, SiteSettings.OrDefault(parsed)) : null;
-        return Execution.Run(experiment, resume ?? output ?? Path.Combine("runs", experiment.Name), resume is not null, parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose), services: page?.Services);
+        return Execution.Run(experiment, resume ?? output ?? Path.Combine("runs", experiment.Name), resume is not null, parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose), services: page?.Services, board: page?.Board);
     }
 
     private static string[] ThreadsAsChange(string? threads) => Options.Threads(threads) is { } count ? [$"runtime.threads={count}"] : [];

@@ -12,7 +12,6 @@ namespace Gossip.Cli.Commands;
 internal sealed class ServicePage : IDisposable
 {
     private readonly Experiment _experiment;
-    private readonly DashboardState _board = new();
     private readonly Health _health = new();
     private readonly Telemetry _telemetry;
     private readonly ServiceRoom _routes;
@@ -29,10 +28,12 @@ internal sealed class ServicePage : IDisposable
         _health.Trust();
         (_telemetry, _routes) = (new(experiment.Name), new(Services));
         ExportRoom download = new() { Services = Services };
-        _host = TemporaryPageHost.Start(options, [_routes, new PageRoom(_board), new HealthRoom(_health), _telemetry, download]);
-        _board.Begin(["round", "loss", "recent_loss"]);
+        _host = TemporaryPageHost.Start(options, [_routes, new PageRoom(Board), new HealthRoom(_health), _telemetry, download]);
+        Board.Begin(["round", "loss", "recent_loss"]);
         _looks = new(_ => Show(), null, TimeSpan.Zero, TimeSpan.FromSeconds(1));
     }
+
+    public DashboardState Board { get; } = new();
 
     public ServedNodes Services { get; } = new();
 
@@ -47,7 +48,7 @@ internal sealed class ServicePage : IDisposable
 
     private void Show()
     {
-        _board.Show(
+        Board.Show(
             new()
             {
                 Title = _experiment.Name,
@@ -58,7 +59,7 @@ internal sealed class ServicePage : IDisposable
             }
         );
         if (Services.All is [{ Figures: var now }] && Interlocked.Exchange(ref _shownRows, now.Rows) != now.Rows)
-            _board.Add([
+            Board.Add([
                 [now.Rows, now.MeanLoss, now.RecentLoss],
             ]);
     }

@@ -263,6 +263,6 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
         bool isThere = _there.Contains(report.Name);
         return new(report.Name, report.ProcessId.ToString(CultureInfo.InvariantCulture), isThere, NodeList.Text(report.Nodes.Select(n => n.Node)),
             report.Epoch == 0 ? "none" : report.Epoch.ToString("x16", CultureInfo.InvariantCulture)[..8], Display.Number(report.Time), $"{Display.Number(report.Unit * 1e3)} ms",
-            Display.Number(report.Margin), Display.Count(report.BytesSent), isThere ? report.Paused : "does not answer");
+            report.Margin == 1 ? "" : Display.Number(report.Margin), Display.Count(report.BytesSent), isThere ? report.Paused : "does not answer");
     }
 }

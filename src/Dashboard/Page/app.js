@@ -106,7 +106,7 @@ function show() {
   by('processes-section').hidden = p.processes.length === 0;
   keep(by('processes'), p.processes, q => q.name, () => row(['th', 'td', 'td', 'td', 'n', 'n', 'n', 'n', 'w']), (e, q) => {
     e.className = q.isThere ? '' : 'gone';
-    fill(e, 0, [q.name, q.number, q.nodes, q.epoch, q.time, q.unit, q.margin === '1' ? '' : q.margin, q.sent, q.words]);
+    fill(e, 0, [q.name, q.number, q.nodes, q.epoch, q.time, q.unit, q.margin, q.sent, q.words]);
   });
   hideEmpty(by('processes').parentElement);
   by('edges-section').hidden = p.edges.length === 0;
