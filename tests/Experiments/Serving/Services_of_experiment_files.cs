@@ -116,16 +116,16 @@ public sealed class Services_of_experiment_files
     public void Export_a_model_that_tells_the_same_spellings_apart_in_files_and_as_a_start(bool keepsSpelling)
     {
         const string Stream = "loss: logistic, labels: [no, si\u0301]";
-        string[] texts = ["cr\u00e8me a", "cre\u0300me a", "cr\u00e8me\u00a0a", "cr\u00e8me \uff41"];
+        string[] texts = ["cr\u00e8me a", "cre\u0300me a", "cr\u00e8me\u00a0a", "cr\u00e8me \uff41", " cr\u00e8me a "];
         string[] rows = [.. texts.Select(text => $$"""{"x": {"{{Name}}": "{{text}}"}""")];
         using SimulatedService run = Replicas(1, Stream);
         run[0].Reader.KeepsSpelling = keepsSpelling;
         run.Request(0, isLabelled: true, rows.Select((row, k) => row + (k % 2 == 0 ? """, "y": "no"}""" : """, "y": "si\u0301"}""")));
         run.Run(3);
         double[] served = Served(0);
-        served.Distinct().Count().ShouldBe(keepsSpelling ? 4 : 3);
+        served.Distinct().Count().ShouldBe(keepsSpelling ? 5 : 4);
 
-        Scored(run, texts).ShouldBe(served, 1e-12);
+        Scored(run, [.. texts.Select(text => $"\"{text}\"")]).ShouldBe(served, 1e-12);
         run.Kill(0);
         run.Start(1, FileOf(Stream, $"start: {{ from: '{Path.Combine(run.Disk(0), "model.json")}' }}"));
         Served(1).ShouldBe(served, 1e-12);

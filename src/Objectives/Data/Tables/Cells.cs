@@ -270,7 +270,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         Put(index < _gapWords.Count ? GapWords.Gap(index) : double.NaN);
     }
 
-    private ReadOnlySpan<char> Unified(ReadOnlySpan<char> text) => options.KeepsSpelling ? text.Trim() : SameText.Normalise(text);
+    private ReadOnlySpan<char> Unified(ReadOnlySpan<char> text) => options.KeepsSpelling ? text : SameText.Normalise(text);
 
     /// <summary>Finds another spelling of the same truth value among the texts of a column.</summary>
     private bool TryFindTruth(Dictionary<string, int> texts, ReadOnlySpan<char> text, out int number)

@@ -85,7 +85,7 @@ public sealed record ColumnOptions
     /// <summary>Whether a target of two classes may be the share of the positive one.</summary>
     internal bool AdmitsProportions { get; init; }
 
-    /// <summary>Whether texts and names lose only their outer blanks, as a model needs that hashes them.</summary>
+    /// <summary>Whether texts and names stay as they are written, as a model needs that hashes them.</summary>
     internal bool KeepsSpelling { get; init; }
 
     /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>
