@@ -10,8 +10,11 @@ public static class InputFile
 {
     private const int LongestLine = 500_000_000, LongestLiveLine = 16_000_000;
 
-    /// <summary>What to do about a file or a folder that this user may not read. The kubelet sets the variable in every pod.</summary>
-    internal static string CureOfAccess => Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is null
+    /// <summary>Whether this process runs on Kubernetes. The kubelet sets the variable in every pod.</summary>
+    internal static bool IsInPod => Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is not null;
+
+    /// <summary>What to do about a file or a folder that this user may not read.</summary>
+    internal static string CureOfAccess => !IsInPod
         ? "give this user the right to read it"
         : "give the pods its group in podSecurityContext.supplementalGroups, or its owner in podSecurityContext.runAsUser";
 

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Launch;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Nodes.Live;
 
@@ -225,6 +226,24 @@ public sealed class No_machine_stops_the_run
         fleet.ErrorFrom(fleet.OptimumOf(others), others).ShouldBeLessThan(trainsOn ? 1e-12 : 1e-3, world.Story);
     }
 
+    [Fact]
+    public async Task A_launcher_gives_up_on_a_gradient_that_outlasts_its_timeout_and_the_wait_for_its_node()
+    {
+        const string Keys = Ring + "cluster: { min-time-scale: 0.05, wait-for-return: 10 }";
+        using World world = new();
+        Fleet fleet = new(world, Keys, processes: 4, isLaunched: true, problem: "timeout: 20");
+        Experiment experiment = Experiment.Parse("problem: { loss: process, command: given, timeout: 20 }\n" + Keys, "fleet.yaml");
+        await fleet.Trains();
+        Launcher launcher = await Launcher.Of(world, end: 1e6);
+
+        fleet.Hang(node: 2, seconds: 1e6);
+
+        await launcher.Follow(seconds: 29);
+        launcher.NeverReturning(experiment).ShouldBeEmpty();
+        await launcher.Follow(seconds: 8);
+        launcher.NeverReturning(experiment).ShouldBe([2], world.Story);
+    }
+
     [Theory, InlineData("kill", 1.5), InlineData("freeze", 5)]
     public Task Learners_go_on_within_seconds_and_agree_again_after_the_return(string accident, double stall) =>
         World.Each(5, async world =>
@@ -350,6 +369,7 @@ public sealed class No_machine_stops_the_run
     private sealed class Launcher(World world, ClusterClient client, double end)
     {
         private readonly RunClock _clock = new(end);
+        private ProcessReport[] _reports = [];
 
         public RunCounters Counters { get; } = new();
 
@@ -365,6 +385,9 @@ public sealed class No_machine_stops_the_run
                 end
             );
 
+        public int[] NeverReturning(Experiment experiment) =>
+            AbsenceRules.NeverReturning(experiment, _reports, client.Platform.GetUtcNow());
+
         public async Task Follow(double seconds)
         {
             for (double until = world.Now + seconds; world.Now < until; await world.Run(0.2))
@@ -374,10 +397,10 @@ public sealed class No_machine_stops_the_run
                     .Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
                 ProcessReport[] answers = [.. (await world.Await(Task.WhenAll(asked))).OfType<ProcessReport>()];
                 Action<IReadOnlyList<ProcessReport>> count = _clock.Take(answers, Counters.Time) ? Counters.Take : Counters.Skip;
-                ProcessReport[] reports = [.. answers.Select(_clock.InRunTime)];
-                count(reports);
+                _reports = [.. answers.Select(_clock.InRunTime)];
+                count(_reports);
                 client.News = new(_clock.Uncounted, Lost);
-                Times = [.. reports.SelectMany(report => report.Nodes).Select(node => node.Time)];
+                Times = [.. _reports.SelectMany(report => report.Nodes).Select(node => node.Time)];
             }
         }
     }

@@ -35,7 +35,7 @@ public sealed class Programs_on_a_cluster : IDisposable
         // This file keeps the loss above its goal, so that the run cannot end while p2 is still leaving.
         _lab.Write("hold", "");
         Running run = _lab.Start("cluster", "served.yaml", "--processes", "4", "--out", "out");
-        run.Tells("^p2: process [0-9]+ ended with code 1; its nodes 2 are lost$");
+        run.Tells("^p2: process [0-9]+ ended with code 1; its node 2 is lost$");
         File.Delete(_lab["hold"]);
         run.Code().ShouldBe(0, run.Said);
         run.Tells("^p2: node 2: out of memory$");

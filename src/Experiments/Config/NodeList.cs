@@ -42,6 +42,9 @@ public static class NodeList
         return string.Join(',', parts);
     }
 
+    /// <summary>The same with its noun: <c>node 2</c>, or <c>nodes 0-3,7</c>.</summary>
+    internal static string Named(IReadOnlyCollection<int> nodes, string noun = "node") => $"{noun}{(nodes.Count == 1 ? "" : "s")} {Text(nodes)}";
+
     private static string Number(int node) => node.ToString(CultureInfo.InvariantCulture);
 
     private static bool TryRead(string text, out int node) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out node);

@@ -6,7 +6,6 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -37,7 +36,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private (string Members, bool AwaitsOthers) _told = ("", false);
     private string _why = "";
     private Measurement? _reading;
-    private Row? _shown;
+    private (Row Point, double Speed)? _shown;
     private Shortfall _shortfall = Shortfall.None;
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
     private Action<Row> _record = _ => { };
@@ -144,7 +143,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         IEnumerable<int> heard = reports.SelectMany(report => report.Nodes).Select(node => node.Node);
         int[] silent = [.. _reading?.Members.Except(_shortfall.Lost).Except(heard) ?? []];
         if (IsOnGraph && reports.Count > 0 && silent.Length > 0)
-            yield return $"the model lacks the final vectors of nodes {NodeList.Text(silent)}: their processes did not answer";
+            yield return $"the model lacks the final vectors of {NodeList.Named(silent)}: no answer came";
     }
 
     private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients, setup.ExpectedGradients(_counters.Time, _reading.Members.Intersect(living)));
@@ -189,8 +188,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     /// <summary>Who was missing at the end, in words; empty where nobody was.</summary>
     private string Missing()
     {
-        (int[] absent, string node) = (Absent(), setup.Words.Node);
-        return absent.Length == 0 ? "" : $"without {(absent.Length == 1 ? node : node + "s")} {NodeList.Text(absent)}{(setup.KnowsOptimum ? $": {NumberFormat.Number(_reading!.State.ErrorOfAll)} from the optimum of all {setup.Nodes}" : "")}";
+        int[] absent = Absent();
+        return absent.Length == 0 ? "" : $"without {NodeList.Named(absent, setup.Words.Node)}{(setup.KnowsOptimum ? $": {NumberFormat.Number(_reading!.State.ErrorOfAll)} from the optimum of all {setup.Nodes}" : "")}";
     }
 
     /// <summary>What the reader should know, a sentence each.</summary>
@@ -199,7 +198,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         int[] absent = Absent();
         yield return $"the run was in real time: {meter.Cautions.RealTime}";
         if (supervisor.FirstEnd is not null) yield return $"{supervisor.Deaths} {(supervisor.Deaths == 1 ? "process" : "processes")} died, {supervisor.Left} left and {supervisor.Restarts} {(supervisor.Restarts == 1 ? "was" : "were")} restarted{meter.Cautions.Deaths}";
-        if (absent.Length > 0) yield return $"at the end {setup.Words.Node}s {NodeList.Text(absent)} were missing: {meter.Cautions.Absence}";
+        if (absent.Length > 0) yield return $"at the end {NodeList.Named(absent, setup.Words.Node)} {(absent.Length == 1 ? "was" : "were")} missing: {meter.Cautions.Absence}";
         if (_excluded.Count > 0) yield return $"excluded during the run: {NodeList.Text(_excluded)}";
         foreach (string doubt in meter.Doubts) yield return doubt;
     }
@@ -336,20 +335,13 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         if (!supervisor.HasHope && reports.Length == 0) return "all processes have ended";
         if (supervisor.HasHope && TooFew(supervisor.Expected.Count()) is { } few) return few;
-        if (NeverReturning(reports) is [_, ..] hung) return $"waited in vain for nodes {NodeList.Text(hung)}, whose gradients hang (see problem.timeout)";
+        if (AbsenceRules.NeverReturning(_experiment, reports, client.Platform.GetUtcNow() - Patience) is [_, ..] hung)
+            return $"waited in vain for a gradient of {NodeList.Named(hung)} (see problem.timeout)";
         if (_counters.Time > _movedTo || IsAnyAway || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, client.Platform.GetTimestamp());
         TimeSpan patience = Patience + 5 * ClusterClient.TimeFor(setup.Dimension);
         if (client.Platform.GetElapsedTime(_movedAt) < patience) return null;
         string paused = reports.Select(r => r.Paused).Concat(reports.Select(r => r.Trouble)).FirstOrDefault(p => p.Length > 0) ?? (reports.Length == 0 ? "no process answers" : "the run has not started");
         return $"no progress for {patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
-    }
-
-    /// <summary>The nodes that are still away although any gradient should have ended. Nobody gives them up, since their processes live.</summary>
-    private int[] NeverReturning(ProcessReport[] reports)
-    {
-        double wait = _experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn;
-        double earliest = client.Platform.GetUtcNow().ToUnixTimeSeconds() - wait - _experiment.Problem.GradientTimeout - Patience.TotalSeconds;
-        return [.. reports.SelectMany(report => report.Away).Where(away => away.Value < earliest).Select(away => away.Key).Distinct().Order()];
     }
 
     private void Tell(Measurement reading)
@@ -370,9 +362,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 });
             _told = (members, awaitsOthers);
         }
-        Row shown = _shown = IsAnyAway ? _shown ?? _points[^1] : reading.Point;
+        _shown = IsAnyAway ? _shown ?? (_points[^1], EventsPerSecond) : (reading.Point, EventsPerSecond);
+        (Row shown, double speed) = _shown.Value;
         ClusterState state = IsAnyAway ? reading.State with { ErrorOfAll = double.NaN } : reading.State;
-        options.Progress?.Invoke(new(setup.Words, shown.Time, shown[setup.Words.Measured], EventsPerSecond, null, state));
+        options.Progress?.Invoke(new(setup.Words, shown.Time, shown[setup.Words.Measured], speed, null, state));
     }
 }
 

@@ -77,7 +77,7 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
             {
                 CountEnd(supervised, process);
                 supervised.ShortLives = Stopwatch.GetElapsedTime(process.Began).TotalSeconds < 10 ? supervised.ShortLives + 1 : 0;
-                launch.Told($"{supervised.Name}: process {process.Id} {Cause(process)}; its nodes {NodeList.Text(supervised.Nodes)} {(WillReturn(supervised) ? "will be back" : "are lost")}");
+                launch.Told($"{supervised.Name}: process {process.Id} {Cause(process)}; its {NodeList.Named(supervised.Nodes)} {(WillReturn(supervised) ? "will be back" : supervised.Nodes.Count == 1 ? "is lost" : "are lost")}");
             }
             if (!WillReturn(supervised)) continue;
             process.Dispose();
@@ -123,7 +123,7 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         if (HasLeft(process)) Left++;
         else Deaths++;
         _dead.Add(process.Id);
-        FirstEnd ??= $"{supervised.Name} (process {process.Id}) {Cause(process)}, with nodes {NodeList.Text(supervised.Nodes)}";
+        FirstEnd ??= $"{supervised.Name} (process {process.Id}) {Cause(process)}, with {NodeList.Named(supervised.Nodes)}";
     }
 
     private void Begin(SupervisedProcess supervised)
@@ -135,7 +135,7 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         string[] verbose = launch.IsVerbose ? ["--verbose"] : [];
         supervised.Process = new(supervised.Name, [.. launch.Command, .. supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)]), .. verbose], variables, Tell);
         supervised.IsMourned = false;
-        launch.Told($"{supervised.Name}: process {supervised.Process.Id} with {(supervised.Nodes.Count == 1 ? "node" : "nodes")} {NodeList.Text(supervised.Nodes)}{(Restarts > 0 ? ", again" : "")}");
+        launch.Told($"{supervised.Name}: process {supervised.Process.Id} with {NodeList.Named(supervised.Nodes)}{(Restarts > 0 ? ", again" : "")}");
     }
 
     /// <summary>What processes say of each other while all leave is of no use to anybody.</summary>

@@ -10,9 +10,6 @@ namespace Gossip.Experiments.Cluster.Members;
 /// </summary>
 internal sealed class MemberCheckpoints
 {
-    /// <summary>The folder may be the user's own, and a pod has no shell, so nobody is told to remove anything.</summary>
-    public const string Anew = "another folder for --out and --checkpoint starts a new run, and so does another name of the Helm release";
-
     private const string Mark = "gossip identity 1";
 
     private static readonly TimeSpan s_turnPatience = TimeSpan.FromMinutes(1);
@@ -29,6 +26,10 @@ internal sealed class MemberCheckpoints
         Folder = invitation is null ? root : FolderOf(root, invitation);
         _isUnused = IsInvited && !AgreementFile.Exists(OwnState);
     }
+
+    /// <summary>The folder may be the user's own, and a pod has no shell, so nobody is told to remove anything.</summary>
+    public static string Anew =>
+        $"another folder for --out and --checkpoint starts a new run{(InputFile.IsInPod ? ", and so does another name of the Helm release" : "")}";
 
     public string Folder { get; }
 

@@ -11,7 +11,7 @@ namespace Gossip.Experiments.Cluster.Members;
 /// <param name="checkpoints">The folder.</param>
 internal sealed class SecondStart(MemberCheckpoints checkpoints)
 {
-    public const string Cure = $"undo the change to continue; {MemberCheckpoints.Anew}";
+    private static string Cure => $"undo the change to continue; {MemberCheckpoints.Anew}";
 
     public StoredRun Found { get; } = checkpoints.Read();
 

@@ -72,7 +72,7 @@ public static class ClusterExport
         int[] present = [.. reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Select(n => n.Node)];
         int[] missing = [.. Enumerable.Range(0, status.Nodes).Except(status.Excluded).Except(present)];
         if (present.Length > 0 && missing.Length > 0 && Holder(reports) is null)
-            throw new Core.RunFailedException($"the model would lack nodes {Processes.NodeList.Text(missing)}; {CureOfGaps}");
+            throw new Core.RunFailedException($"the model would lack {Processes.NodeList.Named(missing)}; {CureOfGaps}");
     }
 
     private static async Task Fetch(ClusterInspector visit, ProcessReport process, double[] model, double? epsilon, RunFolder folder, CancellationToken stop)

@@ -131,8 +131,8 @@ public sealed class ClusterInspector : IAsyncDisposable
         IReadOnlyList<ProcessReport> reports = await Ask(Detail.Counts, stop).ConfigureAwait(false);
         if (reports.Any(r => r.Server is not null)) throw InputException.At("the cluster", "a run with a server", "nodes that gossip on a graph: only they have links");
         int all = reports.Select(r => r.AllNodes).DefaultIfEmpty().Max();
-        string missing = NodeList.Text(Enumerable.Range(0, all).Except(reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Select(n => n.Node)));
-        if (missing.Length > 0) throw InputException.At("the cluster", $"that nodes {missing} do not take part", $"all {all} nodes: links are designed for all ('gossip status' says more)");
+        int[] missing = [.. Enumerable.Range(0, all).Except(reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Select(n => n.Node))];
+        if (missing.Length > 0) throw InputException.At("the cluster", $"that {NodeList.Named(missing)} {(missing.Length == 1 ? "does" : "do")} not take part", $"all {all} nodes: links are designed for all ('gossip status' says more)");
         return MeasuredLinks.Of(reports) ?? throw InputException.At("the cluster", "too few measured gradients and exchanges", "a run that has made progress with its present members; try again later");
     }
 

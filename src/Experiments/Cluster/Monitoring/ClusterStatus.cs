@@ -184,7 +184,9 @@ public sealed record ClusterStatus
     public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Options)!).ToJsonString(Options);
 
     /// <summary>The nodes that no process spoke of, as 0-3,7.</summary>
-    public string Unseen => Gossip.Experiments.Processes.NodeList.Text(Enumerable.Range(0, Nodes).Except(Excluded).Except(NodeList.Select(n => n.Node)));
+    public string Unseen => Gossip.Experiments.Processes.NodeList.Text(UnseenNodes);
+
+    private int[] UnseenNodes => [.. Enumerable.Range(0, Nodes).Except(Excluded).Except(NodeList.Select(n => n.Node))];
 
     private IEnumerable<string> Faults(IReadOnlyList<ProcessReport> reports, bool moves)
     {
@@ -199,7 +201,7 @@ public sealed record ClusterStatus
             if (report.Trouble.Length > 0) yield return $"{report.Name}: {report.Trouble}";
         }
         if (Members + Excluded.Length < Nodes) yield return $"{Members} of {Nodes} nodes take part";
-        if (Unseen is { Length: > 0 } unseen) yield return $"the state of nodes {unseen} is unknown";
+        if (UnseenNodes is [_, ..] unseen) yield return $"the state of {Gossip.Experiments.Processes.NodeList.Named(unseen)} is unknown";
         if (Members > 0 && !moves && !IsOfPeers) yield return NoProgress;
         if (Margin < SafeMargin) yield return $"outside the safe region: the unit of time is {NumberFormat.Number(Margin)} times the recommended one";
         foreach (EdgeStatus edge in Edges.Where(e => e.IsShort))

@@ -1,3 +1,6 @@
+using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Live;
+
 namespace Gossip.Experiments.Cluster.Node;
 
 /// <summary>What the nodes of an experiment may do while one of them is away.</summary>
@@ -16,4 +19,15 @@ internal static class AbsenceRules
         MaySetAside(experiment)
         && experiment is { StepSchedule: null, Distrust: null, Profile: { IsOnGraph: true, TakesGradients: true } profile }
         && (profile.KeepsPullOfAbsent || experiment.Stop is { Time: null, Goals: null });
+
+    /// <summary>The nodes that are still away although any gradient should have ended by a date. Nobody gives them up, since their processes live.</summary>
+    public static int[] NeverReturning(Experiment experiment, IEnumerable<ProcessReport> reports, DateTimeOffset date)
+    {
+        double wait = experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn;
+        double earliest = date.ToUnixTimeSeconds() - wait - experiment.Problem.GradientTimeout;
+        return
+        [
+            .. reports.SelectMany(report => report.Away).Where(away => away.Value < earliest).Select(away => away.Key).Distinct().Order(),
+        ];
+    }
 }

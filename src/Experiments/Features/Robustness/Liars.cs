@@ -48,7 +48,7 @@ internal static class Liars
         }
         if (experiment is { Runtime.IsReal: true, Cluster.Screening: { Longest: null } }) yield return "screening misses a node that lies from its first vector on; cluster.screening.longest finds it";
         if (experiment.Nodes.Attack is not { } attack) yield break;
-        yield return $"attack '{Catalogue.NameOf(attack)}' by {(attack.Nodes.Count == 1 ? "node" : "nodes")} {NodeList.Text(attack.Nodes)}: errors, losses and the model refer to the honest nodes";
+        yield return $"attack '{Catalogue.NameOf(attack)}' by {NodeList.Named(attack.Nodes)}: errors, losses and the model refer to the honest nodes";
         if (graph is not null && experiment.Exchange.Radius is not null
             && Honest(experiment, graph.Nodes).Where(i => 2 * attack.Nodes.Count(liar => graph.IndexOf(i, liar) >= 0) >= graph.Degree(i)).ToArray() is [_, ..] outvoted)
             yield return $"no honest majority among the neighbours of {NodeList.Text(outvoted)}: clipping may not protect them";
