@@ -260,6 +260,7 @@ public sealed class Fits_of_pooled_rows : IDisposable
 
     [Theory]
     [InlineData("method=dadao", "the model is far from the optimum, with error")]
+    [InlineData("method={ name: dadao, falling-mu: true }", "the model is far from the optimum")]
     [InlineData("method=dgd;record.optimum=never;method.step-size=1e-4;clients.weights=samples", "whose loss is lower by at least")]
     [InlineData("method=dgd;method.step-size=1e-4;clients=null", "this method has a bias")]
     public void Are_named_by_a_run_that_ends_far_from_its_optimum(string method, string advice)

@@ -12,6 +12,7 @@ public sealed class Measured_rate
         // a rise at first, then the fall, then a floor: the rate is that of the fall
         Row[] points = [.. Enumerable.Range(0, 600).Select(t => At(t, 1e-8 + Math.Exp(-0.07 * t) * (t < 50 ? t + 1 : 50)))];
         Slope.Of(points)!.Value.ShouldBe(0.07, 1e-3);
+        Slope.Of([.. Enumerable.Range(0, 4000).Select(k => At(10 * k, 1e-23 + Math.Exp(-0.7 * k)))])!.Value.ShouldBe(0.07, 1e-3);
     }
 
     [Fact]

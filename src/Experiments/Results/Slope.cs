@@ -5,6 +5,9 @@ namespace Gossip.Experiments.Running;
 /// <summary>How fast the error really fell.</summary>
 internal static class Slope
 {
+    /// <summary>A run whose error gets below this has converged, however long it goes on.</summary>
+    private const double Rounding = 1e-16;
+
     /// <summary>
     /// −d ln(error)/dt by least squares, from a third of the way to the floor, where the error first comes within ten
     /// times its least value (to the end where it still falls); null where that is too short to say.
@@ -19,7 +22,7 @@ internal static class Slope
             if (Error(p) > 0) least = Math.Min(least, Error(p));
         int end = 0;
         while (end < points.Count && !(Error(points[end]) <= 10 * least)) end++;
-        double until = Math.Max(end < points.Count ? points[end].Time : 0, points[^1].Time / 10);
+        double until = Math.Max(end < points.Count ? points[end].Time : 0, least < Rounding ? 0 : points[^1].Time / 10);
         double n = 0, t = 0, y = 0, tt = 0, ty = 0;
         foreach (Row p in points)
         {

@@ -214,7 +214,8 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     {
         double time = _agenda.End - run.Time;
         if (_experiment.Stop.Error is { } target && Slope.Of(Points) is { } rate and > 0) time = Math.Min(time, Math.Log(Points[^1]["relative_squared_distance"] / target) / rate);
-        double? remaining = run.Time > 0 && Seconds > 0 && double.IsFinite(time) ? Math.Max(0, time * Seconds / run.Time) : null;
+        // the first steps are slow, since their code is being compiled
+        double? remaining = run.Time >= 1 && Seconds >= 1 && double.IsFinite(time) ? Math.Max(0, time * Seconds / run.Time) : null;
         return new(setup.Words, run.Time, Points[^1][setup.Words.Measured], EventsPerSecond, remaining);
     }
 

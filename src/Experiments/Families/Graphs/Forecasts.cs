@@ -43,7 +43,8 @@ public static class Forecasts
     /// <summary>The time in which the error falls to a share of its start: by the forecast, or else by DADAO's rate, which is about √(μ/L)/5 in runs, or up to three times that with long steps. NaN for a method with a bias, which may never get there.</summary>
     internal static double TimeToError(GossipSetup setup, double error)
     {
-        if (setup.Options.Is(Traits.Biased)) return double.NaN;
+        // the rate says nothing of the stages of a falling μ, which take the first steps much faster
+        if (setup.Options.Is(Traits.Biased) || setup.Options is Dadao { FallingMu: true }) return double.NaN;
         double ofDadao = setup is { Options: Dadao, Problem: { Mu: > 0, OfRows: not null } problem } ? Math.Sqrt(problem.Mu / problem.L) / 5 : double.NaN;
         if (setup.Options is Dadao { HasLongSteps: true } dadao) ofDadao *= dadao.IsTuned ? 3 : 2.5;
         return Math.Log(1 / error) / (setup.Forecast is { Converges: true } forecast ? forecast.Rates.Rate : ofDadao);
