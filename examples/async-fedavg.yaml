@@ -8,7 +8,11 @@ problem:
   split: { kind: dirichlet, alpha: 0.5 }
   standardise: true
   bias: true
-clients: { count: 20, round-times: F80, distribution: exponential }   # client 0 is five times as slow as client 19
+clients:
+  count: 20
+  weights: samples                # every row counts alike
+  round-times: F80                # client 0 is five times as slow as client 19
+  distribution: exponential
 method:
   name: async-fedavg
   combine: latest-models          # an update replaces its client's share of the model; `differences` is the paper's rule
