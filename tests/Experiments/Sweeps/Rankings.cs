@@ -45,6 +45,8 @@ public sealed class Rankings : IDisposable
     /// <summary>A larger penalty is an easier problem, and the complete graph needs fewer exchanges than a barbell on each.</summary>
     [Theory]
     [InlineData("sweep: { problem.l2: [0.1, 10], GRAPHS }", "problem.l2")]
+    [InlineData("sweep: { problem.l2: [0.1, 10], GRAPHS }\nmeasure: error", "problem.l2")]
+    [InlineData("sweep: { problem.regulariser.l1: [0.001, 0.01], GRAPHS }", "problem.regulariser.l1")]
     [InlineData("sweep: { GRAPHS }\nvariants: { case: { hard: { problem.l2: 0.1, stop.time: 9000 }, easy: { problem.l2: 10 } } }", "case")]
     public void Begin_anew_for_each_problem(string keys, string axis)
     {
@@ -63,7 +65,7 @@ public sealed class Rankings : IDisposable
         string sweep = $"experiment: {SomeSweep.Experiment}\nsweep: {{ problem.l2: [10, 0.1] }}\n";
 
         SweepSummary apart = SomeSweep.Run(SomeSweep.Of(sweep), _temp["apart"]);
-        SweepSummary measured = SomeSweep.Run(SomeSweep.Of(sweep + "measure: loss"), _temp["measured"]);
+        SweepSummary measured = SomeSweep.Run(SomeSweep.Of(sweep + "measure: r2"), _temp["measured"]);
 
         apart.Ranking.Select(rank => rank.Values["problem.l2"]).ShouldBe(["10", "0.1"]);
         apart.Verdict().ShouldBe("none, since each value of problem.l2 is another problem");

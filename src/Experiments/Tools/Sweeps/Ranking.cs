@@ -14,7 +14,7 @@ internal sealed class Ranking
     /// <summary>The keys that say what is to be learned.</summary>
     private static readonly string[] s_keysOfData = ["problem.data", "problem.target", "problem.loss", "problem.split", "problem.stream"];
 
-    /// <summary>The keys that move the optimum. Only a measure that the sweep names, such as a test loss, can compare their values.</summary>
+    /// <summary>The keys that move the optimum. Only a named measure that does not refer to it, such as a test loss, can compare their values.</summary>
     private static readonly string[] s_keysOfPenalty = ["problem.l2", "problem.regulariser", "problem.domain"];
 
     private readonly Column _measure;
@@ -78,7 +78,7 @@ internal sealed class Ranking
     /// <summary>The axes whose values are different problems.</summary>
     public static int[] AxesOfProblem(Sweep sweep)
     {
-        string[] keys = sweep.Measure is null ? [.. s_keysOfData, .. s_keysOfPenalty] : s_keysOfData;
+        string[] keys = sweep.Measure is null or { Kind: MeasureKind.Distance } ? [.. s_keysOfData, .. s_keysOfPenalty] : s_keysOfData;
         return [.. sweep.Axes.Index().Where(axis => axis.Item.Values.DistinctBy(ProblemOf).Count() > 1).Select(axis => axis.Index)];
 
         string ProblemOf(AxisValue value) =>

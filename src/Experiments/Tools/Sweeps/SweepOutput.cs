@@ -30,8 +30,7 @@ internal static class SweepOutput
         else DiskFile.Delete(folder[SweepFolder.Paired]);
         SweepSummary summary = Sum(sweep, rows, groups, paired, folder, threads, seconds);
         SweepReport report = new(sweep, summary, rows, groups, paired, resolved);
-        // weights are different problems: only a measure that was asked for can rank them
-        if ((sweep.Penalties is null || sweep.Measure is not null) && report.Plan.Ranking is { } ranking) report = report with { Summary = summary = Ranked(summary, groups, ranking) };
+        if (report.Plan.Ranking is { } ranking) report = report with { Summary = summary = Ranked(summary, groups, ranking) };
         SweepPage.Write(folder[RunFolder.Report], report);
         SweepFigures.Write(folder, report);
         folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(summary.Folder) }).ToJson()));
