@@ -46,7 +46,7 @@ public sealed class Rankings : IDisposable
     [Theory]
     [InlineData("sweep: { problem.l2: [0.1, 10], GRAPHS }", "problem.l2")]
     [InlineData("sweep: { problem.l2: [0.1, 10], GRAPHS }\nmeasure: error", "problem.l2")]
-    [InlineData("sweep: { problem.regulariser.l1: [0.001, 0.01], GRAPHS }", "problem.regulariser.l1")]
+    [InlineData("sweep: { problem.regulariser.l1: [0.001, 0.01], GRAPHS }\nwarm-start: false", "problem.regulariser.l1")]
     [InlineData("sweep: { GRAPHS }\nvariants: { case: { hard: { problem.l2: 0.1, stop.time: 9000 }, easy: { problem.l2: 10 } } }", "case")]
     public void Begin_anew_for_each_problem(string keys, string axis)
     {
