@@ -12,7 +12,9 @@ public sealed class The_advised_memory(TestCluster cluster)
         using Operator user = new(cluster.Real, "wide");
         user.Files.Write("wide.svm", string.Concat(Enumerable.Range(1, 16).Select(target => $"{target} 1:1 600000:1\n")));
         user.Claim("patients", [user.Files["wide.svm"]]);
-        ShouldSuffice(user, "loss: least-squares, data: /data/wide.svm, l2: 4, mu: 4, l: 10", "ring:8", pods: 1);
+        // Nobody exports this job while it runs. The advice leaves room for that: a copy of the six rows of each node.
+        const long OfExport = 8 * 6 * 600_000L * sizeof(double);
+        ShouldSuffice(user, "loss: least-squares, data: /data/wide.svm, l2: 4, mu: 4, l: 10", "ring:8", pods: 1, spare: OfExport);
     }
 
     [LongFact]
@@ -31,7 +33,7 @@ public sealed class The_advised_memory(TestCluster cluster)
             string.Concat(Enumerable.Range(1, 99).Select(column => $"{row * column % 997 % 10},")) + $"{row % 2}\n";
     }
 
-    private void ShouldSuffice(Operator user, string problem, string graph, int pods)
+    private void ShouldSuffice(Operator user, string problem, string graph, int pods, long spare = 0)
     {
         user.Files.Write("my.yaml", $"problem: {{ {problem} }}\ngraph: {graph}\nmethod: dadao\nstop: {{ time: 10 }}\n");
         user.Run(
@@ -56,7 +58,7 @@ public sealed class The_advised_memory(TestCluster cluster)
             peak = Math.Max(peak, LargestUse(limit));
         end.Result.ShouldBe("Complete", string.Concat(user.Logs("gossip")));
         TestContext.Current.SendDiagnosticMessage($"{graph}: advised {limit >> 20}Mi, peak {peak >> 20}Mi");
-        ((double)limit / peak).ShouldBeInRange(1.1, 1.6);
+        ((double)limit / (peak + spare)).ShouldBeInRange(1.1, 1.6);
     }
 
     /// <summary>The most that a pod with this limit holds now, by the kernel's count, without the cache of files.</summary>
