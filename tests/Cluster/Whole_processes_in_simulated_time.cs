@@ -35,10 +35,43 @@ public sealed class Whole_processes_in_simulated_time : IDisposable
         }
     }
 
+    [Fact]
+    public Task Measure_their_start_and_keep_their_end_although_one_is_lost_as_they_begin() => World.Each(40, async world =>
+        {
+            world.CableOf = (_, _) => new(Delay: 0.05);
+            Process[] all = Start(world, ["stop={ time: 3 }"]);
+            await all[0].Tells("all 8 nodes are here");
+            await world.Run(world.Random.NextDouble());
+
+            await KillAndReturn(world, all, world.Random.Next(1, all.Length));
+
+            all.ShouldAllBe(process => process.Code == 0);
+            // The first columns are the time, the gradients, the exchanges and the consensus distance.
+            File.ReadLines(all[0]["out/metrics.csv"]).ElementAt(1).ShouldStartWith("0,0,0,0,");
+            all[0].Time!.Value.ShouldBeInRange(3 - 1e-9, 3.5 + 1e-9);
+        });
+
+    private static async Task KillAndReturn(World world, Process[] all, int victim)
+    {
+        all[victim].Kill();
+        await world.Run(20 * world.Random.NextDouble());
+        all[victim] = all[victim].StartAgain(options => options with { Seeds = $"{world.AddressOf($"p{(victim + 1) % all.Length}")}" });
+        await world.Codes(all);
+    }
+
     private async Task<Process[]> TrainWithKill(World world, string[] changes)
     {
-        Experiment experiment = Experiment.Read(_lab["lab.yaml"], ["stop={ time: 300 }", .. changes]);
-        Process[] all =
+        Process[] all = Start(world, ["stop={ time: 300 }", .. changes]);
+        int victim = world.Random.Next(all.Length);
+        await world.Until(() => all[victim].Time > 30);
+        await KillAndReturn(world, all, victim);
+        return all;
+    }
+
+    private Process[] Start(World world, string[] changes)
+    {
+        Experiment experiment = _lab.Read(changes);
+        return
         [
             .. Enumerable
                 .Range(0, 4)
@@ -54,12 +87,5 @@ public sealed class Whole_processes_in_simulated_time : IDisposable
                     )
                 ),
         ];
-        int victim = world.Random.Next(all.Length);
-        await world.Until(() => all[victim].Time > 30);
-        all[victim].Kill();
-        await world.Run(20 * world.Random.NextDouble());
-        all[victim] = all[victim].StartAgain(options => options with { Seeds = $"{world.AddressOf($"p{(victim + 1) % all.Length}")}" });
-        await world.Codes(all);
-        return all;
     }
 }

@@ -15,6 +15,9 @@ internal interface IMemberRun : IDisposable
     /// <summary>What all members must agree on beside the experiment, such as the names of the features.</summary>
     IEnumerable<string> MustMatch { get; }
 
+    /// <inheritdoc cref="IMember.HasRunClocks"/>
+    bool HasRunClocks => false;
+
     /// <inheritdoc cref="IMember.Train"/>
     Task<byte[]> Train(SumRound round, Quorum quorum, bool ends);
 

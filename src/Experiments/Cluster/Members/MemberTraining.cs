@@ -53,6 +53,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     public IEnumerable<string> MustMatch =>
         [$"{_model.Dimension}", IdentityParts.Preparation(_model.Features), .. _meter.ProgramMeasures, .. Shapes];
 
+    public bool HasRunClocks { get; private set; }
+
     public Row Start => _record.Columns.Row(("loss", _startLoss));
 
     public IReadOnlyList<Row> Rows => _record.Rows;
@@ -253,6 +255,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (Host is LiveHost)
             Host.Clock.KeepWithin(0, _limit + 0.5);
         Resume();
+        HasRunClocks = true;
         // A process that has just started takes up the others' clock, which step sizes may follow.
         Host.TakeUp(_time + ahead);
         if (end is not null)

@@ -193,7 +193,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             Topic = _asked?.Question.Awaited,
             SettingsHash = self.SettingsHash,
             WantsResult = plan.WantsResult,
-            HasTrained = _hasTrained,
+            HasTrained = self.HasRunClocks,
             IsImpatient = PatienceLeft <= 0,
             Trouble = _trouble,
             Written = _hasWritten ? [.. _written.Append(NameOfSelf(round)).Distinct()] : null,
@@ -263,7 +263,7 @@ internal sealed record MemberStatus(string Name)
     /// <summary>Whether it wants a result, so that the run has to end.</summary>
     public bool WantsResult { get; init; }
 
-    /// <summary>Whether it has trained with the others since its start.</summary>
+    /// <summary>Whether it has let its clocks run with the others since its start.</summary>
     public bool HasTrained { get; init; }
 
     /// <summary>Whether it has waited long enough for those that are missing.</summary>

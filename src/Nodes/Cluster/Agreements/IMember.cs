@@ -11,6 +11,9 @@ internal interface IMember
     /// <summary>A hash of what all members must agree on to train together; null until the member's nodes are ready.</summary>
     string? SettingsHash { get; }
 
+    /// <summary>Whether <see cref="Train"/> has let its clocks run. Until some member's have, the start is not measured and the end is not set.</summary>
+    bool HasRunClocks => false;
+
     /// <summary>Waits; tests supply a simulated clock.</summary>
     Task Delay(double seconds, CancellationToken stop);
 
