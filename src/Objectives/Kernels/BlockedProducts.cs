@@ -24,6 +24,9 @@ internal sealed unsafe class BlockedProducts(AlignedMatrix a, int outputs) : IDi
     /// <summary>The block's predictions, and then its slopes, [C, Block]. The last tile may write beyond the outputs.</summary>
     private readonly double[] _t = ArrayPool<double>.Shared.Rent((outputs + Four) * Block);
 
+    /// <summary>Most runs begin at the origin, where all predictions are zero.</summary>
+    private bool? _isOrigin;
+
     /// <summary>One register of rows.</summary>
     private interface IRegister<TSelf>
         where TSelf : unmanaged, IRegister<TSelf>
@@ -64,8 +67,7 @@ internal sealed unsafe class BlockedProducts(AlignedMatrix a, int outputs) : IDi
         (int count, int p) = (Math.Min(Block, a.Rows - first), a.Columns);
         int padded = (count + RowsOfTile - 1) / RowsOfTile * RowsOfTile;
         _t.AsSpan(0, (outputs + Four) * Block).Clear();
-        // Most runs begin at the origin, where all predictions are zero.
-        if (!x.ContainsAnyExcept(0))
+        if (_isOrigin ??= !x.ContainsAnyExcept(0))
             return;
         double** four = stackalloc double*[Four];
         fixed (
