@@ -109,7 +109,7 @@ public sealed class Models_in_the_units_of_their_files : IDisposable
         using MemoryStream file = new(text.Length);
 
         long before = GC.GetAllocatedBytesForCurrentThread();
-        ModelFile.Write(file, model);
+        ModelFile.Write(file, ModelFile.TreeOf(model));
 
         (GC.GetAllocatedBytesForCurrentThread() - before).ShouldBeLessThan(text.Length);
         file.ToArray().SequenceEqual(text).ShouldBeTrue();

@@ -216,7 +216,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
         x[..network.Dimension].CopyTo(vector);
         constants.CopyTo(vector, network.Dimension);
         Put(Parameters, file => AtomicFile.WriteBytes(file, to => Safetensors.Write(to, [.. network.Parameters, .. buffers.Select(constant => constant.Array)], vector, network.IsSingle), stop));
-        if (features is not null) WriteModelFile(ModelFile.ToJson(features, Parameters));
+        if (features is not null) WriteModelFile(JsonNode.Parse(ModelFile.ToJson(features, Parameters)));
     }
 
     /// <summary>Writes a linear model of rows; nothing if it has diverged.</summary>
@@ -228,11 +228,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     }
 
     /// <summary>Writes a linear model.</summary>
-    internal void WriteModel(TrainedModel model)
-    {
-        if (Completions.Count > 0) WriteModelFile(ModelFile.ToJson(model));
-        else Put(Model, file => AtomicFile.WriteBytes(file, to => ModelFile.Write(to, model), stop));
-    }
+    internal void WriteModel(TrainedModel model) => WriteModelFile(ModelFile.TreeOf(model));
 
     /// <summary>The same folder, whose model.json passes through <paramref name="complete"/> before it is written. Null from there withholds the file.</summary>
     internal RunFolder Completing(Func<JsonNode, JsonNode?> complete) => new(Path, stop) { Completions = [.. Completions, complete] };
@@ -246,11 +242,10 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
 
     private IReadOnlyList<Func<JsonNode, JsonNode?>> Completions { get; init; } = [];
 
-    private void WriteModelFile(string json)
+    private void WriteModelFile(JsonNode? tree)
     {
-        if (Completions.Count == 0) Write(Model, text => text.Write(json));
-        else if (Completions.Aggregate(JsonNode.Parse(json), (model, complete) => model is null ? null : complete(model)) is { } whole)
-            Write(Model, text => text.WriteLine(whole.ToJsonString(Running.Summary.Options)));
+        if (Completions.Aggregate(tree, (model, complete) => model is null ? null : complete(model)) is { } whole)
+            Put(Model, file => AtomicFile.WriteBytes(file, to => ModelFile.Write(to, whole), stop));
     }
 
     /// <summary>Writes one of its files as a whole: nobody ever sees half of it.</summary>

@@ -27,14 +27,15 @@ public static class ModelFile
     /// <summary>The model as one JSON object.</summary>
     public static string ToJson(TrainedModel model) => TreeOf(model).ToJsonString(s_options) + "\n";
 
-    /// <summary>Writes the same text without holding it in memory.</summary>
-    internal static void Write(Stream to, TrainedModel model)
+    /// <summary>Writes the text of a model's tree without holding it in memory.</summary>
+    internal static void Write(Stream to, JsonNode tree)
     {
-        using (Utf8JsonWriter writer = new(to, new() { Indented = true, NewLine = s_options.NewLine, Encoder = s_options.Encoder })) TreeOf(model).WriteTo(writer);
+        using (Utf8JsonWriter writer = new(to, new() { Indented = true, NewLine = s_options.NewLine, Encoder = s_options.Encoder })) tree.WriteTo(writer);
         to.WriteByte((byte)'\n');
     }
 
-    private static JsonObject TreeOf(TrainedModel model)
+    /// <summary>The model as a tree, in which the coefficients are <see cref="NamedNumbers"/>.</summary>
+    internal static JsonObject TreeOf(TrainedModel model)
     {
         FeatureMap features = model.Features;
         string[] names = Unique(features.Columns);

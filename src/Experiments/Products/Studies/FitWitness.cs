@@ -39,8 +39,7 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
         if (!HasModel)
             return;
         TrainedModel model = setup.Parts.Columns.ModelOf(setup.Parts.Loss, result.X);
-        bool isPlain = _facts is { StandardErrors: StandardErrors.None, LacksDataOf: [], Strata: null or [] };
-        (isPlain ? folder : folder.Completing(json => Annotated(json, model))).WriteModel(model);
+        folder.Completing(json => Annotated(json, model)).WriteModel(model);
         if (Descriptives.Count > 0)
             folder.Write(RunFolder.Descriptives, FirstTable());
         if (HasTerm)
@@ -84,10 +83,7 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
 
     private void AddErrors(JsonNode output, FitCoefficient[] estimates)
     {
-        string[] names =
-        [
-            .. output["coefficients"]!.AsObject().Select(each => each.Key).Where(name => name != setup.Experiment.Problem.Offset),
-        ];
+        string[] names = [.. output["coefficients"]!.GetValue<NamedNumbers>().Names.Where(name => name != setup.Experiment.Problem.Offset)];
         if (estimates.Length > names.Length)
             output["intercept_standard_error"] = estimates[0].StandardError;
         IEnumerable<double?> errors = estimates[^names.Length..].Select(each => each.StandardError);
