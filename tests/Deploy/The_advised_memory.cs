@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Gossip.Deploy.Tests;
 
-/// <summary>A job under a limit that the kernel enforces: too low at first, and then as its pods have advised.</summary>
+/// <summary>A job under a limit that the kernel enforces: too low at first, and then as its pods have advised, with an export while it trains.</summary>
 public sealed class The_advised_memory(TestCluster cluster)
 {
     [LongFact]
@@ -12,9 +12,7 @@ public sealed class The_advised_memory(TestCluster cluster)
         using Operator user = new(cluster.Real, "wide");
         user.Files.Write("wide.svm", string.Concat(Enumerable.Range(1, 16).Select(target => $"{target} 1:1 600000:1\n")));
         user.Claim("patients", [user.Files["wide.svm"]]);
-        // Nobody exports this job while it runs. The advice leaves room for that: a copy of the six rows of each node.
-        const long OfExport = 8 * 6 * 600_000L * sizeof(double);
-        ShouldSuffice(user, "loss: least-squares, data: /data/wide.svm, l2: 4, mu: 4, l: 10", "ring:8", pods: 1, spare: OfExport);
+        ShouldSuffice(user, "loss: least-squares, data: /data/wide.svm, l2: 4, mu: 4, l: 10", "ring:8", pods: 1);
     }
 
     [LongFact]
@@ -33,9 +31,10 @@ public sealed class The_advised_memory(TestCluster cluster)
             string.Concat(Enumerable.Range(1, 99).Select(column => $"{row * column % 997 % 10},")) + $"{row % 2}\n";
     }
 
-    private void ShouldSuffice(Operator user, string problem, string graph, int pods, long spare = 0)
+    private void ShouldSuffice(Operator user, string problem, string graph, int pods)
     {
-        user.Files.Write("my.yaml", $"problem: {{ {problem} }}\ngraph: {graph}\nmethod: dadao\nstop: {{ time: 10 }}\n");
+        const string HalfMinute = "stop: { time: 10 }\ncluster: { min-time-scale: 3 }\n";
+        user.Files.Write("my.yaml", $"problem: {{ {problem} }}\ngraph: {graph}\nmethod: dadao\n{HalfMinute}");
         user.Run(
             $"""
             helm install gossip deploy/helm/gossip --set mode=job,image.repository=registry.example/gossip,replicas={pods},job.retries=0 \
@@ -52,13 +51,27 @@ public sealed class The_advised_memory(TestCluster cluster)
             helm upgrade gossip deploy/helm/gossip --reuse-values --set resources.limits.memory={limit >> 20}Mi
             """
         );
-        Task<string> end = Task.Run(() => user.End("gossip"));
+        Task<string> end = Task.Run(() => ExportAndEnd(user));
         long peak = 0;
         while (!end.Wait(20))
             peak = Math.Max(peak, LargestUse(limit));
         end.Result.ShouldBe("Complete", string.Concat(user.Logs("gossip")));
         TestContext.Current.SendDiagnosticMessage($"{graph}: advised {limit >> 20}Mi, peak {peak >> 20}Mi");
-        ((double)limit / (peak + spare)).ShouldBeInRange(1.1, 1.6);
+        ((double)limit / peak).ShouldBeInRange(1.1, 1.6);
+    }
+
+    private static string ExportAndEnd(Operator user)
+    {
+        string files = user.Run(
+            """
+            kubectl rollout status deploy/gossip-results
+            until kubectl exec deploy/gossip-results -- gossip export --out - > model.tar; do sleep 1; done
+            tar -tf model.tar
+            """
+        );
+        files.ShouldContain("state.csv");
+        files.ShouldNotContain("report.html", customMessage: "the job had ended before its export");
+        return user.End("gossip");
     }
 
     /// <summary>The most that a pod with this limit holds now, by the kernel's count, without the cache of files.</summary>

@@ -31,9 +31,6 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     /// <summary>The vectors of a measurement, and the buffers in which messages of other processes arrive.</summary>
     private const int CommonVectors = 16;
 
-    /// <summary>What the text of <c>model.json</c> takes while it is made, with a name for each coefficient.</summary>
-    private const int TextVectors = 56;
-
     /// <summary>The rows of a client's local round with Adam, and its update at both ends.</summary>
     private const int ClientVectors = 10;
 
@@ -53,27 +50,20 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     private readonly Dictionary<string, TableSize> _tables = [];
 
     /// <summary>The need of some nodes on a graph, whose method has so many rows of so many numbers, on the host or on devices.</summary>
-    public static MemoryNeed OfNodes(
-        Experiment experiment,
-        Graph graph,
-        IReadOnlyList<int> own,
-        int rows,
-        long dimension,
-        bool isOnDevice = false
-    )
+    public static MemoryNeed OfNodes(Graph graph, IReadOnlyList<int> own, int rows, long dimension, bool isOnDevice = false)
     {
         long links = own.Sum(node => (long)graph.NeighboursOf(node).Length);
         if (isOnDevice)
         {
             // Half of the common vectors are needed only for the means with which a change of members restarts the method.
-            long sure = own.Count * CopiedVectors + links + TextOf(experiment) + CommonVectors / 2;
+            long sure = own.Count * CopiedVectors + links + CommonVectors / 2;
             return new(sure * dimension * sizeof(double), CommonVectors / 2 * dimension * sizeof(double));
         }
         // A link holds the own message and the peer's. A coded one holds its reference, and its node holds w.
         long ofLinks = 2 * links;
         // All rows are copied for an export.
-        long ofOutput = Math.Max(own.Count * rows, TextOf(experiment));
-        return OfVectors(own.Count * (rows + WorkVectors) + ofLinks + ofOutput, dimension);
+        long ofExport = own.Count * rows;
+        return OfVectors(own.Count * (rows + WorkVectors) + ofLinks + ofExport, dimension);
     }
 
     /// <summary>The need of so many clients. Any process may become the server of <paramref name="all"/>.</summary>
@@ -88,7 +78,7 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
         int? atWork = experiment.Follows(Editions.LatestShares) ? experiment.Profile.Concurrency : null;
         long places = SampledClients.AreFew(atWork, all) ? atWork!.Value : all;
         long ofTable = experiment.Profile.KeepsLatestModels ? (places + 1) * LatestModels.VectorsEach(hasTerm) : 0;
-        long sure = OfVectors(ofClients + ServerVectors + ofTable + TextOf(experiment), dimension).Bytes;
+        long sure = OfVectors(ofClients + ServerVectors + ofTable, dimension).Bytes;
         return new(sure, (ofMessages + ofState - ServerVectors) * dimension * sizeof(double));
     }
 
@@ -110,9 +100,6 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
 
     private static MemoryNeed OfVectors(long vectors, long dimension) => new((vectors + CommonVectors) * dimension * sizeof(double));
 
-    /// <summary>Networks and programs write their parameters as they are.</summary>
-    private static long TextOf(Experiment experiment) => experiment.Problem is { Network: null, Program: null } ? TextVectors : 0;
-
     private static long OfTable(TableSize table) => table.Bytes + table.Rows * RowBytes;
 
     /// <summary>An objective copies dense rows into native memory, padded to whole registers.</summary>
@@ -131,7 +118,7 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
         IReadOnlyList<int> own = isInvited ? [0] : layout?.Share(all) ?? [.. Enumerable.Range(0, all)];
         long dimension = columns * (experiment.Problem.Classes ?? 1);
         return NodeCount.GraphOf(experiment) is { } graph
-            ? OfNodes(experiment, graph, own, MostRows, dimension)
+            ? OfNodes(graph, own, MostRows, dimension)
             : OfClients(experiment, own.Count, dimension, all);
     }
 }

@@ -156,7 +156,7 @@ public sealed class NodeSetup
         (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
         LinearMethod method = parts.Method();
         bool isOnDevice = !experiment.Runtime.IsVirtualCluster && parts.Objectives.All(objective => DeviceRows.AreUsed(objective, method));
-        options.AdmitNodes?.Invoke(MemoryNeeds.OfNodes(experiment, schedule.Graphs[0].Graph, parts.Own, method.Rows.Length, problem.Dimension, isOnDevice));
+        options.AdmitNodes?.Invoke(MemoryNeeds.OfNodes(schedule.Graphs[0].Graph, parts.Own, method.Rows.Length, problem.Dimension, isOnDevice));
         HostedNode[] own = Hosted(experiment, parts, method);
         string[] notes = [.. parts.Notes([], [], [])];
         if (experiment.Runtime.IsVirtualCluster)
@@ -240,7 +240,7 @@ public sealed class NodeSetup
             return new(null, all, share.Nodes, setup.Warnings);
         }
         RatedGraph rated = graph.Schedule.Graphs[0];
-        options.AdmitNodes?.Invoke(MemoryNeeds.OfNodes(experiment, rated.Graph, [.. share.Nodes.Select(node => node.Node)], share.Method.Rows.Length, share.Dimension));
+        options.AdmitNodes?.Invoke(MemoryNeeds.OfNodes(rated.Graph, [.. share.Nodes.Select(node => node.Node)], share.Method.Rows.Length, share.Dimension));
         LiveRun definition = new()
         {
             Graph = rated.Graph,
