@@ -145,7 +145,14 @@ internal sealed class MemoryLimit : IDisposable
 
     private void Look(Action<string> tell)
     {
-        if (Used() is var used && used > WarningShare * _limit && !Interlocked.Exchange(ref _hasWarned, true))
-            tell($"warning: this process uses {Text(used)} of its limit of {Text(_limit)}, and may be killed; {Cure(_limit)}");
+        try
+        {
+            if (Used() is var used && used > WarningShare * _limit && !Interlocked.Exchange(ref _hasWarned, true))
+                tell($"warning: this process uses {Text(used)} of its limit of {Text(_limit)}, and may be killed; {Cure(_limit)}");
+        }
+        catch (OutOfMemoryException)
+        {
+            // The thread that fills the heap will fail too, and name the cure.
+        }
     }
 }

@@ -40,6 +40,20 @@ public sealed class A_process_in_a_container : IDisposable
     }
 
     [FullFact]
+    public void Names_the_cure_although_small_objects_have_filled_its_heap()
+    {
+        // A penalty has an object for each coefficient, and is built before the nodes' vectors are counted.
+        _lab.Write("wide.svm", string.Concat(Enumerable.Range(1, 16).Select(target => $"{target} 1:1 600000:1\n")));
+        _lab.Write(
+            "wide.yaml",
+            "problem: { loss: least-squares, data: wide.svm, l2: 4, mu: 4, l: 10, regulariser: { l1: 0.01 } }\ngraph: path:2\n"
+        );
+        Running node = _lab.Start(Variables(("GOSSIP_MEMORY_LIMIT", $"{150 << 20}")), "node", "wide.yaml", "--nodes", "0-1");
+        node.Code().ShouldBe(2, node.Said);
+        node.Error.Last().ShouldContain("raise the memory limit to about");
+    }
+
+    [FullFact]
     public void Writes_a_stored_result_again_for_the_same_data_and_trains_anew_on_others()
     {
         _lab.Write("job.yaml", $"problem: {{ loss: least-squares, data: shards, l2: 4, mu: 4, l: 10 }}\n{ShortRun}");
