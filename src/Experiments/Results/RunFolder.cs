@@ -216,7 +216,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
         x[..network.Dimension].CopyTo(vector);
         constants.CopyTo(vector, network.Dimension);
         Put(Parameters, file => AtomicFile.WriteBytes(file, to => Safetensors.Write(to, [.. network.Parameters, .. buffers.Select(constant => constant.Array)], vector, network.IsSingle), stop));
-        if (features is not null) WriteModelFile(JsonNode.Parse(ModelFile.ToJson(features, Parameters)));
+        if (features is not null) WriteModelFile(ModelFile.TreeOf(features, Parameters));
     }
 
     /// <summary>Writes a linear model of rows; nothing if it has diverged.</summary>

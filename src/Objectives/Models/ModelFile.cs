@@ -63,13 +63,15 @@ public static class ModelFile
     }
 
     /// <summary>What belongs to the parameters of a neural network in the file <paramref name="parameters"/>.</summary>
-    public static string ToJson(FeatureMap features, string parameters)
+    public static string ToJson(FeatureMap features, string parameters) => TreeOf(features, parameters).ToJsonString(s_options) + "\n";
+
+    internal static JsonObject TreeOf(FeatureMap features, string parameters)
     {
         string[] names = Unique(features.Columns);
         JsonObject json = new() { ["format"] = Plain, ["loss"] = ProblemOptions.Network, ["parameters"] = parameters };
         if (features.Targets.Count > 0) json["targets"] = Texts(features.Targets);
         (json["classes"], json["features"], json["preparation"]) = (Texts(features.Classes), Texts(names), PreparationOf(features, names));
-        return json.ToJsonString(s_options) + "\n";
+        return json;
     }
 
     /// <summary>Reads a linear model.</summary>
