@@ -24,7 +24,7 @@ internal interface IMemberRun : IDisposable
     /// <summary>Keeps the clocks still, where the method has clocks.</summary>
     void Pause(string why) { }
 
-    /// <summary>Lets the clocks run while nobody measures, but not beyond the end of the run.</summary>
+    /// <summary>Lets the clocks run while nobody measures, but not beyond the end that they have. A returning member is held by its neighbours.</summary>
     void Resume() { }
 }
 
