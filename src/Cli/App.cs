@@ -116,9 +116,9 @@ internal static class App
         {
             return Tell($"{error.Message.TrimEnd('.')}; close it there, and give the command again", ExitCode.BadInput);
         }
-        catch (OutOfMemoryException) when (MemoryLimit.Exhausted is { } line)
+        catch (OutOfMemoryException) when (MemoryLimit.TryTellCure())
         {
-            return Tell(line, ExitCode.BadInput);
+            return ExitCode.BadInput;
         }
         catch (Exception error) when (OpenFiles.AreUsedUp(error))
         {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.ExceptionServices;
 using Gossip.Core;
 using Gossip.Experiments.Inputs;
 
@@ -11,6 +12,7 @@ namespace Gossip.Cli;
 internal sealed class MemoryLimit : IDisposable
 {
     private const string Variable = "GOSSIP_MEMORY_LIMIT";
+    private const string HeapLimit = "GCHeapHardLimit";
     private const string Status = "/proc/self/status";
 
     /// <summary>The shares of the limit that a process aims at, that it warns at, and that it refuses to need.</summary>
@@ -29,6 +31,12 @@ internal sealed class MemoryLimit : IDisposable
 
     /// <summary>The largest limit that a count has called for.</summary>
     private static long s_advised;
+
+    /// <summary>The whole limit, boxed while there is still room for the box.</summary>
+    private static object? s_whole;
+
+    private static readonly Lock s_telling = new();
+    private static bool s_hasTold;
 
     private readonly long _limit;
     private readonly Timer _timer;
@@ -49,11 +57,13 @@ internal sealed class MemoryLimit : IDisposable
         (_limit, _budget) = (limit, (long)(UsualShare * limit));
         AlignedBuffer.Resizing = SetAside;
         Capacity.Allow(limit);
+        if (Interlocked.Exchange(ref s_whole, (ulong)limit) is null)
+            ExceptionHandling.SetUnhandledExceptionHandler(EndIfExhausted);
         _timer = new(_ => Look(tell), null, s_look, s_look);
     }
 
     /// <summary>What to say when an allocation has failed; null without a limit.</summary>
-    public static string? Exhausted => Given is { } limit ? $"the limit of {Text(limit)} is used up; {Cure(limit)}" : null;
+    private static string? Exhausted => Given is { } limit ? $"the limit of {Text(limit)} is used up; {Cure(limit)}" : null;
 
     private static long? Given =>
         Environment.GetEnvironmentVariable(Variable) is not { Length: > 0 } text ? null
@@ -62,6 +72,25 @@ internal sealed class MemoryLimit : IDisposable
 
     /// <summary>Warns once when the process comes near the limit; null without a limit.</summary>
     public static MemoryLimit? Watch(Action<string> tell) => Given is { } limit && File.Exists(Status) ? new(limit, tell) : null;
+
+    /// <summary>Names the cure for a failed allocation, once for all threads; false without a limit.</summary>
+    public static bool TryTellCure()
+    {
+        // Even these words need room, so the heap gets the rest of the limit.
+        if (s_whole is not null)
+        {
+            AppContext.SetData(HeapLimit, s_whole);
+            GC.RefreshMemoryLimit();
+        }
+        if (Exhausted is not { } line)
+            return false;
+        lock (s_telling)
+        {
+            if (!s_hasTold)
+                Console.Error.WriteLine($"error: {line}");
+            return s_hasTold = true;
+        }
+    }
 
     /// <summary>Refuses what cannot fit, before it is allocated.</summary>
     public void Require(MemoryNeed need)
@@ -86,6 +115,14 @@ internal sealed class MemoryLimit : IDisposable
     {
         AlignedBuffer.Resizing = null;
         _timer.Dispose();
+    }
+
+    /// <summary>On a full heap, any thread may be the first to fail.</summary>
+    private static bool EndIfExhausted(Exception error)
+    {
+        if (error is OutOfMemoryException && TryTellCure())
+            Environment.Exit(ExitCode.BadInput);
+        return false;
     }
 
     /// <summary>Gives the memory of dead objects back to the system, and returns what the heap still takes.</summary>
@@ -118,7 +155,7 @@ internal sealed class MemoryLimit : IDisposable
     /// <summary>False where the heap takes more than the limit now.</summary>
     private static bool TryLimitHeap(long bytes)
     {
-        AppContext.SetData("GCHeapHardLimit", (ulong)Math.Max(bytes, Step));
+        AppContext.SetData(HeapLimit, (ulong)Math.Max(bytes, Step));
         try
         {
             GC.RefreshMemoryLimit();
@@ -145,14 +182,7 @@ internal sealed class MemoryLimit : IDisposable
 
     private void Look(Action<string> tell)
     {
-        try
-        {
-            if (Used() is var used && used > WarningShare * _limit && !Interlocked.Exchange(ref _hasWarned, true))
-                tell($"warning: this process uses {Text(used)} of its limit of {Text(_limit)}, and may be killed; {Cure(_limit)}");
-        }
-        catch (OutOfMemoryException)
-        {
-            // The thread that fills the heap will fail too, and name the cure.
-        }
+        if (Used() is var used && used > WarningShare * _limit && !Interlocked.Exchange(ref _hasWarned, true))
+            tell($"warning: this process uses {Text(used)} of its limit of {Text(_limit)}, and may be killed; {Cure(_limit)}");
     }
 }

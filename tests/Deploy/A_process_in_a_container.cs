@@ -50,7 +50,9 @@ public sealed class A_process_in_a_container : IDisposable
         );
         Running node = _lab.Start(Variables(("GOSSIP_MEMORY_LIMIT", $"{150 << 20}")), "node", "wide.yaml", "--nodes", "0-1");
         node.Code().ShouldBe(2, node.Said);
-        node.Error.Last().ShouldContain("raise the memory limit to about");
+        node.Error.Where(line => line.StartsWith("error:", StringComparison.Ordinal))
+            .ShouldHaveSingleItem()
+            .ShouldContain("raise the memory limit to about");
     }
 
     [FullFact]
