@@ -3,7 +3,7 @@ using Gossip.Experiments;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>Jobs of four processes in a <see cref="World"/>.</summary>
+/// <summary>Jobs of several processes in a <see cref="World"/>.</summary>
 public sealed class Whole_processes_in_simulated_time : IDisposable
 {
     private readonly Lab _lab = new();
@@ -35,19 +35,26 @@ public sealed class Whole_processes_in_simulated_time : IDisposable
         }
     }
 
-    [Fact]
-    public Task Measure_their_start_and_keep_their_end_although_one_is_lost_as_they_begin() => World.Each(40, async world =>
+    [Theory]
+    [InlineData(4, "all 8 nodes are here")]
+    [InlineData(2, "membership: 8 of 8")]
+    public Task Measure_their_start_and_keep_their_end_although_one_is_lost_as_they_begin(int processes, string line) =>
+        World.Each(40, async world =>
         {
             world.CableOf = (_, _) => new(Delay: 0.05);
-            Process[] all = Start(world, ["stop={ time: 3 }"]);
-            await all[0].Tells("all 8 nodes are here");
-            await world.Run(world.Random.NextDouble());
+            Process[] all = Start(world, processes, ["stop={ time: 3 }"]);
+            await all[0].Tells(line);
+            await world.Run(Math.Pow(world.Random.NextDouble(), 2));
 
-            await KillAndReturn(world, all, world.Random.Next(1, all.Length));
+            await KillAndReturn(world, all, world.Random.Next(all.Length));
 
             all.ShouldAllBe(process => process.Code == 0);
-            // The first columns are the time, the gradients, the exchanges and the consensus distance.
-            File.ReadLines(all[0]["out/metrics.csv"]).ElementAt(1).ShouldStartWith("0,0,0,0,");
+            // The first columns are the time, the gradients, the exchanges and the consensus distance. A killed process may lack that row.
+            all.Select(process => File.ReadLines(process["out/metrics.csv"]).ElementAt(1))
+                .Where(row => row.StartsWith("0,", StringComparison.Ordinal))
+                .Distinct()
+                .ShouldHaveSingleItem()
+                .ShouldStartWith("0,0,0,0,");
             all[0].Time!.Value.ShouldBeInRange(3 - 1e-9, 3.5 + 1e-9);
         });
 
@@ -61,27 +68,28 @@ public sealed class Whole_processes_in_simulated_time : IDisposable
 
     private async Task<Process[]> TrainWithKill(World world, string[] changes)
     {
-        Process[] all = Start(world, ["stop={ time: 300 }", .. changes]);
+        Process[] all = Start(world, processes: 4, ["stop={ time: 300 }", .. changes]);
         int victim = world.Random.Next(all.Length);
         await world.Until(() => all[victim].Time > 30);
         await KillAndReturn(world, all, victim);
         return all;
     }
 
-    private Process[] Start(World world, string[] changes)
+    private Process[] Start(World world, int processes, string[] changes)
     {
+        int each = Lab.Nodes / processes;
         Experiment experiment = _lab.Read(changes);
         return
         [
             .. Enumerable
-                .Range(0, 4)
+                .Range(0, processes)
                 .Select(p =>
                     world.Start(
                         experiment,
                         new()
                         {
                             Name = $"p{p}",
-                            Nodes = [2 * p, 2 * p + 1],
+                            Nodes = [.. Enumerable.Range(each * p, each)],
                             Folder = "out",
                         }
                     )
