@@ -47,6 +47,9 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     /// <summary>The references and the work space of a client's compressed models and updates, at one end.</summary>
     private const int CodedVectors = 6;
 
+    /// <summary>While a <c>model.json</c> is read, its text in two encodings and its tree take so many times the file's size.</summary>
+    private const int ParsedModelCopies = 8;
+
     private readonly Dictionary<string, TableSize> _tables = [];
 
     /// <summary>The need of some nodes on a graph, whose method has so many rows of so many numbers, on the host or on devices.</summary>
@@ -95,7 +98,7 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
         long ofIndicators = tables.Where(table => table.MayBeCopied).Sum(table => OfTable(table) + OfObjective(table));
         long ofFormula = experiment.Problem.Formula is null ? 0 : tables.Sum(OfTable);
         MemoryNeed ofModel = OfColumns(tables.Max(table => table.Width));
-        return new(bytes, ofIndicators + ofFormula + ofModel.Bytes + ofModel.Possible) { HasTables = true };
+        return new(bytes, ofIndicators + ofFormula + OfStart() + ofModel.Bytes + ofModel.Possible) { HasTables = true };
     }
 
     private static MemoryNeed OfVectors(long vectors, long dimension) => new((vectors + CommonVectors) * dimension * sizeof(double));
@@ -111,6 +114,10 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
         long numbers = Padding.Of((int)table.Width) + 1 + (isHeldTwice ? table.Width : 0);
         return table.Rows == 0 ? 2 * table.Bytes : table.Rows * numbers * sizeof(double);
     }
+
+    /// <summary>The need for reading the model that the run starts from.</summary>
+    private long OfStart() =>
+        experiment.Start.IsModel ? ParsedModelCopies * TableSize.LengthOf(experiment.Locate(experiment.Start.From)) : 0;
 
     private MemoryNeed OfColumns(long columns)
     {

@@ -24,19 +24,23 @@ internal sealed record TableSize(long Rows, long Width, long Bytes, bool MayBeCo
     {
         if (Directory.Exists(path))
             return OfParts([.. SiteFiles.Below(path).Select(Of)]);
-        if (
-            !File.Exists(path)
-            || (File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)) is not FileInfo { Exists: true, Length: > 0 }
-        )
+        long length = LengthOf(path);
+        if (length == 0)
             return new(0, 0, 0, MayBeCopied: false);
         return FileKind.Of(path) switch
         {
             FileKind.Csv or FileKind.Arff or FileKind.JsonLines => OfText(path),
             FileKind.Libsvm => OfSparseText(path),
             FileKind.Parquet => OfParquet(path),
-            _ => new(0, 0, new FileInfo(path).Length, MayBeCopied: true),
+            _ => new(0, 0, length, MayBeCopied: true),
         };
     }
+
+    /// <summary>The bytes of a file, also behind a link, as in a ConfigMap's folder; 0 for a pipe, or where there is no file.</summary>
+    public static long LengthOf(string path) =>
+        File.Exists(path) && (File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)) is FileInfo { Exists: true } file
+            ? file.Length
+            : 0;
 
     private static TableSize OfParts(TableSize[] parts) =>
         new(parts.Sum(part => part.Rows), parts.Max(part => (long?)part.Width) ?? 0, parts.Sum(part => part.Bytes), MayBeCopied: true);
