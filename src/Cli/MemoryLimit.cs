@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.ExceptionServices;
+using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Experiments.Inputs;
 
@@ -78,10 +79,7 @@ internal sealed class MemoryLimit : IDisposable
     {
         // Even these words need room, so the heap gets the rest of the limit.
         if (s_whole is not null)
-        {
-            AppContext.SetData(HeapLimit, s_whole);
-            GC.RefreshMemoryLimit();
-        }
+            _ = TrySetHeapLimit(s_whole);
         if (Exhausted is not { } line)
             return false;
         lock (s_telling)
@@ -129,6 +127,7 @@ internal sealed class MemoryLimit : IDisposable
     private static long Collect()
     {
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        ReturnFreed();
         return GC.GetGCMemoryInfo().TotalCommittedBytes;
     }
 
@@ -153,9 +152,12 @@ internal sealed class MemoryLimit : IDisposable
     }
 
     /// <summary>False where the heap takes more than the limit now.</summary>
-    private static bool TryLimitHeap(long bytes)
+    private static bool TryLimitHeap(long bytes) => TrySetHeapLimit((ulong)Math.Max(bytes, Step));
+
+    /// <summary>The same for a boxed <see cref="ulong"/>.</summary>
+    private static bool TrySetHeapLimit(object bytes)
     {
-        AppContext.SetData(HeapLimit, (ulong)Math.Max(bytes, Step));
+        AppContext.SetData(HeapLimit, bytes);
         try
         {
             GC.RefreshMemoryLimit();
@@ -180,8 +182,26 @@ internal sealed class MemoryLimit : IDisposable
         return line is null ? 0 : 1024 * long.Parse(line["RssAnon:".Length..^"kB".Length], CultureInfo.InvariantCulture);
     }
 
+    /// <summary>Gives freed native memory back to the system. glibc keeps it for each thread, at times as much again as is in use.</summary>
+    private static void ReturnFreed()
+    {
+        try
+        {
+            _ = Trim(0);
+        }
+        catch (EntryPointNotFoundException)
+        {
+            // Other C libraries have no such call.
+        }
+    }
+
+    [DllImport("libc", EntryPoint = "malloc_trim"), DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Trim(nuint kept);
+
     private void Look(Action<string> tell)
     {
+        if (Used() > UsualShare * _limit)
+            ReturnFreed();
         if (Used() is var used && used > WarningShare * _limit && !Interlocked.Exchange(ref _hasWarned, true))
             tell($"warning: this process uses {Text(used)} of its limit of {Text(_limit)}, and may be killed; {Cure(_limit)}");
     }

@@ -56,6 +56,99 @@ public sealed class A_process_in_a_container : IDisposable
     }
 
     [FullFact]
+    public void Advises_enough_memory_to_read_the_model_that_it_starts_from()
+    {
+        const int Width = 300_000;
+        string numbers = string.Join(
+            ",\n",
+            Enumerable.Range(1, Width).Select(k => FormattableString.Invariant($"        \"x{k}\": {1.0 / k}"))
+        );
+        _lab.Write("wide.svm", string.Concat(Enumerable.Range(1, 16).Select(target => $"{target} 1:1 {Width}:1\n")));
+        _lab.Write(
+            "start.json",
+            $$"""
+            {
+              "format": 1, "loss": "least-squares", "outputs": [{ "name": "y", "intercept": 0, "coefficients": { {{numbers}} } }],
+              "preparation": { "intercept": false, "subtracted": { {{numbers}} }, "then_multiplied_by": { {{numbers}} } }
+            }
+            """
+        );
+        _lab.Write(
+            "wide.yaml",
+            """
+            problem: { loss: least-squares, data: wide.svm, l2: 4, mu: 4, l: 10 }
+            graph: path:2
+            method: dadao
+            start: { from: start.json }
+            stop: { time: 1 }
+            """
+        );
+        string refusal = ShouldEndWith(2, Start(150));
+        long advised = long.Parse(Regex.Match(refusal, @"about (\d+)Mi").Groups[1].Value, CultureInfo.InvariantCulture);
+        Running node = Start(advised);
+        ShouldEndWith(0, node);
+        node.Said.ShouldNotContain("may be killed");
+
+        Running Start(long mebibytes) =>
+            _lab.Start(Variables(("GOSSIP_MEMORY_LIMIT", $"{mebibytes << 20}")), "node", "wide.yaml", "--nodes", "0-1", "--out", "out");
+    }
+
+    [FullFact]
+    public void Gives_freed_native_memory_back_before_it_warns()
+    {
+        // Each step frees 50 MB on a thread that stays. The last block is kept, so glibc holds all of them in that thread's arena.
+        _lab.Write(
+            "Wasteful.cs",
+            """
+            using System.Runtime.InteropServices;
+            using Gossip.Core;
+            using Gossip.Methods.Federated;
+
+            [Choice("wasteful", "allocates and frees native memory")]
+            public sealed record Wasteful : ServerOptimizer
+            {
+                protected override int Rows => 0;
+
+                protected override void Step(double rate, ReadOnlySpan<double> displacement, Span<double> model, Span<double> rows)
+                {
+                    ManualResetEventSlim freed = new();
+                    new Thread(() => Waste(freed)) { IsBackground = true }.Start();
+                    freed.Wait();
+                    Thread.Sleep(50);
+                }
+
+                private static void Waste(ManualResetEventSlim freed)
+                {
+                    byte[] bytes = new byte[50_000];
+                    nint[] blocks = [.. Enumerable.Range(0, 1000).Select(_ => Marshal.AllocHGlobal(bytes.Length))];
+                    foreach (nint block in blocks)
+                        Marshal.Copy(bytes, 0, block, bytes.Length);
+                    foreach (nint block in blocks[..^1])
+                        Marshal.FreeHGlobal(block);
+                    freed.Set();
+                    Thread.Sleep(Timeout.Infinite);
+                }
+            }
+            """
+        );
+        _lab.Write(
+            "job.yaml",
+            """
+            problem: { loss: least-squares, data: shards, l2: 4 }
+            clients: 8
+            method: { name: fedavg, server: wasteful }
+            stop: { rounds: 30 }
+            """
+        );
+        Running node = _lab.Start(
+            Variables(("GOSSIP_MEMORY_LIMIT", $"{700 << 20}"), ("MALLOC_ARENA_MAX", "100")),
+            ["node", "job.yaml", "--plugin", "Wasteful.cs", "--nodes", "0-7", "--out", "out"]
+        );
+        ShouldEndWith(0, node);
+        node.Said.ShouldNotContain("may be killed");
+    }
+
+    [FullFact]
     public void Writes_a_stored_result_again_for_the_same_data_and_trains_anew_on_others()
     {
         _lab.Write("job.yaml", $"problem: {{ loss: least-squares, data: shards, l2: 4, mu: 4, l: 10 }}\n{ShortRun}");
