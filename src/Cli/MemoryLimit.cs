@@ -79,7 +79,7 @@ internal sealed class MemoryLimit : IDisposable
     {
         // Even these words need room, so the heap gets the rest of the limit.
         if (s_whole is not null)
-            _ = TrySetHeapLimit(s_whole);
+            _ = TryLimitHeap(s_whole);
         if (Exhausted is not { } line)
             return false;
         lock (s_telling)
@@ -104,7 +104,7 @@ internal sealed class MemoryLimit : IDisposable
                 throw new InputException(
                     $"memory: found a limit of {Text(_limit)}, but this process needs more than {Text(least)}; {Cure(_limit)}"
                 );
-            _budget = Math.Clamp(least + need.Possible, _budget, (long)(MostShare * _limit));
+            Widen(least + need.Possible);
             LimitHeap(_buffers);
         }
     }
@@ -142,20 +142,27 @@ internal sealed class MemoryLimit : IDisposable
         }
     }
 
+    /// <summary>Raises the budget to a need, as far as the limit allows.</summary>
+    private void Widen(long need) => _budget = Math.Clamp(need, _budget, (long)(MostShare * _limit));
+
     /// <exception cref="InsufficientMemoryException">The living objects leave no room for the buffers.</exception>
     private void LimitHeap(long buffers)
     {
-        long room = _budget - _libraries - buffers;
-        if (!TryLimitHeap(room) && !(Collect() < room && TryLimitHeap(room)) && buffers > _buffers)
+        if (!TryMakeRoom(buffers, living: 0) && !TryMakeRoom(buffers, living: Collect()) && buffers > _buffers)
             throw new InsufficientMemoryException(Exhausted);
         _buffers = buffers;
     }
 
-    /// <summary>False where the heap takes more than the limit now.</summary>
-    private static bool TryLimitHeap(long bytes) => TrySetHeapLimit((ulong)Math.Max(bytes, Step));
+    /// <summary>Gives the heap what the buffers leave. Messages pile up on a busy machine, so these may take more than was counted.</summary>
+    private bool TryMakeRoom(long buffers, long living)
+    {
+        Widen(_libraries + buffers + living + RuntimeHeap);
+        long room = _budget - _libraries - buffers;
+        return room > Math.Max(living, Step) && TryLimitHeap((ulong)room);
+    }
 
-    /// <summary>The same for a boxed <see cref="ulong"/>.</summary>
-    private static bool TrySetHeapLimit(object bytes)
+    /// <summary>Takes the bytes as a boxed <see cref="ulong"/>; false where the heap takes more now.</summary>
+    private static bool TryLimitHeap(object bytes)
     {
         AppContext.SetData(HeapLimit, bytes);
         try
@@ -200,8 +207,9 @@ internal sealed class MemoryLimit : IDisposable
 
     private void Look(Action<string> tell)
     {
-        if (Used() > UsualShare * _limit)
-            ReturnFreed();
+        if (Used() <= WarningShare * _limit)
+            return;
+        ReturnFreed();
         if (Used() is var used && used > WarningShare * _limit && !Interlocked.Exchange(ref _hasWarned, true))
             tell($"warning: this process uses {Text(used)} of its limit of {Text(_limit)}, and may be killed; {Cure(_limit)}");
     }

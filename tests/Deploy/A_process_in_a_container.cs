@@ -97,55 +97,40 @@ public sealed class A_process_in_a_container : IDisposable
     public void Gives_freed_native_memory_back_before_it_warns()
     {
         // Each step frees 50 MB on a thread that stays. The last block is kept, so glibc holds all of them in that thread's arena.
-        _lab.Write(
-            "Wasteful.cs",
+        Running node = StartWithServerStep(
             """
-            using System.Runtime.InteropServices;
-            using Gossip.Core;
-            using Gossip.Methods.Federated;
+            ManualResetEventSlim freed = new();
+            new Thread(Waste) { IsBackground = true }.Start();
+            freed.Wait();
 
-            [Choice("wasteful", "allocates and frees native memory")]
-            public sealed record Wasteful : ServerOptimizer
+            void Waste()
             {
-                protected override int Rows => 0;
-
-                protected override void Step(double rate, ReadOnlySpan<double> displacement, Span<double> model, Span<double> rows)
-                {
-                    ManualResetEventSlim freed = new();
-                    new Thread(() => Waste(freed)) { IsBackground = true }.Start();
-                    freed.Wait();
-                    Thread.Sleep(50);
-                }
-
-                private static void Waste(ManualResetEventSlim freed)
-                {
-                    byte[] bytes = new byte[50_000];
-                    nint[] blocks = [.. Enumerable.Range(0, 1000).Select(_ => Marshal.AllocHGlobal(bytes.Length))];
-                    foreach (nint block in blocks)
-                        Marshal.Copy(bytes, 0, block, bytes.Length);
-                    foreach (nint block in blocks[..^1])
-                        Marshal.FreeHGlobal(block);
-                    freed.Set();
-                    Thread.Sleep(Timeout.Infinite);
-                }
+                byte[] bytes = new byte[50_000];
+                nint[] blocks = [.. Enumerable.Range(0, 1000).Select(_ => Marshal.AllocHGlobal(bytes.Length))];
+                foreach (nint block in blocks)
+                    Marshal.Copy(bytes, 0, block, bytes.Length);
+                foreach (nint block in blocks[..^1])
+                    Marshal.FreeHGlobal(block);
+                freed.Set();
+                Thread.Sleep(Timeout.Infinite);
             }
-            """
-        );
-        _lab.Write(
-            "job.yaml",
-            """
-            problem: { loss: least-squares, data: shards, l2: 4 }
-            clients: 8
-            method: { name: fedavg, server: wasteful }
-            stop: { rounds: 30 }
-            """
-        );
-        Running node = _lab.Start(
-            Variables(("GOSSIP_MEMORY_LIMIT", $"{700 << 20}"), ("MALLOC_ARENA_MAX", "100")),
-            ["node", "job.yaml", "--plugin", "Wasteful.cs", "--nodes", "0-7", "--out", "out"]
+            """,
+            mebibytes: 700
         );
         ShouldEndWith(0, node);
         node.Said.ShouldNotContain("may be killed");
+    }
+
+    [FullFact]
+    public void Lets_buffers_that_no_count_foresaw_take_most_of_its_limit_and_no_more()
+    {
+        // The steps keep 1680Mi in all: 82% of the first limit, and more than the second.
+        const string Keep = "GCHandle.Alloc(new byte[2 << 20]); GCHandle.Alloc(new AlignedBuffer((54 << 20) / sizeof(double)));";
+        ShouldEndWith(0, StartWithServerStep(Keep, mebibytes: 2048));
+
+        Running node = StartWithServerStep(Keep, mebibytes: 1024);
+        node.Code().ShouldNotBe(0, node.Said);
+        node.Said.ShouldContain("the limit of 1024Mi is used up; raise the memory limit to about 2048Mi");
     }
 
     [FullFact]
@@ -425,6 +410,44 @@ public sealed class A_process_in_a_container : IDisposable
     {
         process.Code().ShouldBe(code, process.Said);
         return process.Error.Last();
+    }
+
+    /// <summary>Starts 30 rounds under a memory limit, with a server that runs some statements in each.</summary>
+    private Running StartWithServerStep(string statements, long mebibytes)
+    {
+        _lab.Write(
+            "Hungry.cs",
+            $$"""
+            using System.Runtime.InteropServices;
+            using Gossip.Core;
+            using Gossip.Methods.Federated;
+
+            [Choice("hungry", "takes native memory")]
+            public sealed record Hungry : ServerOptimizer
+            {
+                protected override int Rows => 0;
+
+                protected override void Step(double rate, ReadOnlySpan<double> displacement, Span<double> model, Span<double> rows)
+                {
+                    Thread.Sleep(50);
+                    {{statements}}
+                }
+            }
+            """
+        );
+        _lab.Write(
+            "job.yaml",
+            """
+            problem: { loss: least-squares, data: shards, l2: 4 }
+            clients: 8
+            method: { name: fedavg, server: hungry }
+            stop: { rounds: 30 }
+            """
+        );
+        return _lab.Start(
+            Variables(("GOSSIP_MEMORY_LIMIT", $"{mebibytes << 20}"), ("MALLOC_ARENA_MAX", "100")),
+            ["node", "job.yaml", "--plugin", "Hungry.cs", "--nodes", "0-7", "--out", $"out-{mebibytes}"]
+        );
     }
 
     private static Dictionary<string, string> Secrets(string first, string second) =>
