@@ -251,11 +251,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private async Task RunClocks(SumRound round, double ahead, double next, double? end, double seconds)
     {
         Volatile.Write(ref _limit, end + ahead ?? double.PositiveInfinity);
-        // While all nodes are away, the start cannot be measured. They return, but take no step until it is.
+        // While all nodes of a graph are away, the start cannot be measured. They return, but take no step until it is.
         HasRunClocks = _state.Measurements > 0 || !_state.Ends;
-        // The timer may come many short units late. The half unit keeps rounding from stopping the clock short of the end.
+        // The timer may come many short units late. The margin keeps rounding from stopping the clock short of the end.
         if (Host is LiveHost)
-            Host.Clock.KeepWithin(0, HasRunClocks ? _limit + 0.5 : 0);
+            Host.Clock.KeepWithin(0, HasRunClocks ? _limit * (1 + 1e-12) : 0);
         Resume();
         // A process that has just started takes up the others' clock, which step sizes may follow.
         Host.TakeUp(_time + ahead);
