@@ -142,6 +142,8 @@ public sealed class A_federated_cluster : IDisposable
         Running second = _lab.Start("cluster", "fed.yaml", "--processes", "3", "--checkpoint", "saved", "--out", "two");
         second.Code().ShouldBe(0, second.Said);
         second.Tells("^p[0-2]: hosts the server in term [2-9]+, after [1-9][0-9]* rounds$");
+        second.Tells("starts from the models of its checkpoints");
+        first.Said.ShouldNotContain("starts from the models of its checkpoints");
         Lab.Distance([Model("two")], Enumerable.Range(0, Lab.Nodes)).ShouldBeLessThan(1e-9, second.Said);
     }
 

@@ -362,6 +362,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 });
             _told = (members, awaitsOthers);
         }
+        // the first answers come one by one, and do not tell how many processes there are
+        if (_shown is null && reading.State.Processes < processes && supervisor.FirstEnd is null && Seconds < Fresh.TotalSeconds) return;
         _shown = IsAnyAway ? _shown ?? (_points[^1], EventsPerSecond) : (reading.Point, EventsPerSecond);
         (Row shown, double speed) = _shown.Value;
         ClusterState state = IsAnyAway ? reading.State with { ErrorOfAll = double.NaN } : reading.State;

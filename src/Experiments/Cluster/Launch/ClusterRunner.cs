@@ -47,6 +47,8 @@ internal static class ClusterRunner
         foreach (string note in RealTimeNotes.Of(experiment)) options.Notice?.Invoke(note);
         if (options.Resume && experiment.Record.Events) options.Notice?.Invoke($"{RunFolder.Events} has only the events after the interruption");
         if (kept is null && !options.Resume) NodeCheckpoints.Remove(checkpoints);
+        if (!options.Resume && NodeCheckpoints.AreIn(checkpoints))
+            options.Notice?.Invoke("the run starts from the models of its checkpoints; errors refer to the experiment's own start, which the row of time 0 shows");
         Directory.CreateDirectory(checkpoints);
         string? recordings = experiment.Record.Events ? folder[RunFolder.Recordings] : null;
         if (recordings is not null) Renew(recordings);

@@ -68,7 +68,7 @@ internal static class Intercept
 
     /// <summary>Tells a file without an edition that its run no longer starts from 0, and an earlier edition where that start spoils its errors.</summary>
     public static IEnumerable<string> OfMeanStart(IReadOnlyList<Table> tables, ColumnOptions columns) =>
-        columns.Contrast(Editions.StartAtMean) is [_, ..] contrast ? [$"the run starts from the mean of the target{contrast}"]
+        columns.Contrast(Editions.StartAtMean) is [_, ..] contrast ? [$"the default start, to which errors refer, is the mean of the target{contrast}"]
         : Editions.StartAtMean.Warning(columns.Edition) is [_, ..] warning ? OfFarTargets(tables, 0, isStartFar: true).Select(note => note + warning)
         : [];
 
