@@ -129,8 +129,8 @@ public sealed class A_process_in_a_container : IDisposable
         ShouldEndWith(0, StartWithServerStep(Keep, mebibytes: 2048));
 
         Running node = StartWithServerStep(Keep, mebibytes: 1024);
-        node.Code().ShouldNotBe(0, node.Said);
-        node.Said.ShouldContain("the limit of 1024Mi is used up; raise the memory limit to about 2048Mi");
+        node.Code().ShouldBe(1, node.Said);
+        node.Said.ShouldContain("error: the limit of 1024Mi is used up; raise the memory limit to about 2048Mi");
     }
 
     [FullFact]

@@ -125,7 +125,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
 
     public override void Fail(HostExit end)
     {
-        if (end.Code != ExitCode.Interrupted)
+        bool hasTold = end.Cause is OutOfMemoryException && MemoryLimit.TryTellCure();
+        if (!hasTold && end.Code != ExitCode.Interrupted)
             Console.Error.WriteLine($"error: {end.Line.ReplaceLineEndings(" ")}");
         if (end.IsFault && _withParent)
             Console.Out.WriteLine(NodeProcess.FaultWord + end.Line.ReplaceLineEndings(" "));
