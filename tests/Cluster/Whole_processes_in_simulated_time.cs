@@ -55,7 +55,7 @@ public sealed class Whole_processes_in_simulated_time : IDisposable
                 .Distinct()
                 .ShouldHaveSingleItem()
                 .ShouldStartWith("0,0,0,0,");
-            all[0].Time!.Value.ShouldBe(3, 1e-9);
+            all[0].Time!.Value.ShouldBe(3);
         });
 
     private static async Task KillAndReturn(World world, Process[] all, int victim)

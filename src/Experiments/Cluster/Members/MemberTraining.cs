@@ -192,10 +192,13 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // What a job does without a node must not bring it nearer to a goal of gradients or exchanges.
         bool counts = wereAllThere || !_state.Ends || Host.Options.NeedsMajority;
         (_reported, _counts) = (own, _counts.Plus(counts ? pulse.Counts : pulse.Counts with { Gradients = 0, Exchanges = 0 }));
-        _time = _state.Ends ? _time + passed : pulse.Clock;
+        _time = _state.Ends ? RoundedToEnd(_time + passed) : pulse.Clock;
         _seconds += Wall.GetElapsedTime(_state.PulsedAt).TotalSeconds;
         (_state.Pulse, _state.PulsedAt, _state.Report) = (pulse, Wall.GetTimestamp(), report);
     }
+
+    /// <summary>A sum of the clock's differences may miss <c>stop.time</c> in its last digits.</summary>
+    private double RoundedToEnd(double time) => Experiment.Stop.Time is { } end && Math.Abs(time / end - 1) <= 1e-9 ? end : time;
 
     private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, _time, _counts, _state.Pulse);
 
@@ -215,7 +218,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     /// <summary>Why the run ends by its time, its counts, its budget, an order or its rounding floor; null where it does not.</summary>
     private StopReason? ByCounts(Row now, Pulse pulse) =>
-        now.Time >= Experiment.Stop.Time * (1 - 1e-12) ? StopReason.Time
+        now.Time >= Experiment.Stop.Time ? StopReason.Time
         : pulse.Rounds >= _model.Rounds ? StopReason.Rounds
         : Experiment.Stop.IsReached(now) ? StopReason.Goal
         : pulse.IsBudgetSpent ? StopReason.Budget
