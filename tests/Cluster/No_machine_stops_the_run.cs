@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Launch;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cluster.Tests;
@@ -203,7 +203,8 @@ public sealed class No_machine_stops_the_run
             launcher.Counters.Time.ShouldBeLessThan(End);
             await launcher.Follow(seconds: 40);
             launcher.Times.ShouldBe([End, End, End, End]);
-            launcher.Counters.Gradients.ShouldBeInRange(1000, 1400);
+            launcher.Counters.Gradients.ShouldBeGreaterThan(fleet.GradientTimes.Count - 100);
+            (launcher.Counters.Gradients - launcher.Counters.InAbsences.Gradients).ShouldBeInRange(1000, 1400);
             fleet.Error.ShouldBeLessThan(1e-12);
         });
 
@@ -396,9 +397,11 @@ public sealed class No_machine_stops_the_run
                     .Range(0, 4)
                     .Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
                 ProcessReport[] answers = [.. (await world.Await(Task.WhenAll(asked))).OfType<ProcessReport>()];
-                Action<IReadOnlyList<ProcessReport>> count = _clock.Take(answers, Counters.Time) ? Counters.Take : Counters.Skip;
+                if (_clock.Last == ClockReading.None)
+                    _clock.Continue(0, new(0, 0));
+                _clock.Take(ClockReading.Of(answers));
                 _reports = [.. answers.Select(_clock.InRunTime)];
-                count(_reports);
+                Counters.Take(_reports, movesTime: _reports.All(report => report is { Away.Count: 0, IsStarting: false }));
                 client.News = new(_clock.Uncounted, Lost);
                 Times = [.. _reports.SelectMany(report => report.Nodes).Select(node => node.Time)];
             }

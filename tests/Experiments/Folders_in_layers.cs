@@ -47,6 +47,7 @@ public partial class Folders_in_layers
             "Cluster/Wire",
             "Cluster/Connections",
             "Cluster/Sums",
+            "Cluster/Churn",
             "Cluster/Agreements",
             "Cluster/Reports",
             "Cluster/Node",

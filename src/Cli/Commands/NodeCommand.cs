@@ -4,6 +4,7 @@ using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Hosting;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Yaml;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cli.Commands;
@@ -53,7 +54,7 @@ internal static class NodeCommand
             Name = NodeOptions.Name.Of(parsed) ?? NodeOptions.UsualName(parsed, layout),
             NodeText = NodeOptions.Nodes.Of(parsed) ?? "",
             Layout = layout,
-            NeedsAll = ProcessSettings.IsOn("needs-all"),
+            AfterWait = ProcessSettings.IsOn("needs-all") ? AfterWait.Fail : AfterWait.GiveUp,
             Seeds = NodeOptions.Seeds.Of(parsed),
             Replicas = NodeOptions.ReplicasOf(parsed, layout),
             Folder = folder,

@@ -42,6 +42,20 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
         };
     }
 
+    /// <summary>
+    /// The same figures with seconds in the place of the run's time, if those of all measurements are known. That time stands still during
+    /// an absence, so what the other nodes gain meanwhile would seem to cost nothing.
+    /// </summary>
+    public RunFigures AgainstSeconds(IReadOnlyList<double> seconds)
+    {
+        if (seconds.Count != Points.Count || !seconds.All(double.IsFinite)) return this;
+        double[] time = Points.Of("time");
+        return this with { Panels = [.. Panels.Select(panel => panel.X.SequenceEqual(time) ? Redrawn(panel) : panel)] };
+
+        PlotPanel Redrawn(PlotPanel panel) =>
+            new(panel.Title.Replace("against time", "against seconds", StringComparison.Ordinal), "seconds", seconds, panel.Curves, panel.Y);
+    }
+
     /// <summary>The same figures, with another title over the plot and the numbers of a column.</summary>
     public RunFigures Retitled(string name, string title)
     {

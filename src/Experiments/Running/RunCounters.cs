@@ -10,7 +10,7 @@ namespace Gossip.Experiments.Processes;
 internal sealed class RunCounters
 {
     private readonly Dictionary<(string, int), long> _bytes = [];
-    private readonly Dictionary<int, (int Process, long Gradients, long Exchanges, long Resends, long Updates)> _nodes = [];
+    private readonly Dictionary<int, (int Process, NodeReport Counts)> _nodes = [];
     private readonly Dictionary<int, long> _gradients = [];
     private long _exchanges;
 
@@ -22,6 +22,9 @@ internal sealed class RunCounters
 
     /// <summary>Exchanges; both ends together count once.</summary>
     public long Communications => _exchanges / 2;
+
+    /// <summary>The gradients and the exchanges among these that happened while some node was away.</summary>
+    public (long Gradients, double Exchanges) InAbsences { get; private set; }
 
     /// <summary>The updates that servers on a graph have taken from their own clients.</summary>
     public long Updates { get; private set; }
@@ -52,38 +55,38 @@ internal sealed class RunCounters
         _exchanges = _exchanges - snapshots.Sum(each => each.ExchangesSince),
         BytesSent = BytesSent - snapshots.Sum(each => each.BytesSince),
         Resends = Resends,
+        InAbsences = InAbsences,
     };
 
     /// <summary>Takes in what processes say now.</summary>
-    public void Take(IReadOnlyList<ProcessReport> reports)
+    /// <param name="reports">Their reports.</param>
+    /// <param name="movesTime">Whether their time is the run's, which it is not while a node is away.</param>
+    public void Take(IReadOnlyList<ProcessReport> reports, bool movesTime = true)
     {
         foreach (ProcessReport report in reports)
         {
             BytesSent += Math.Max(0, report.BytesSent - _bytes.GetValueOrDefault((report.Name, report.ProcessId)));
             _bytes[(report.Name, report.ProcessId)] = report.BytesSent;
-            if (report.Epoch != 0) Time = Math.Max(Time, report.RunTime);
+            if (report.Epoch != 0 && movesTime) Time = Math.Max(Time, report.RunTime);
             foreach (NodeReport node in report.Nodes) Take(node, report.ProcessId);
         }
     }
 
-    /// <summary>The same for a stretch whose time, gradients and exchanges do not count.</summary>
-    public void Skip(IReadOnlyList<ProcessReport> reports)
-    {
-        (double Time, long Gradients, long Exchanges) before = (Time, Gradients, _exchanges);
-        Take(reports);
-        (Time, Gradients, _exchanges) = before;
-    }
-
     private void Take(NodeReport node, int process)
     {
-        bool isSame = _nodes.TryGetValue(node.Node, out (int Process, long Gradients, long Exchanges, long Resends, long Updates) before) && before.Process == process;
+        NodeReport? before = _nodes.TryGetValue(node.Node, out (int Process, NodeReport Counts) last) && last.Process == process ? last.Counts : null;
         // a new life starts its counts of exchanges anew, and that of gradients at its checkpoint
-        long more = Math.Max(0, node.Gradients - (isSame ? before.Gradients : node.EarlierGradients));
+        long more = Math.Max(0, node.Gradients - (before?.Gradients ?? node.EarlierGradients));
         Gradients += more;
         _gradients[node.Node] = Math.Max(node.Gradients, GradientsOf(node.Node) + more);
-        _exchanges += Math.Max(0, node.Exchanges - (isSame ? before.Exchanges : 0));
-        Resends += Math.Max(0, node.Resends - (isSame ? before.Resends : 0));
-        Updates += Math.Max(0, node.Updates - (isSame ? before.Updates : 0));
-        _nodes[node.Node] = (process, node.Gradients, node.Exchanges, node.Resends, node.Updates);
+        _exchanges += Added(each => each.Exchanges);
+        Resends += Added(each => each.Resends);
+        Updates += Added(each => each.Updates);
+        InAbsences = (
+            InAbsences.Gradients + Added(each => each.GradientsInAbsences),
+            InAbsences.Exchanges + Added(each => each.ExchangesInAbsences) / 2.0);
+        _nodes[node.Node] = (process, node with { Rows = [] });
+
+        long Added(Func<NodeReport, long> count) => Math.Max(0, count(node) - (before is null ? 0 : count(before)));
     }
 }

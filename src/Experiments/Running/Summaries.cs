@@ -84,10 +84,12 @@ internal static class Summaries
             .. setup.Description.Facts(run, summary),
             .. (summary.Measures ?? []).Keys.Except([RunFolder.Lacks, RunFolder.Sites]).Select(name => new ReportEntry(Column.Of(name).Title, Display.Number(summary.MeasureOf(name) ?? double.NaN))),
             .. OfCluster(summary.Cluster, setup),
+            .. run.Away.Length > 0 ? [new("away", run.Away)] : (ReportEntry[])[],
             new("seed", $"{summary.Seed}"),
             new("digest", summary.Digest),
         ],
-        Figures = setup.Description.Figures(run, summary).With(setup.Measures).Retitled("accuracy", TitleOf(Column.Of("accuracy"), summary)),
+        Figures = setup.Description.Figures(run, summary).AgainstSeconds(run.SecondsOfRows).With(setup.Measures)
+            .Retitled("accuracy", TitleOf(Column.Of("accuracy"), summary)),
         Confusion = summary.ConfusionMatrix is { } counts ? new(setup.Classes ?? [.. counts.Select((_, c) => $"{c}")], counts, summary.TestLoss is null ? "the nodes' rows" : "the test set") : null,
         Command = setup.Study is not null ? "" : $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
         Dispatch = summary.Dispatch,

@@ -11,4 +11,11 @@ namespace Gossip.Methods.Linear;
 /// <param name="Share">
 /// c, one number for each row, with cᵀu = 1. A node's share is d = cᵀ·rows. Only exchanges change it, and they keep the sum of all shares.
 /// </param>
-internal sealed record RestState(ImmutableArray<double> Point, ImmutableArray<double> Deviation, ImmutableArray<double> Share);
+internal sealed record RestState(ImmutableArray<double> Point, ImmutableArray<double> Deviation, ImmutableArray<double> Share)
+{
+    /// <summary>
+    /// The units of time for which momentum lasts, which is about what a restart costs; 0 without momentum. In this time, the distance
+    /// from the optimum falls to about a third.
+    /// </summary>
+    public double Momentum { get; init; }
+}

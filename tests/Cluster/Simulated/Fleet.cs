@@ -1,7 +1,14 @@
+using System.Globalization;
 using Gossip.Experiments;
 using Gossip.Objectives;
 
 namespace Gossip.Cluster.Tests.Simulated;
+
+/// <summary>How the parabolas of a <see cref="Fleet"/> differ.</summary>
+/// <param name="IsUneven">Whether node 0 alone is steep in one direction, and alone flat in another.</param>
+/// <param name="Spread">How far their centres lie apart.</param>
+/// <param name="Seed">Gives other parabolas.</param>
+internal sealed record FleetShape(bool IsUneven = false, double Spread = 1, int Seed = 0);
 
 /// <summary>
 /// Processes that minimise parabolas with a known pooled optimum. The objectives write down when and where they are asked, so no figure
@@ -25,6 +32,7 @@ internal sealed class Fleet
     /// <param name="isJob">Whether they end with a result.</param>
     /// <param name="isLaunched">Whether they are started as by <c>gossip cluster</c>.</param>
     /// <param name="problem">Further keys of the problem.</param>
+    /// <param name="shape">How the parabolas differ; null for the usual way.</param>
     public Fleet(
         World world,
         string keys,
@@ -33,13 +41,14 @@ internal sealed class Fleet
         double κ = 300,
         bool isJob = false,
         bool isLaunched = false,
-        string problem = ""
+        string problem = "",
+        FleetShape? shape = null
     )
     {
         (_world, _each) = (world, each);
-        _parabolas = [.. Enumerable.Range(0, processes * each).Select(node => new Parabola(this, new(node), κ))];
+        _parabolas = [.. Enumerable.Range(0, processes * each).Select(node => new Parabola(this, node, shape ?? new(), κ))];
         Optimum = OptimumOf(Enumerable.Range(0, _parabolas.Length));
-        world.WorkSeconds = node => _hung.Contains(node) ? HangSeconds : 1e-4;
+        world.WorkSeconds = node => _hung.Contains(node) ? HangSeconds : GradientSeconds(node);
         string seeds = string.Join(',', Enumerable.Range(0, Math.Min(processes, 4)).Select(p => world.AddressOf($"p{p}")));
         _start = (p, text) => world.Start(ExperimentOf(text), OptionsOf(p));
         All = [.. Enumerable.Range(0, processes).Select(p => _start(p, keys))];
@@ -66,6 +75,17 @@ internal sealed class Fleet
 
     /// <summary>The seconds of all gradients of the training.</summary>
     public List<double> GradientTimes { get; } = [];
+
+    /// <summary>When and where each of these gradients was taken.</summary>
+    public List<(double At, int Node, double[] Point)> Trace { get; } = [];
+
+    public Func<int, double> GradientSeconds { get; init; } = _ => 1e-4;
+
+    /// <summary>The model that a process of the job has written; null until one has.</summary>
+    public double[]? Result =>
+        Array.Find(All, process => File.Exists(process["out/summary.json"])) is { } done
+            ? [.. File.ReadAllLines(done["out/state.csv"])[^1].Split(',')[^Dimension..].Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))]
+            : null;
 
     /// <summary>The largest squared distance from the optimum at which a node has taken its last gradient, relative to the start.</summary>
     public double Error => ErrorFrom(Optimum, Enumerable.Range(0, _parabolas.Length));
@@ -118,15 +138,33 @@ internal sealed class Fleet
         _world.Agenda.After(1, () => _hung.Remove(node));
     }
 
-    private sealed class Parabola(Fleet fleet, Random random, double κ) : IObjective
+    private sealed class Parabola : IObjective
     {
-        public double[] Curvature { get; } =
-        [
-            .. from c in Enumerable.Range(0, Fleet.Dimension)
-            select Math.Clamp(Math.Pow(κ, c / (Fleet.Dimension - 1.0) - 1) * (0.5 + 1.5 * random.NextDouble()), 1 / κ, 1),
-        ];
+        private readonly Fleet _fleet;
+        private readonly int _node;
 
-        public double[] Centre { get; } = [.. Enumerable.Range(0, Fleet.Dimension).Select(_ => 4 * random.NextDouble() - 1)];
+        public Parabola(Fleet fleet, int node, FleetShape shape, double κ)
+        {
+            _fleet = fleet;
+            _node = node;
+            Mu = 1 / κ;
+            Random random = new(node + 1000 * shape.Seed);
+            Curvature =
+            [
+                .. from c in Enumerable.Range(0, Fleet.Dimension)
+                select Math.Clamp(Math.Pow(κ, c / (Fleet.Dimension - 1.0) - 1) * (0.5 + 1.5 * random.NextDouble()), Mu, 1),
+            ];
+            if (shape.IsUneven)
+            {
+                Curvature[2] = node == 0 ? 1 : Mu;
+                Curvature[3] = node == 0 ? Mu : 1;
+            }
+            Centre = [.. Enumerable.Range(0, Fleet.Dimension).Select(_ => shape.Spread * (4 * random.NextDouble() - 1) + (1 - shape.Spread))];
+        }
+
+        public double[] Curvature { get; }
+
+        public double[] Centre { get; }
 
         public double[] Point { get; private set; } = new double[Fleet.Dimension];
 
@@ -136,7 +174,7 @@ internal sealed class Fleet
 
         public int Dimension => Fleet.Dimension;
 
-        public double Mu => 1 / κ;
+        public double Mu { get; }
 
         public double L => 1;
 
@@ -150,8 +188,9 @@ internal sealed class Fleet
             // Checks and measurements begin again at the draw 0.
             if (draw <= 2)
                 return;
-            (Point, AskedAt, Gradients) = (x[..Dimension].ToArray(), fleet._world.Now, Gradients + 1);
-            fleet.GradientTimes.Add(AskedAt);
+            (Point, AskedAt, Gradients) = (x[..Dimension].ToArray(), _fleet._world.Now, Gradients + 1);
+            _fleet.GradientTimes.Add(AskedAt);
+            _fleet.Trace.Add((AskedAt, _node, Point));
         }
     }
 }

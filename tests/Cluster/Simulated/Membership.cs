@@ -17,7 +17,7 @@ internal sealed class Membership(World world)
     private const double Period = 0.3;
 
     /// <summary>The seconds of silence after which a member is unreachable.</summary>
-    private const double Silence = 4.5;
+    public const double Silence = 4.5;
 
     private readonly Dictionary<Life, Standing> _lives = [];
     private readonly HashSet<(Life By, Life Whom)> _expelled = [];
@@ -32,6 +32,14 @@ internal sealed class Membership(World world)
 
     public bool Talk(Life one, Life other) =>
         world.Connects(one.Machine.Name, other.Machine.Name) && !_expelled.Contains((one, other)) && !_expelled.Contains((other, one));
+
+    /// <summary>Whether the processes at some hosts are up in one cluster, and reach each other.</summary>
+    public bool AreUnited(IEnumerable<string> hosts)
+    {
+        Life?[] lives = [.. hosts.Select(host => _lives.Keys.LastOrDefault(life => life.Machine.Name == host))];
+        return lives.All(life => life is { IsRunning: true, SelfMember.Status: MemberStatus.Up })
+            && lives.All(one => lives.All(other => Hears(one!, other!) && !_lives[one!].Unreachable.Contains(other)));
+    }
 
     /// <summary>One round of gossip, and another after each period.</summary>
     public void Gossip()

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests.Agreements;
@@ -127,7 +128,8 @@ public class A_study_in_simulated_time
     private static (SimulatedNetwork, SimulatedMember[]) Begin(ulong seed, int nodes, int? arriving = null, double waitForReturn = 60)
     {
         SimulatedNetwork network = new(seed, loss: 0.05);
-        AgreementPlan plan = new(nodes, GraphSpec.Parse($"ring:{nodes}", 1)) { WantsResult = true, WaitForReturn = waitForReturn };
+        AbsencePolicy policy = new(AbsenceMode.Majority) { WaitForReturn = waitForReturn };
+        AgreementPlan plan = new(nodes, GraphSpec.Parse($"ring:{nodes}", 1), policy) { WantsResult = true };
         SimulatedMember[] sites = [.. s_names.Take(arriving ?? nodes).Select((name, k) => new SimulatedMember(network, plan, name, k + 1))];
         foreach (SimulatedMember site in sites)
             network.After(10 * network.Random.NextDouble(), site.Start);

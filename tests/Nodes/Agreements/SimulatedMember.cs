@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Nodes.Tests.Agreements;
@@ -46,12 +47,15 @@ internal sealed class SimulatedMember(SimulatedNetwork network, AgreementPlan pl
 
     public double Now => network.Now;
 
+    public AbsenceRegister Register { get; private set; } = null!;
+
     public string? SettingsHash { get; private set; }
 
     public void Start()
     {
         SimulatedNetwork.Life life = _life = network.Start(name, _disk.Attempt);
         (SettingsHash, _phase, life.Sends) = (null, Phase.RollCall, Act);
+        Register = new(() => Now);
         Agreement study = new(plan, _disk, this);
         Running = life.Run(async () =>
         {

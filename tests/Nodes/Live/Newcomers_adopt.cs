@@ -45,7 +45,7 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
     [Fact]
     public void Where_other_nodes_take_back_their_share()
     {
-        Learn();
+        Learn(adopts: false);
         Join(incarnation: 2, adopts: false, 2, 3, 4);
         Mix();
         Estimates().Average().ShouldBe(0.4, 1e-9);
@@ -64,7 +64,7 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
     /// <summary>A fifth of the messages is lost.</summary>
     void IMessageSender.Send(in EdgeHeader header, ReadOnlySpan<double> vector)
     {
-        _numbers += header.Kind == EdgeMessageKind.State ? vector.Length : Math.Max(0, vector.Length - Cluster.Node.TreeMean.Head);
+        _numbers += Math.Max(0, vector.Length - Cluster.Node.TreeMean.Head);
         if (Core.CounterStream.Mix((ulong)++_sent) % 5 > 0)
             _messages.Enqueue((header, vector.ToArray()));
     }
@@ -75,9 +75,9 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
 
     private IEnumerable<double> Estimates() => _nodes.Values.Select(node => node.Rows[0][0]);
 
-    private void Learn(uint incarnation = 1)
+    private void Learn(uint incarnation = 1, bool adopts = true)
     {
-        Join(incarnation, adopts: true, 0, 1);
+        Join(incarnation, adopts, 0, 1);
         Settle();
         foreach (LiveNode node in _nodes.Values)
         {
@@ -93,9 +93,7 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
         foreach (int node in nodes)
         {
             ImmutableArray<uint> alone = [.. Enumerable.Range(0, Nodes).Select(each => each == node ? incarnation : 0)];
-            _nodes[node] = new(node, new Objectives.RemoteObjective(1), _planner.Of(alone), this);
-            if (adopts)
-                _nodes[node].AwaitModel();
+            _nodes[node] = new(node, new Objectives.RemoteObjective(1), _planner.Of(alone), this) { SharesModel = adopts };
         }
         MembershipView epoch = _planner.Of([.. _incarnations]);
         foreach (LiveNode node in _nodes.Values)
@@ -123,7 +121,7 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
         {
             while (node is { IsTicking: true, Awaited: null } && node.NextTick.Time < until)
                 node.TakeTick(_now);
-            node.AskAgain(_now);
+            node.Check(_now);
         }
         while (_messages.TryDequeue(out (EdgeHeader Header, double[] Vector) message))
             _nodes[message.Header.To].Receive(new(message.Header, message.Vector), _now);

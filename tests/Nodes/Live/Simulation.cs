@@ -175,7 +175,7 @@ internal sealed class Simulation : TimeProvider, IDisposable
     {
         Incarnations = Incarnations.SetItem(node, incarnation);
         LiveNode life = Nodes[node] = Make(node, _planner.Of([.. Incarnations.Select((each, other) => other == node ? each : 0)]));
-        if (checkpoint is not null) life.Resume(checkpoint, 1);
+        if (checkpoint is not null) life.Resume(new(node, incarnation, 0, 1, checkpoint));
         Tell(life, new SwitchTo(View()));
         Announce();
     }
@@ -298,7 +298,7 @@ internal sealed class Simulation : TimeProvider, IDisposable
     {
         foreach (LiveNode node in Alive)
         {
-            node.AskAgain(this.Seconds());
+            node.Check(this.Seconds());
             Tell(node, Alarm.Ring);
         }
         if (SafeMethod is not null && !IsSafe && Alive.Any(node => node.HasGrown))

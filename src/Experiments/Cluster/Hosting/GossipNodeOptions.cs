@@ -1,10 +1,12 @@
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 using Gossip.Objectives.Shares;
+
 using static TorchSharp.torch;
 
 namespace Gossip.Experiments;
@@ -174,8 +176,8 @@ public sealed record GossipNodeOptions
     /// <summary>The seeds, where they follow from the <see cref="Layout"/>.</summary>
     internal IReadOnlyList<PeerAddress> Replicas { get; init; } = [];
 
-    /// <inheritdoc cref="Gossip.Nodes.Cluster.Agreements.AgreementPlan.NeedsAll"/>
-    internal bool NeedsAll { get; init; }
+    /// <summary>What follows when the wait for a missing process is over.</summary>
+    internal AfterWait AfterWait { get; init; }
 
     /// <summary>Changes to the experiment of an invitation.</summary>
     internal IReadOnlyList<Change> Changes { get; init; } = [];

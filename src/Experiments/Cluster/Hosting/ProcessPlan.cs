@@ -6,7 +6,7 @@ using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -42,12 +42,15 @@ internal sealed record ProcessPlan(
 
     public bool IsVirtual => Experiment.Runtime.IsVirtualCluster;
 
-    /// <summary>
-    /// Whether the nodes set a lost member aside at once. Invited sites wait for its expulsion. So does a job that may not train without
-    /// it, since its members then stand still anyway.
-    /// </summary>
-    private bool SetsAside =>
-        Invitation is null && (Options.IsEndless ? AbsenceRules.MaySetAside(Experiment) : AbsenceRules.MayTrainOn(Experiment));
+    /// <summary>A replica that came after the set-up could never take part in a run without an end, so its set-up needs all.</summary>
+    public AbsencePolicy Absence =>
+        AbsenceRules.PolicyOf(Experiment, Kind, Options is { Layout: not null, IsEndless: true } ? AfterWait.Fail : Options.AfterWait);
+
+    private ClusterKind Kind =>
+        Invitation is not null ? ClusterKind.Invited
+        : Options.WithParent ? ClusterKind.Launched
+        : Options.IsEndless ? ClusterKind.Endless
+        : ClusterKind.Job;
 
     private Running.MeasurementSchedule Agenda =>
         new(Experiment.Record.Every, Experiment.Record.At, Experiment.Stop.Time ?? double.PositiveInfinity);
@@ -127,10 +130,8 @@ internal sealed record ProcessPlan(
             Screening = Experiment.Cluster.Screening ?? new(),
             Epsilon = ofServer => ledger?.Epsilon(ofServer),
             Spending = ledger?.Share(Experiment),
-            NeedsMajority = !SetsAside,
-            WaitsForAbsent = Options.WithParent && SetsAside && !AbsenceRules.MayTrainOn(Experiment),
+            Absence = Absence,
             HasLauncher = Options.WithParent,
-            WaitForReturn = Options.WithParent && !SetsAside ? 0 : Experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn,
             GradientTimeout = Experiment.Problem.GradientTimeout,
             StableAfter = Experiment.Cluster.StableAfter,
             CheckpointFolder = checkpoints,

@@ -4,6 +4,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Wire;
@@ -173,9 +174,7 @@ internal sealed class ProcessStages(
             Data = plan.Data,
             Given = given is null ? null : all => given(all, said),
             Layout = options.Layout,
-            // A replica that came after the set-up could never take part in a run without an end.
-            NeedsAll = _asked.NeedsAll || (options.Layout is not null && _asked.IsEndless),
-            SetsAside = !options.NeedsMajority,
+            Absence = options.Absence,
             Enter = lobby.Enter,
             Measured = observer.Measured,
             Members = observer.Members,
@@ -249,12 +248,13 @@ internal sealed class ProcessStages(
         if (history.MustAskOthers(nodes))
         {
             observer.Progress("asking the other members whether their inputs are the same");
-            double seconds = _experiment.Cluster.WaitToStart ?? (_asked.NeedsAll || history.Reopens ? 3600 : Member.UsualWaitToCompare);
+            AbsencePolicy policy = options.Absence;
+            double seconds = policy.AfterWait == AfterWait.Fail || history.Reopens ? policy.WaitToStart : policy.WaitToCompare;
             Task patience = Task.WhenAny(_stopped, Task.Delay(TimeSpan.FromSeconds(Math.Min(seconds, 86_400)), _platform, stop));
             isSame = await FinishedMembers.Confirm(options, member, Listen, patience);
             if (isSame == false)
                 return (history.Abandon("another member has other inputs, or has not finished"), "");
-            if (isSame is null && _asked.NeedsAll && !_stopped.IsCompleted)
+            if (isSame is null && policy.AfterWait == AfterWait.Fail && !_stopped.IsCompleted)
                 throw new RunFailedException("not all processes have come to confirm the stored result; start all of them again");
         }
         string note =

@@ -6,6 +6,8 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -18,7 +20,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     : IFollowedRun<ClusterReading>
 {
     public const string WithoutMean = "not all processes confirmed the mean of the models: some may save their own";
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50), ShowEvery = TimeSpan.FromMilliseconds(300), Fresh = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(90), ReturnPatience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50), ShowEvery = TimeSpan.FromMilliseconds(300), Fresh = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(90);
     private readonly Experiment _experiment = setup.Experiment;
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
     private readonly List<Row> _points = [];
@@ -26,7 +28,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly ClusterPoller _watch = new(client) { FirstSlack = ClusterClient.TimeFor(setup.Dimension) };
     private readonly RunCounters _counters = new();
     private readonly RunClock _clock = new(setup.Experiment.Stop.Time ?? double.PositiveInfinity);
-    private readonly bool _setsAside = AbsenceRules.MaySetAside(setup.Experiment), _trainsOn = AbsenceRules.MayTrainOn(setup.Experiment);
+    private readonly AbsencePolicy _policy = AbsenceRules.PolicyOf(setup.Experiment, ClusterKind.Launched);
+    private readonly TimeAway _timeAway = new(() => client.Platform.Seconds());
+    private readonly List<double> _secondsOfPoints = [];
     private long _movedAt = client.Platform.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _addedAt, _before;
     private double _movedTo, _unseen;
     private bool _isPaused, _hasPaused, _isResumed;
@@ -52,10 +56,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private double EventsPerSecond => Seconds > 0 && _reading is { } reading ? (reading.Events - _before) / Seconds : 0;
 
     /// <summary>Whether the model consists of the vectors of all nodes, so that a measurement needs all their reports.</summary>
-    private bool IsOnGraph => _setsAside || _experiment.Profile.IsOnGraph;
+    private bool IsOnGraph => _policy.HasSuspicion || _experiment.Profile.IsOnGraph;
 
     /// <summary>Whether some node is set aside. As in a job, nothing is measured meanwhile, so the run cannot end without that node.</summary>
-    private bool IsAnyAway => _setsAside && _measured.Reports.Any(report => report.Away.Count > 0);
+    private bool IsAnyAway => _policy.HasSuspicion && _measured.Reports.Any(report => report.Away.Count > 0);
 
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
     public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
@@ -70,8 +74,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             };
             using ClusterFile states = _states = new(folder[RunFolder.Cluster], continues: _isResumed = earlier.Count > 0);
             _points.AddRange(earlier);
+            _secondsOfPoints.AddRange(earlier.Select(_ => double.NaN));
             if (earlier.Count > 0) _counters.Continue(earlier[^1]);
-            else Add(Accounted(meter.Start));
+            else Add(Accounted(meter.Start), seconds: 0);
+            _clock.Continue(_counters.Time, new(0, 0));
             launch.Seen?.Invoke(Sight([]) with { Point = meter.Start });
             Task<Outcome> ending = Finish(await new RunFollower(_experiment, setup.Data).Follow(this).ConfigureAwait(false));
             await Waits.Explain(ending, client.Platform, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s")).ConfigureAwait(false);
@@ -98,7 +104,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (end is not null)
         {
             _reading = end;
-            if (end.Point.Time > _points[^1].Time) Add(end.Point);
+            if (end.Point.Time > _points[^1].Time) Add(end.Point, _ending?.Seconds ?? seconds);
         }
         if (reason == StopReason.Time) _shortfall = ShortfallOf(living);
         string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"{setup.Words.Node} {node}")];
@@ -106,7 +112,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (reason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum) && WithoutResult(reason, reports) is { } why) (reason, _why) = (StopReason.LostQuorum, why);
         if (HasFailed()) reason = StopReason.LostQuorum;
         foreach (string note in notes) options.Notice?.Invoke(note);
-        return new()
+        Outcome outcome = new()
         {
             Witness = meter,
             Runtime = "cluster",
@@ -121,7 +127,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Busiest = Outside.MeasuredLinks.Of(reports)?.Busiest,
             Laggards = supervisor.FirstEnd is null ? [.. StragglerDetector.Of(reports)] : [],
             Warnings = notes,
+            Away = RealTimeNotes.OfAbsences(_timeAway.Seconds(setup.Nodes), _excluded, node => $"{setup.Words.Node} {node}"),
         };
+        return outcome with { SecondsOfRows = [.. _secondsOfPoints.Append(Math.Max(seconds, _secondsOfPoints[^1])).Take(outcome.Shown.Count)] };
     }
 
     /// <summary>Why a run that has come to its end has no trained model; null where it has one.</summary>
@@ -135,7 +143,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     }
 
     /// <summary>Nodes that set others aside train without a majority, but a result needs half of them. Says why so many do not suffice; null where they do.</summary>
-    private string? TooFew(int left) => _setsAside && 2 * left < setup.Nodes ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs half of them)" : null;
+    private string? TooFew(int left) => _policy.HasSuspicion && 2 * left < setup.Nodes ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs half of them)" : null;
 
     /// <summary>Names the nodes that took part in the last measurement, but are not in the final reports.</summary>
     private IEnumerable<string> LackOf(IReadOnlyList<ProcessReport> reports)
@@ -156,7 +164,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         bool awaitsSome = !Lasts(isNearEnd, due) && isNearEnd;
         StopReason? byCounts = own is not null && !(awaitsSome && own == StopReason.Rounds) ? own
             : due.Point.Time >= _experiment.Stop.Time ? StopReason.Time : null;
-        return new(due, counts, seconds, due.IsWhole && !awaitsSome, byCounts);
+        Row forGoals = RunReading.Without(due.Point, counts.InAbsences.Gradients, counts.InAbsences.Exchanges);
+        return new(due, counts, seconds, due.IsWhole && !awaitsSome, byCounts) { ForGoals = forGoals };
     }
 
     /// <summary>Whether what ends the run holds. Whoever is on the way back is waited for, for a while.</summary>
@@ -168,15 +177,17 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             return false;
         }
         if (_reachedAt == 0) _reachedAt = client.Platform.GetTimestamp();
-        return supervisor.Expected.Except(_excluded).All(reading.Members.Contains) || client.Platform.GetElapsedTime(_reachedAt) > ReturnPatience;
+        return supervisor.Expected.Except(_excluded).All(reading.Members.Contains)
+            || client.Platform.GetElapsedTime(_reachedAt).TotalSeconds > AbsencePolicy.ShortWait;
     }
 
     private Row Accounted(Row point) => setup.Account?.Count(node => meter.Releases(node, _counters)).AddTo(point) ?? point;
 
     private Measurement? Accounted(Measurement? reading) => reading is null ? null : reading with { Point = Accounted(reading.Point) };
 
-    private void Add(Row point)
+    private void Add(Row point, double seconds)
     {
+        _secondsOfPoints.Add(Math.Max(seconds, _secondsOfPoints.LastOrDefault()));
         _points.Add(point);
         _record(point);
         _addedAt = client.Platform.GetTimestamp();
@@ -224,7 +235,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         (Measurement due, RunCounters counts) = (reading.Due, reading.Counts);
         Show(Present(_measured.Reports), due, isDue: true);
-        Add(due.Point);
+        Add(due.Point, reading.Seconds);
         _states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, reading.Seconds, counts);
         if (verdict is not null && counts != _counters) _ending = (due, counts, reading.Seconds);
         return Task.FromResult(verdict);
@@ -250,14 +261,16 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         // where all processes begin again, none of them knows the time
         if (_isResumed || supervisor.Restarts > 0) client.Reached = _counters.Time + _clock.Uncounted;
         IReadOnlyList<ProcessReport> answers = [.. _watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))];
-        bool counts = !_trainsOn || _clock.Take(answers, _counters.Time);
-        client.News = _setsAside ? new(_clock.Uncounted, [.. Enumerable.Range(0, setup.Nodes).Except(supervisor.Expected)]) : null;
+        bool trainsOn = _policy.Mode == AbsenceMode.TrainOn;
+        bool isStarting = _policy.HasSuspicion && supervisor.FirstEnd is not null && answers.Any(report => report.IsStarting);
+        if (trainsOn) _clock.Take(ClockReading.Of(answers));
+        int[] lost = [.. Enumerable.Range(0, setup.Nodes).Except(supervisor.Expected)];
+        client.News = _policy.HasSuspicion ? new(_clock.Uncounted, lost) : null;
         client.LastSnapshot = _points[^1].Time + _clock.Uncounted;
         // even the first question to a process must ask for snapshots
         foreach (PeerAddress lane in supervisor.Lanes) _watch.Follow(lane);
         IReadOnlyList<ProcessReport> reports = Present(answers);
-        if (counts) _counters.Take(reports);
-        else _counters.Skip(reports);
+        _counters.Take(reports, movesTime: !trainsOn || reports.All(report => report is { Away.Count: 0, IsStarting: false }));
         // to measure a large model takes seconds, and the same reports give the same numbers
         if (!answers.SequenceEqual(_measured.Reports, ReferenceEqualityComparer.Instance)) _measured = (answers, Accounted(meter.Measure(reports, _counters)));
         Measurement? now = _measured.Reading;
@@ -267,12 +280,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
         _reading = now;
         Tell(now);
+        // A node that only answers late is not away.
+        HashSet<int> missing = [.. IsAnyAway || supervisor.FirstEnd is not null ? Absent() : []];
+        _timeAway.Take([.. Enumerable.Range(0, setup.Nodes).Select(node => missing.Contains(node) ? 0u : 1u)], isFromOutside: true);
         _hasPaused |= _isPaused = now.State.Paused.Length > 0;
         // snapshots wait to be fetched, and each question takes time from the nodes
         double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);
         _watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, least, 0.5));
         // the nodes of a process that has died are about to be set aside
-        bool isAwaited = IsAnyAway || (_setsAside && !now.IsWhole && supervisor.FirstEnd is not null);
+        bool isAwaited = IsAnyAway || isStarting || (_policy.HasSuspicion && !now.IsWhole && supervisor.FirstEnd is not null);
         return isAwaited ? [] : MeasureDue([.. answers.Select(_clock.InRunTime)], now);
     }
 
@@ -351,7 +367,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if ((members, awaitsOthers) != _told && (reading.IsWhole || !IsOnGraph))
         {
             if (awaitsOthers)
-                launch.Told($"{reading.Members.Count} of {all} {nodes} {(_trainsOn ? "train on" : "wait")}, without {NodeList.Text(Absent())}; the run's time stands still meanwhile");
+                launch.Told($"{reading.Members.Count} of {all} {nodes} {(_policy.Mode == AbsenceMode.TrainOn ? "train on" : "wait")}, without {NodeList.Text(Absent())}; the run's time stands still meanwhile");
             else if (_told.Members.Length > 0 || reading.Members.Count < all)
                 launch.Told((reading.Members.Count == all, knowsOptimum) switch
                 {

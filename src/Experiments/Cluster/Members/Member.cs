@@ -5,6 +5,7 @@ using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Reports;
@@ -19,14 +20,8 @@ namespace Gossip.Experiments.Cluster.Members;
 /// </summary>
 internal sealed class Member : IMember, IDisposable
 {
-    /// <summary>Seconds that processes on one machine wait for each other, and the least that a finished member waits for a latecomer.</summary>
-    private const double ShortWait = 60;
-
     /// <summary>Seconds for which a member that is alone looks for the others, before it says that they are missing.</summary>
     private const double FirstContact = 4;
-
-    /// <summary>Seconds for which a member with a stored result looks for the others. These may have ended long ago.</summary>
-    public const double UsualWaitToCompare = 10;
 
     private readonly AgreementState? _earlier;
     private readonly long _began;
@@ -115,6 +110,8 @@ internal sealed class Member : IMember, IDisposable
 
     public double Now => Request.Wall.GetElapsedTime(_began).TotalSeconds;
 
+    public AbsenceRegister Register => State.Register!;
+
     public string? SettingsHash => _work?.SettingsHash;
 
     public bool HasRunClocks => _work?.Run.HasRunClocks == true;
@@ -160,7 +157,7 @@ internal sealed class Member : IMember, IDisposable
             return;
         if (late.Count > 0)
         {
-            string wait = MemberWords.Duration(PlanOf(work.Setup.Nodes).WaitForReturn);
+            string wait = MemberWords.Duration(PlanOf(work.Setup.Nodes).Absence.WaitForReturn);
             Request.Notice($"the result has not reached {WordList.Of(late, 8)}; this {Request.Noun} offers it for {wait}, or until Ctrl-C");
         }
         // Without a common set-up, a latecomer knows only the digest of the built nodes.
@@ -215,7 +212,7 @@ internal sealed class Member : IMember, IDisposable
             Request.Progress($"looking for the other {Request.Noun}s");
             return;
         }
-        string line = Request.NeedsAll ? standing : standing + MemberWords.Patience(quorum, patience);
+        string line = Request.Absence.AfterWait == AfterWait.Fail ? standing : standing + MemberWords.Patience(quorum, patience);
         Request.Progress(line);
         if (standing != _standing)
             Request.Notice(line);
@@ -303,25 +300,14 @@ internal sealed class Member : IMember, IDisposable
 
     private AgreementPlan PlanOf(int nodes)
     {
-        AgreementPlan usual = new(nodes, NodeCount.GraphOf(Experiment))
+        AbsencePolicy policy = Request.Absence;
+        if (WasOver)
+            policy = policy with { WaitForReturn = Math.Max(AbsencePolicy.ShortWait, policy.WaitForReturn) };
+        return new(nodes, NodeCount.GraphOf(Experiment), policy)
         {
             IsOfSites = Request.Invitation is not null,
             WantsResult = Request.Ends,
-            NeedsAll = Request.NeedsAll,
             MayTrainAnew = History?.MayTrainAnew == true,
-            TrainsWhileWaiting = Request.SetsAside,
-            TrainsWithoutAbsent =
-                !Request.NeedsAll
-                && Experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null },
-        };
-        if (Request.WithParent)
-            usual = usual with { WaitToStart = ShortWait, WaitForReturn = ShortWait };
-        double waitForReturn = Experiment.Cluster.WaitForReturn ?? usual.WaitForReturn;
-        return usual with
-        {
-            WaitToStart = Experiment.Cluster.WaitToStart ?? usual.WaitToStart,
-            WaitToCompare = usual.MayTrainAnew ? Experiment.Cluster.WaitToStart ?? UsualWaitToCompare : 0,
-            WaitForReturn = WasOver ? Math.Max(ShortWait, waitForReturn) : waitForReturn,
         };
     }
 

@@ -69,7 +69,8 @@ internal sealed class MemberRecord : IDisposable
         string[] asked = ["accuracy-least", "accuracy-median", "epsilon"];
         return $"time {counts} loss accuracy r2 test_loss test_accuracy gradient_norm {StopRule.ErrorBound} bytes"
             .Split(' ')
-            .Concat(asked.Where(experiment.Records).Select(name => name.Replace('-', '_')));
+            .Concat(asked.Where(experiment.Records).Select(name => name.Replace('-', '_')))
+            .Append(Columns.ElapsedSeconds);
     }
 
     private List<Row> Earlier(string path)

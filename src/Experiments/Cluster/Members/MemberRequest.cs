@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Experiments.Cluster.Members;
@@ -26,8 +27,8 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
     /// <summary>The process's place among equal ones; null for other processes.</summary>
     public Nodes.Live.NodeAssignment? Layout { get; init; }
 
-    /// <inheritdoc cref="Nodes.Cluster.Agreements.AgreementPlan.NeedsAll"/>
-    public bool NeedsAll { get; init; }
+    /// <summary>Who waits for a missing member, and for how long.</summary>
+    public required AbsencePolicy Absence { get; init; }
 
     /// <summary>Makes the process a member with some of so many nodes, before these are built.</summary>
     public required Func<Member, IReadOnlyList<int>, int, Nodes.Live.ClusterHost> Enter { get; init; }
@@ -40,9 +41,6 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
 
     /// <summary>The clock of the member's patience.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;
-
-    /// <summary>Whether the nodes set a lost member aside and train on.</summary>
-    public bool SetsAside { get; init; }
 
     /// <summary>The machine that the member runs on.</summary>
     public Platform Platform => Platform.Of(Wall);

@@ -25,7 +25,7 @@ internal sealed record MemberResult(
     /// <summary>The bytes that the members' sums took during the training, which are part of the column <c>bytes</c>.</summary>
     public long MeasuringBytes { get; init; }
 
-    /// <summary>The seconds of training, without the time in which a member was awaited.</summary>
+    /// <summary>The seconds of training, without the time in which the members paused to wait for one.</summary>
     public double Seconds { get; init; }
 
     /// <summary>The privacy that each node has spent; empty without privacy, and in results of earlier releases.</summary>
@@ -33,6 +33,9 @@ internal sealed record MemberResult(
 
     /// <summary>The names of the members or nodes whose data weigh less in the model, because they were slow.</summary>
     public IReadOnlyList<string> Underweighted { get; init; } = [];
+
+    /// <inheritdoc cref="Outcome.Away"/>
+    public string Away { get; init; } = "";
 
     public byte[] ToBytes() => AgreedResult.Pack(this, new Tally { Vector = Model }.ToBytes());
 

@@ -63,8 +63,11 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
                 $"a finished run of a model with {stored} parameters",
                 $"{Dimension}, as this model has; or new folders at all members"
             );
-        return Outcome.Agreed(new Witness(this, model, agreed), agreed.Reason, _record!.Close(agreed.Last), agreed.Seconds) with
+        Row[] rows = _record!.Close(agreed.Last);
+        return Outcome.Agreed(new Witness(this, model, agreed), agreed.Reason, rows, agreed.Seconds) with
         {
+            SecondsOfRows = [.. rows.Select(row => row[Columns.ElapsedSeconds])],
+            Away = agreed.Away,
             Missing = agreed.Lacking.Count == 0 ? "" : $"the model lacks the data of {string.Join(", ", agreed.Lacking)}",
             Model = () => agreed.Model,
             Warnings = [.. RealTimeNotes.OfWeights(Experiment, agreed.Underweighted)],
@@ -98,7 +101,7 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
     {
         /// <summary>The columns that a summary has properties for.</summary>
         private static readonly string[] s_usual =
-            "time gradients exchanges rounds updates bytes consensus_distance loss accuracy r2 test_loss test_accuracy".Split(' ');
+            [.. "time gradients exchanges rounds updates bytes consensus_distance loss accuracy r2 test_loss test_accuracy".Split(' '), Columns.ElapsedSeconds];
 
         public string Digest
         {

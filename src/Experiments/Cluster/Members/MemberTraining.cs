@@ -4,6 +4,8 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
@@ -11,12 +13,15 @@ using Gossip.Nodes.Live;
 namespace Gossip.Experiments.Cluster.Members;
 
 /// <summary>
-/// Lets a process's nodes train, and follows the run by sums until it ends. The run's time counts only between two pulses of the same
-/// members, so a site that crashes and returns loses none of its share.
+/// Lets a process's nodes train, and follows the run by sums until it ends. The run's time stands still while a node is away, so a
+/// site that crashes and returns loses none of its training.
 /// </summary>
 internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 {
     private const string AtEnd = "paused: the members agree on the result";
+
+    /// <summary>The seconds between two pulses while nodes start an era.</summary>
+    private const double WhileStarting = 0.1;
 
     private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(10);
 
@@ -26,9 +31,10 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private readonly MemberRecord _record;
     private readonly Ledger? _ledger;
     private readonly ITimer _limiter;
+    private readonly RunClock _clock;
 
     /// <summary>What each own node had done at its last report. A node that is set aside is in no report, but goes on from there.</summary>
-    private readonly SortedDictionary<int, (double Gradients, double Exchanges)> _done = [];
+    private readonly SortedDictionary<int, RunCounts> _done = [];
     private RoundState _state = null!;
     private double _startLoss = double.NaN;
     private RunCounts _counts;
@@ -37,16 +43,23 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     /// <summary>Whether the last measurement lay on the rounding floor. Members may judge that differently, so the pulse tells all.</summary>
     private bool _hasStalled;
-    private double _time;
     private double _seconds;
+
+    /// <summary>Since when seconds have counted that are not yet among these; null while they do not count.</summary>
+    private long? _pulsedAt;
     private double _measuringSeconds;
     private double _limit = double.PositiveInfinity;
 
     public MemberTraining(MemberModel model, IMemberContext site, MemberMeter meter, MemberRecord record, Ledger? ledger)
     {
         (_model, _site, _meter, _record, _ledger) = (model, site, meter, record, ledger);
+        _clock = new(model.Experiment.Stop.Time ?? double.PositiveInfinity);
         if (record.Rows is [.., var last])
-            (_time, _counts) = (last.Time, new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0));
+        {
+            _clock.Continue(last.Time, ClockReading.None);
+            _counts = new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0);
+            _seconds = double.IsNaN(last[Columns.ElapsedSeconds]) ? 0 : last[Columns.ElapsedSeconds];
+        }
         _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -69,9 +82,17 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     private Experiment Experiment => _model.Experiment;
 
+    private double Time => _clock.Time;
+
     private ProcessHost Host => _site.Host;
 
     private Platform Wall => _site.Platform;
+
+    /// <summary>Whether the clocks have stopped for good, so that the start of an era may never end.</summary>
+    private bool IsHalted => _state.Pulse.IsStopping || _state.Pulse.IsBudgetSpent;
+
+    /// <summary>Whether a server's clock has come to the end of the run. Nodes on a graph stop there by themselves, and can still start an era.</summary>
+    private bool IsAtLimit => Host is not LiveHost && Host.Pacer.Time >= Volatile.Read(ref _limit);
 
     public void Pause(string why)
     {
@@ -81,7 +102,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     public void Resume()
     {
-        if (_site.State.Pause is null || Host.Pacer.Time >= Volatile.Read(ref _limit))
+        if (_site.State.Pause is null || IsAtLimit)
             return;
         _site.State.Pause = null;
         Host.Resume();
@@ -93,7 +114,10 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         (double measuredAt, double measurements) = await Recall(round);
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
         _state = new(round, ends, agenda, await _meter.Origin(round)) { MeasuredAt = measuredAt, Measurements = measurements };
-        (_state.PulsedAt, _hasStalled) = (Wall.GetTimestamp(), false);
+        _hasStalled = false;
+        // Seconds count whenever nodes train, also between two rounds.
+        if (_pulsedAt is null || Host.Options.Absence.Mode != AbsenceMode.TrainOn)
+            _pulsedAt = Wall.GetTimestamp();
         StopReason reason = await new RunFollower(Experiment, _model.Problem).Follow(this);
         return (await Result(reason, _state.Last!, quorum)).ToBytes();
     }
@@ -101,10 +125,12 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     public async IAsyncEnumerable<MemberReading> MeasureDue()
     {
         await TakePulse();
-        StopReason? reason = _state.Ends ? ByCounts(Counted(), _state.Pulse) : null;
+        if (_state.Pulse.IsStarting && !IsHalted)
+            yield break;
+        StopReason? reason = _state.Ends ? ByCounts(ForGoals(Counted()), _state.Pulse) : null;
         if (reason is not null)
             Pause(AtEnd);
-        else if (_state.Measurements > 0 && _time < NextMeasurement())
+        else if (_state.Measurements > 0 && Time < NextMeasurement())
             yield break;
         long began = Wall.GetTimestamp();
         if (await Average() is not { } common)
@@ -134,7 +160,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         _record.Add(reading.Row);
         _site.State.Measured = reading.Row.Cells();
         _site.Show(reading.Row, reading.Measured.Model);
-        (_state.MeasuredAt, _state.Measurements, _state.Last) = (_time, _state.Measurements + 1, end is null ? null : reading);
+        (_state.MeasuredAt, _state.Measurements, _state.Last) = (Time, _state.Measurements + 1, end is null ? null : reading);
         return end;
     }
 
@@ -144,10 +170,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         _site.Progress(MemberWords.Progress(now, _record.Rows is [.., var last] ? last : null, Experiment.Stop.Time));
         await RunClocks(
             _state.Round,
-            Math.Max(0, pulse.Clock - _time),
-            Math.Min(NextMeasurement(), _state.Ends ? _state.Agenda.NextGoal(now, _model.Rounds) : double.MaxValue),
+            Math.Min(NextMeasurement(), _state.Ends ? _state.Agenda.NextGoal(ForGoals(now), _model.Rounds) : double.MaxValue),
             _state.Ends ? Experiment.Stop.Time : null,
-            _state.Agenda.PulseSeconds(_time, _counts, pulse)
+            pulse.IsStarting ? WhileStarting : _state.Agenda.PulseSeconds(Time, _counts, pulse)
         );
         return null;
     }
@@ -164,9 +189,17 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         double measuredAt = _record.Rows is [.., var last] ? last.Time : 0;
         double startLoss = _record.Rows is [{ Time: 0 } first, ..] ? first["loss"] : _startLoss;
         // A member that has not seen the start must not hide the loss that the others know.
-        double[] own = [measuredAt, _record.Count, _time, _seconds, double.IsNaN(startLoss) ? double.NegativeInfinity : startLoss];
-        Tally total = await round.Sum(new() { Maxima = [.. own, .. _counts.ToArray()] });
-        (_time, _seconds, _counts) = (total.Maxima[2], total.Maxima[3], RunCounts.Of(total.Maxima[5..]));
+        double known = double.IsNaN(startLoss) ? double.NegativeInfinity : startLoss;
+        // A server's time counts only between two pulses of the same members. Nodes on a graph know themselves what counts.
+        ClockReading reading = Host is LiveHost ? _clock.Last : ClockReading.None;
+        double[] own = [measuredAt, _record.Count, Time, _seconds, known, reading.Clock, reading.WithAll];
+        double[] counts = _counts.ToArray();
+        Tally total = await round.Sum(new() { Maxima = [.. own, .. counts, .. Host.TimeAway.Ended(_model.Nodes)] });
+        _clock.Continue(total.Maxima[2], new(total.Maxima[5], total.Maxima[6]));
+        _seconds = total.Maxima[3];
+        _counts = RunCounts.Of(total.Maxima[own.Length..]);
+        _pulsedAt = _seconds > own[3] ? null : _pulsedAt;
+        Host.TimeAway.Recall(total.Maxima[(own.Length + counts.Length)..]);
         _startLoss = double.IsNegativeInfinity(total.Maxima[4]) ? double.NaN : total.Maxima[4];
         return (total.Maxima[0], total.Maxima[1]);
     }
@@ -176,45 +209,49 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         ProcessReport report = await Report(_model.Learner is null ? Detail.Counts : Detail.Estimates, _state.Round);
         foreach (NodeReport node in report.Nodes)
-            _done[node.Node] = (node.Gradients - node.EarlierGradients, node.Exchanges / 2.0 + node.Updates);
-        RunCounts own = new(
-            _done.Values.Sum(node => node.Gradients),
-            _done.Values.Sum(node => node.Exchanges),
-            report.BytesSent,
-            _site.Lane.BytesSent
-        );
+            _done[node.Node] = RunCounts.Of(node);
+        RunCounts bytes = new(0, 0, report.BytesSent, _site.Lane.BytesSent);
+        RunCounts own = _done.Values.Aggregate(bytes, (all, node) => all.Plus(node));
         // The set-up is no part of the training.
         if (_reported == default)
-            _reported = own with { Gradients = 0, Exchanges = 0 };
-        Pulse pulse = await Pulse.Take(_state.Round, _model, report, own.Since(_reported), _measuringSeconds, _hasStalled);
-        bool wereAllThere = _state.Pulse is { IsAnyAway: false } && !pulse.IsAnyAway;
-        double passed = wereAllThere ? Math.Max(0, pulse.Clock - Math.Max(_state.Pulse.Clock, _time)) : 0;
-        // What a job does without a node must not bring it nearer to a goal of gradients or exchanges.
-        bool counts = wereAllThere || !_state.Ends || Host.Options.NeedsMajority;
-        (_reported, _counts) = (own, _counts.Plus(counts ? pulse.Counts : pulse.Counts with { Gradients = 0, Exchanges = 0 }));
-        _time = _state.Ends ? RoundedToEnd(_time + passed) : pulse.Clock;
-        _seconds += Wall.GetElapsedTime(_state.PulsedAt).TotalSeconds;
-        (_state.Pulse, _state.PulsedAt, _state.Report) = (pulse, Wall.GetTimestamp(), report);
+            _reported = bytes;
+        long now = Wall.GetTimestamp();
+        double seconds = _seconds + Wall.GetElapsedTime(_pulsedAt!.Value, now).TotalSeconds;
+        Pulse pulse = await Pulse.Take(_state.Round, _model, report, own.Since(_reported), seconds, _measuringSeconds, _hasStalled);
+        _reported = own;
+        _counts = _counts.Plus(pulse.Counts);
+        _seconds = pulse.Seconds;
+        _pulsedAt = now;
+        if (_state.Ends)
+            _clock.Take(pulse.Reading);
+        else if (pulse.Reading != ClockReading.None)
+            _clock.Continue(pulse.Reading.Clock, pulse.Reading);
+        _state.Pulse = pulse;
+        _state.Report = report;
     }
 
-    /// <summary>A sum of the clock's differences may miss <c>stop.time</c> in its last digits.</summary>
-    private double RoundedToEnd(double time) => Experiment.Stop.Time is { } end && Math.Abs(time / end - 1) <= 1e-9 ? end : time;
-
-    private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, _time, _counts, _state.Pulse);
+    private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, Time, _counts, _state.Pulse);
 
     /// <summary>The common model; null while there is none.</summary>
     private async Task<CommonModel?> Average()
     {
         // The collector would not use the memory of the last measurement's vectors again soon enough.
         LongVectors.Release(_model.Dimension);
-        return await _meter.Average(_state.Round, await Report(Detail.Estimates, _state.Round), _state.Pulse.Term);
+        ProcessReport report = await Report(Detail.Estimates, _state.Round);
+        // An era may have begun since the pulse.
+        if (!IsHalted)
+            report = report with { Nodes = [.. report.Nodes.Where(node => !node.IsStarting)] };
+        return await _meter.Average(_state.Round, report, _state.Pulse.Term);
     }
 
     private async Task<MemberReading> Measure(CommonModel common, bool isLast)
     {
         MemberMeasurement measured = await _meter.Measure(_state.Round, common, _state.Origin, isLast);
-        return new(Counted(_record.Columns.Row(measured.Measures)), _state.Ends, common, measured);
+        Row row = Counted(_record.Columns.Row(measured.Measures));
+        return new(row, _state.Ends, common, measured) { ForGoals = ForGoals(row) };
     }
+
+    private Row ForGoals(Row row) => RunReading.Without(row, _counts.GradientsInAbsences, _counts.ExchangesInAbsences);
 
     /// <summary>Why the run ends by its time, its counts, its budget, an order or its rounding floor; null where it does not.</summary>
     private StopReason? ByCounts(Row now, Pulse pulse) =>
@@ -250,19 +287,21 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     }
 
     /// <summary>Lets the clocks run until the next measurement or pulse is due, and never beyond the end of the run.</summary>
-    /// <remarks><paramref name="ahead"/> is how far the clocks are ahead of the run's time.</remarks>
-    private async Task RunClocks(SumRound round, double ahead, double next, double? end, double seconds)
+    private async Task RunClocks(SumRound round, double next, double? end, double seconds)
     {
+        double ahead = _clock.Ahead;
         Volatile.Write(ref _limit, end + ahead ?? double.PositiveInfinity);
         // While all nodes of a graph are away, the start cannot be measured. They return, but take no step until it is.
         HasRunClocks = _state.Measurements > 0 || !_state.Ends;
+        // Time that passes before the first reading would not count.
+        bool mayStep = HasRunClocks && (_clock.Last != ClockReading.None || !_state.Ends);
         // The timer may come many short units late. The margin keeps rounding from stopping the clock short of the end.
         if (Host is LiveHost)
-            Host.Clock.KeepWithin(0, HasRunClocks ? _limit * (1 + 1e-12) : 0);
+            Host.Clock.KeepWithin(0, mayStep ? _limit * (1 + 1e-12) : 0);
         Resume();
         // A process that has just started takes up the others' clock, which step sizes may follow.
-        Host.TakeUp(_time + ahead);
-        if (end is not null)
+        Host.TakeUp(Time + ahead);
+        if (end is not null && Host is not LiveHost)
             _limiter.Change(s_glance, s_glance);
         long began = Wall.GetTimestamp();
         // Where units are long, as at rest, frequent looks would be most of what the process does.
@@ -273,7 +312,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <summary>Called by a timer, so that the clocks also stop while a sum waits for a member that has crashed.</summary>
     private void StopAtLimit()
     {
-        if (Host.Pacer.Time >= Volatile.Read(ref _limit) && _site.State.Pause is null)
+        if (IsAtLimit && _site.State.Pause is null)
             Pause(AtEnd);
     }
 
@@ -299,7 +338,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private Row Counted(Row? measures = null) =>
         _record.Columns.Row([
             .. measures?.Columns.Names.Zip(measures.Values) ?? [],
-            ("time", _time),
+            ("time", Time),
+            (Columns.ElapsedSeconds, Math.Round(_seconds, 3)),
             ("gradients", _counts.Gradients),
             ("exchanges", _counts.Exchanges),
             ("rounds", _state.Pulse.Rounds),
@@ -320,6 +360,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         string[] slow = [.. (await round.Union([.. report.Underweighted])).Order().Select(quorum.NameOf).Distinct()];
         foreach (string warning in RealTimeNotes.OfWeights(_model.Experiment, slow))
             _site.Notice($"warning: {warning}");
+        double[] away = (await round.Sum(new() { Maxima = Host.TimeAway.Seconds(_model.Nodes) })).Maxima;
         // Nodes may have gone on since the last pulse.
         Dictionary<string, double> cells = last.Cells();
         foreach (MemberPrivacy node in spent)
@@ -328,6 +369,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         {
             Privacy = [.. spent.OrderBy(node => node.Node)],
             Underweighted = slow,
+            Away = RealTimeNotes.OfAbsences(away, report.Excluded, quorum.NameOf),
             Model = reading.Measured.Model,
             Confusion = reading.Measured.Confusion,
             MeasuringBytes = (long)_counts.SumBytes,
@@ -340,8 +382,6 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         /// <summary>The last pulse; null before the first.</summary>
         public Pulse Pulse { get; set; } = null!;
-
-        public long PulsedAt { get; set; }
 
         /// <summary>The own nodes at the last pulse.</summary>
         public ProcessReport Report { get; set; } = null!;

@@ -1,6 +1,7 @@
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
 
@@ -12,10 +13,12 @@ namespace Gossip.Experiments.Cluster.Members;
 internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 {
     /// <summary>About the bytes that a pulse sends along one edge of the tree.</summary>
-    public const int Bytes = 2 * (SumLane.Overhead + 156);
+    public const int Bytes = 2 * (SumLane.Overhead + 188);
 
-    /// <summary>The latest clock.</summary>
-    public double Clock => Maxima["clock"];
+    public ClockReading Reading => new(Maxima["clock"], Maxima["with all"]);
+
+    /// <summary>The seconds of the training.</summary>
+    public double Seconds => Maxima["seconds"];
 
     /// <summary>The longest unit of time, in seconds.</summary>
     public double Unit => Maxima["unit"];
@@ -38,8 +41,8 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 
     public bool IsStopping => Maxima["stopping"] > 0;
 
-    /// <summary>Whether some node is set aside, although its member may be there.</summary>
-    public bool IsAnyAway => Maxima["away"] > 0;
+    /// <summary>Whether some node may still have an old model, so that the mean of the models is not the run's.</summary>
+    public bool IsStarting => Maxima["starting"] > 0;
 
     public bool HasStalled => Maxima["stalled"] > 0;
 
@@ -49,12 +52,16 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
         MemberModel model,
         ProcessReport report,
         RunCounts counts,
+        double seconds,
         double measuringSeconds,
         bool hasStalled
     )
     {
         NamedSums own = new();
-        own.Add("clock", report.RunTime);
+        ClockReading reading = ClockReading.Of([report]);
+        own.Add("clock", reading.Clock);
+        own.Add("with all", reading.WithAll);
+        own.Add("seconds", seconds);
         own.Add("unit", report.Unit);
         own.Add("measuring", measuringSeconds);
         own.Add("term", report.Server?.Term ?? 0);
@@ -68,7 +75,7 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
         own.Add("epsilon", report.Epsilon ?? double.NaN);
         own.Add("spent", report.Paused == Ledger.Spent ? 1 : 0);
         own.Add("stopping", report.IsStopping ? 1 : 0);
-        own.Add("away", report.Away.Count);
+        own.Add("starting", report.IsStarting ? 1 : 0);
         own.Add("stalled", hasStalled ? 1 : 0);
         Tally total = await round.Sum(new() { Sums = counts.ToArray(), Maxima = own.ToArray() });
         return new(RunCounts.Of(total.Sums), own.With(total.Maxima));
@@ -82,9 +89,24 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 /// <param name="SumBytes">The part of these bytes that went into sums.</param>
 internal readonly record struct RunCounts(double Gradients, double Exchanges, double Bytes, double SumBytes)
 {
-    public static RunCounts Of(double[] numbers) => new(numbers[0], numbers[1], numbers[2], numbers[3]);
+    /// <summary>The part of the gradients that were taken while some node was away. They bring the run no nearer to a goal of <c>stop</c>.</summary>
+    public double GradientsInAbsences { get; init; }
 
-    public double[] ToArray() => [Gradients, Exchanges, Bytes, SumBytes];
+    /// <summary>The part of the exchanges that happened while some node was away.</summary>
+    public double ExchangesInAbsences { get; init; }
+
+    public static RunCounts Of(double[] numbers) =>
+        new(numbers[0], numbers[1], numbers[2], numbers[3]) { GradientsInAbsences = numbers[4], ExchangesInAbsences = numbers[5] };
+
+    /// <summary>What a node has done in its present life.</summary>
+    public static RunCounts Of(NodeReport node) =>
+        new(node.Gradients - node.EarlierGradients, node.Exchanges / 2.0 + node.Updates, 0, 0)
+        {
+            GradientsInAbsences = node.GradientsInAbsences,
+            ExchangesInAbsences = node.ExchangesInAbsences / 2.0,
+        };
+
+    public double[] ToArray() => [Gradients, Exchanges, Bytes, SumBytes, GradientsInAbsences, ExchangesInAbsences];
 
     public RunCounts Plus(RunCounts other) => Of([.. ToArray().Zip(other.ToArray(), (a, b) => a + b)]);
 

@@ -1,33 +1,79 @@
-using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Node;
 
-/// <summary>What the nodes of an experiment may do while one of them is away.</summary>
+/// <summary>How the processes of a cluster were started.</summary>
+internal enum ClusterKind
+{
+    /// <summary>By <c>gossip node</c> without a folder, so that they run until they are stopped.</summary>
+    Endless,
+
+    /// <summary>By <c>gossip node</c> with a folder, for a result.</summary>
+    Job,
+
+    /// <summary>By <c>gossip cluster</c>, which follows them to a result.</summary>
+    Launched,
+
+    /// <summary>By <c>gossip join</c>, as the sites of a study.</summary>
+    Invited,
+}
+
+/// <summary>Resolves the <see cref="AbsencePolicy"/> of an experiment. The manual's table of absences is tested against it.</summary>
 internal static class AbsenceRules
 {
-    /// <summary>Whether they may set it aside without its expulsion. Private runs need a majority, which knows the spent privacy.</summary>
-    public static bool MaySetAside(Experiment experiment) =>
-        experiment is { Privacy: null, Serves: false, Profile: { HasServer: false, EndsByItself: false } profile }
-        && (profile.IsOnGraph || profile.IsOnline);
-
-    /// <summary>
-    /// Whether a run that ends with a result may train meanwhile. It must not use up a schedule of steps. If it drifts to the optimum of
-    /// the others, only <c>stop.error</c> may end it: a limit of time or counts could come right after the return.
-    /// </summary>
-    public static bool MayTrainOn(Experiment experiment) =>
-        MaySetAside(experiment)
-        && experiment is { StepSchedule: null, Distrust: null, Profile: { IsOnGraph: true, TakesGradients: true } profile }
-        && (profile.KeepsPullOfAbsent || experiment.Stop is { Time: null, Goals: null });
+    public static AbsencePolicy PolicyOf(Experiment experiment, ClusterKind kind, AfterWait afterWait = AfterWait.GiveUp)
+    {
+        AbsenceMode mode = ModeOf(experiment, kind, afterWait);
+        Settings.ClusterSettings keys = experiment.Cluster;
+        bool isLaunched = kind == ClusterKind.Launched;
+        bool hasMembers = !isLaunched || experiment.Profile.EndsByItself;
+        double usualWait = isLaunched && mode == AbsenceMode.Majority ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitForReturn;
+        return new(mode)
+        {
+            AfterWait = afterWait,
+            WaitToStart = keys.WaitToStart ?? (isLaunched ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitToStart),
+            // Without members or suspicion, nothing would keep the run from ending during the wait.
+            WaitForReturn = hasMembers || mode != AbsenceMode.Majority ? keys.WaitForReturn ?? usualWait : 0,
+            WaitToCompare = keys.WaitToStart ?? AbsencePolicy.UsualWaitToCompare,
+            LongestBackOff = kind == ClusterKind.Endless ? AbsencePolicy.UsualLongestBackOff : 0,
+        };
+    }
 
     /// <summary>The nodes that are still away although any gradient should have ended by a date. Nobody gives them up, since their processes live.</summary>
     public static int[] NeverReturning(Experiment experiment, IEnumerable<ProcessReport> reports, DateTimeOffset date)
     {
-        double wait = experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn;
-        double earliest = date.ToUnixTimeSeconds() - wait - experiment.Problem.GradientTimeout;
+        double wait = PolicyOf(experiment, ClusterKind.Launched).WaitForReturn + experiment.Problem.GradientTimeout;
+        double earliest = date.ToUnixTimeSeconds() - wait;
         return
         [
             .. reports.SelectMany(report => report.Away).Where(away => away.Value < earliest).Select(away => away.Key).Distinct().Order(),
         ];
     }
+
+    private static AbsenceMode ModeOf(Experiment experiment, ClusterKind kind, AfterWait afterWait)
+    {
+        bool awaitsNoClient = experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null };
+        if (awaitsNoClient && afterWait == AfterWait.GiveUp)
+            return AbsenceMode.GoOnWithout;
+        if (kind == ClusterKind.Invited || !GossipsFreely(experiment))
+            return AbsenceMode.Majority;
+        if (kind == ClusterKind.Endless || CanMakeUp(experiment))
+            return AbsenceMode.TrainOn;
+        // The members of a job pause it themselves, so a suspicion would gain nothing.
+        return kind == ClusterKind.Launched ? AbsenceMode.StandStill : AbsenceMode.Majority;
+    }
+
+    /// <summary>Whether the nodes gossip, and need no majority. A private run needs one, which knows the spent privacy.</summary>
+    private static bool GossipsFreely(Experiment experiment) =>
+        experiment is { Privacy: null, Serves: false, Profile: { HasServer: false, EndsByItself: false } profile }
+        && (profile.IsOnGraph || profile.IsOnline);
+
+    /// <summary>
+    /// Whether a run with a result can make up for an absence in which it has trained. It must not use up a schedule of steps. If it drifts
+    /// to the optimum of the others, only <c>stop.error</c> may end it: a limit of time or counts could come right after the return.
+    /// </summary>
+    private static bool CanMakeUp(Experiment experiment) =>
+        experiment is { StepSchedule: null, Distrust: null, Profile: { IsOnGraph: true, TakesGradients: true } profile }
+        && (profile.KeepsPullOfAbsent || experiment.Stop is { Time: null, Goals: null });
 }

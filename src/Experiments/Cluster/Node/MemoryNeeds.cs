@@ -56,17 +56,19 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     public static MemoryNeed OfNodes(Graph graph, IReadOnlyList<int> own, int rows, long dimension, bool isOnDevice = false)
     {
         long links = own.Sum(node => (long)graph.NeighboursOf(node).Length);
+        // The checkpoints of several nodes hold their shares, which are read through one more buffer.
+        long ofShares = own.Count > 1 && rows == MostRows ? own.Count + 1 : 0;
         if (isOnDevice)
         {
             // Half of the common vectors are needed only for the means with which a change of members restarts the method.
-            long sure = own.Count * CopiedVectors + links + CommonVectors / 2;
+            long sure = own.Count * CopiedVectors + ofShares + links + CommonVectors / 2;
             return new(sure * dimension * sizeof(double), CommonVectors / 2 * dimension * sizeof(double));
         }
         // A link holds the own message and the peer's. A coded one holds its reference, and its node holds w.
         long ofLinks = 2 * links;
         // All rows are copied for an export.
         long ofExport = own.Count * rows;
-        return OfVectors(own.Count * (rows + WorkVectors) + ofLinks + ofExport, dimension);
+        return OfVectors(own.Count * (rows + WorkVectors) + ofShares + ofLinks + ofExport, dimension);
     }
 
     /// <summary>The need of so many clients. Any process may become the server of <paramref name="all"/>.</summary>

@@ -185,7 +185,7 @@ public sealed class NodeSetup
             MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
             CorrectsSpeed = experiment.CorrectsSpeed,
             IsPrivate = experiment.Privacy is not null,
-            NewcomersAdopt = NewcomersAdopt(experiment),
+            SharesModel = SharesModel(experiment),
             Method = (chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature, chi1, () => chi2),
             PoolingOf = parts.PoolingOf,
             PooledMethod = (pooling, chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature.For(pooling), chi1, () => chi2),
@@ -199,14 +199,9 @@ public sealed class NodeSetup
         return new(definition, null, own, [.. notes, .. RealTimeNotes.Of(experiment)]) { Model = MemberModel.Of(experiment, parts) };
     }
 
-    /// <summary>
-    /// Whether a node that comes late takes a neighbour's model. DADAO reaches its optimum from any start, and so do convex losses. A liar
-    /// could hand out any model.
-    /// </summary>
-    private static bool NewcomersAdopt(Experiment experiment) =>
-        experiment is { Method: GossipSgd or A2cid2, Distrust: null, Cluster.Screening: null }
-        && (experiment.Problem.Network is not null || experiment.Problem.Program is not null)
-        && experiment.Start.IsCommon;
+    /// <summary>A liar could hand out any model, and plain averaging needs the value of each node.</summary>
+    private static bool SharesModel(Experiment experiment) =>
+        experiment is { Method: GossipSgd or A2cid2, Profile.TakesGradients: true, Distrust: null, Cluster.Screening: null };
 
     internal static NodeSetup OfFederated(Experiment experiment, OwnOf ownOf, SetupOptions options)
     {

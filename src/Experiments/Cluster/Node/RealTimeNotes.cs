@@ -15,6 +15,22 @@ internal static class RealTimeNotes
         return slow.Count == 0 ? [] : [$"the data of {names} weigh less in the model: {cause}"];
     }
 
+    /// <summary>Who was away for how long, the longest first; empty where nobody was.</summary>
+    /// <param name="seconds">The seconds of each node.</param>
+    /// <param name="excluded">The nodes that an order has removed, which nobody has missed.</param>
+    /// <param name="nameOf">What people call a node.</param>
+    public static string OfAbsences(IReadOnlyList<double> seconds, IEnumerable<int> excluded, Func<int, string> nameOf)
+    {
+        string[] phrases =
+        [
+            .. from node in Enumerable.Range(0, seconds.Count).Except(excluded)
+            where seconds[node] > 0
+            orderby Math.Ceiling(seconds[node]) descending
+            select FormattableString.Invariant($"{nameOf(node)} for {Math.Ceiling(seconds[node])} s"),
+        ];
+        return string.Join(", ", phrases.Take(MostNamed)) + (phrases.Length > MostNamed ? $" and {phrases.Length - MostNamed} more" : "");
+    }
+
     public static IEnumerable<string> Of(Experiment experiment)
     {
         if (experiment.Rates.Plan is { } plan && (plan.HasLimits || plan is { Costs: not null, MeasuresCosts: false }))

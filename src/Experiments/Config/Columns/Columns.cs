@@ -7,6 +7,9 @@ namespace Gossip.Experiments.Measures;
 /// <summary>The columns of a run in the order of metrics.csv, the first of which is its time.</summary>
 public sealed class Columns
 {
+    /// <summary>The column in which the members of a cluster note the seconds of their training.</summary>
+    internal const string ElapsedSeconds = "elapsed_seconds";
+
     private readonly Dictionary<string, int> _places;
     private readonly Column[] _columns;
     private readonly (string Was, int Place)[] _further;
@@ -66,8 +69,9 @@ public sealed class Columns
             {
                 string[] heads = [.. cells.Select(Renamed.Now)];
                 (places, width) = ([.. Names.Select(name => Array.IndexOf(heads, name))], heads.Length);
-                // version 0.1.0 did not count the bytes of servers
-                if (Enumerable.Range(0, places.Length).Where(k => places[k] < 0 && Names[k] != "bytes").FirstOrDefault(-1) is >= 0 and var missing) throw InputException.At($"{path}, line 1", $"no column '{Names[missing]}'", "the metrics of this run");
+                // version 0.1.0 did not count the bytes of servers, and members noted no seconds before 0.6.0
+                if (Names.Except([.. heads, "bytes", ElapsedSeconds]).FirstOrDefault() is { } missing)
+                    throw InputException.At($"{path}, line 1", $"no column '{missing}'", "the metrics of this run");
                 continue;
             }
             string place = $"{path}, line {rows.Count + 2}";

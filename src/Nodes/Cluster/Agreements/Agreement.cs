@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
 
@@ -19,7 +20,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     private const double Doubt = 5;
 
     private readonly LogReplicator _replicator = new(plan, state, self.Store);
-    private readonly Patience _patience = new(plan);
+    private readonly Patience _patience = new(plan.Absence, self);
     private readonly HashSet<string> _written =
     [
         .. state.Informed ?? state.Log.On(Decision.Result)?.Members.Where(_ => state.IsOver) ?? [],
@@ -33,6 +34,8 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     public AgreementState AgreementState => _replicator.AgreementState;
 
+    private AbsencePolicy Policy => plan.Absence;
+
     private string MayHaveFinished =>
         $"the other {(plan.IsOfSites ? "sites" : "members")} may have finished without this one; "
         + "then it gets the model when one of them, a seed if possible, starts its command again";
@@ -41,7 +44,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     /// <summary>Seconds until this member would go on without the missing ones. Before and after the training, it always waits for them.</summary>
     private double PatienceLeft =>
-        plan.TrainsWithoutAbsent && _hasTrained && _replicator.Log.On(Decision.Result) is null ? 0 : _patience.Left(self.Now);
+        Policy.Mode == AbsenceMode.GoOnWithout && _hasTrained && _replicator.Log.On(Decision.Result) is null ? 0 : _patience.Left;
 
     /// <summary>The decision on a topic, when there is one.</summary>
     /// <exception cref="InputException">This member's share does not fit the others.</exception>
@@ -84,7 +87,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             Answer();
             Quorum quorum = new(plan, round.Members, _replicator.Log);
             round.Tree = quorum.Tree;
-            _patience.See(quorum, HasBegun, self.Now);
+            _patience.See(quorum, HasBegun);
             MemberStatus[] all = await round.Union(OwnStatus(round));
             bool hasAdvanced = _replicator.Log.On(Decision.Result) is { } result
                 ? await Part(result, quorum, all)
@@ -109,9 +112,9 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     private async Task<bool> Advance(SumRound round, Quorum quorum, MemberStatus[] all)
     {
         bool ends = all.Any(member => member.WantsResult);
-        bool mayDecide = quorum.IsComplete || (!plan.NeedsAll && quorum.IsMajority && all.Any(member => member.IsImpatient));
+        bool mayDecide = quorum.IsComplete || (quorum.IsMajority && all.Any(member => member.HasGivenUp));
         bool hasBegun = all.Any(member => member.HasTrained && member.SettingsHash == self.SettingsHash);
-        self.Stand(quorum, PatienceLeft, ends, trainsOn: plan.TrainsWhileWaiting && hasBegun);
+        self.Stand(quorum, PatienceLeft, ends, trainsOn: Policy.Mode == AbsenceMode.TrainOn && hasBegun);
         if (HearTrouble(round, all))
             return false;
         if (mayDecide && all[0].Topic is { } topic && all.All(member => member.Topic == topic))
@@ -119,16 +122,16 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         if ((mayDecide || !ends) && AreReady(all, ends))
             return await Train(round, quorum, ends);
         bool mayBeLate = plan.WantsResult && HasBegun && quorum.IsMinority;
-        if (mayBeLate && _patience.Waited(self.Now) > Doubt)
+        if (mayBeLate && _patience.Waited > Doubt)
             self.Tell(MayHaveFinished);
-        if (plan is { WantsResult: true, NeedsAll: true } && !quorum.IsComplete && PatienceLeft <= 0)
+        if (plan.WantsResult && Policy.AfterWait == AfterWait.Fail && !mayDecide && PatienceLeft <= 0)
             throw new RunFailedException(
-                $"still waiting for {self.Absent(quorum)} after {_patience.Waited(self.Now):0} s, and this run needs all processes; "
+                $"still waiting for {self.Absent(quorum)} after {_patience.Waited:0} s, and this run needs all processes; "
                     + "start the same command again when they can run"
             );
-        if (plan.WantsResult && !quorum.IsMajority && _patience.Waited(self.Now) > Math.Max(plan.WaitToStart, plan.WaitForReturn))
+        if (plan.WantsResult && !quorum.IsMajority && _patience.Waited > Math.Max(Policy.WaitToStart, Policy.WaitForReturn))
             throw new RunFailedException(
-                $"only {quorum.Count} of {quorum.All} {quorum.Unit} are present after {_patience.Waited(self.Now):0} s, and a run needs more than half; "
+                $"only {quorum.Count} of {quorum.All} {quorum.Unit} are present after {_patience.Waited:0} s, and a run needs more than half; "
                     + "start the same command again when the others are ready"
                     + (mayBeLate ? ", or have finished and start theirs again" : "")
             );
@@ -152,7 +155,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         if (question.Total is { } total)
             shares = [await total(round, shares), .. shares];
         await _replicator.Decide(round, question.Topic, Folds.Lines(question.Kept?.Invoke(shares) ?? shares));
-        _patience.Mended();
+        _patience.GoOn(withoutMissing: true);
         return true;
     }
 
@@ -161,7 +164,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         if (ends)
             await _replicator.NoteMembers(round, quorum);
         _hasTrained = true;
-        _patience.Mended();
+        _patience.GoOn(withoutMissing: ends);
         byte[] result = await self.Train(round, quorum, ends);
         await _replicator.Decide(round, Decision.Result, await round.Broadcast(round.Self == MemberTree.Root ? result : null));
         return true;
@@ -171,9 +174,9 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     private async Task<bool> Part(Decision result, Quorum quorum, MemberStatus[] all)
     {
         _written.UnionWith(all.SelectMany(member => member.Written ?? []));
-        bool hasCompared = quorum.IsComplete || _patience.Waited(self.Now) >= plan.WaitToCompare;
+        bool hasCompared = !plan.MayTrainAnew || quorum.IsComplete || _patience.Waited >= Policy.WaitToCompare;
         bool hasWaited = state.IsOver
-            ? (_written.IsSupersetOf(state.Latecomers) && hasCompared) || _patience.Left(self.Now) <= 0
+            ? (_written.IsSupersetOf(state.Latecomers) && hasCompared) || _patience.Left <= 0
             : _written.IsSupersetOf(result.Members) || all.Any(member => member.IsImpatient);
         if (hasWaited && all.All(member => member.Written is not null))
         {
@@ -195,6 +198,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             WantsResult = plan.WantsResult,
             HasTrained = self.HasRunClocks,
             IsImpatient = PatienceLeft <= 0,
+            HasGivenUp = Policy.AfterWait == AfterWait.GiveUp ? PatienceLeft <= 0 : _patience.AreMissingExcluded,
             Trouble = _trouble,
             Written = _hasWritten ? [.. _written.Append(NameOfSelf(round)).Distinct()] : null,
         };
@@ -268,6 +272,9 @@ internal sealed record MemberStatus(string Name)
 
     /// <summary>Whether it has waited long enough for those that are missing.</summary>
     public bool IsImpatient { get; init; }
+
+    /// <summary>Whether it would decide without them.</summary>
+    public bool HasGivenUp { get; init; }
 
     /// <summary>Why it is about to leave, without any value of its rows; null while it stays.</summary>
     public string? Trouble { get; init; }

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Nodes.Cluster.Agreements;
@@ -7,6 +8,9 @@ internal interface IMember
 {
     /// <summary>Seconds since some moment.</summary>
     double Now { get; }
+
+    /// <summary>Who is away or given up, as the member's nodes know it too.</summary>
+    AbsenceRegister Register { get; }
 
     /// <summary>A hash of what all members must agree on to train together; null until the member's nodes are ready.</summary>
     string? SettingsHash { get; }

@@ -1,41 +1,62 @@
+using Gossip.Nodes.Cluster.Churn;
+
 namespace Gossip.Nodes.Cluster.Agreements;
 
-/// <summary>How long a member still waits for the missing ones. The wait begins anew whenever the number of those present changes.</summary>
-internal sealed class Patience(AgreementPlan plan)
+/// <summary>
+/// How long a member still waits for the missing ones. Before the run has begun, one wait for all begins anew whenever somebody comes or goes.
+/// After that, the <see cref="AbsenceRegister"/> has a wait for each node.
+/// </summary>
+internal sealed class Patience(AbsencePolicy policy, IMember self)
 {
     private readonly HashSet<string> _mending = [];
-    private int _present = -1;
+    private Quorum? _quorum;
     private double _since;
     private bool _hasSeenAll;
     private bool _awaitsReturn;
-    private bool _awaitsNobody;
-    private bool _hasGivenUp;
 
-    /// <summary>Takes who is present now, in seconds.</summary>
+    /// <summary>Seconds since the number of those present last changed.</summary>
+    public double Waited => self.Now - _since;
+
+    /// <summary>Seconds until the member would go on without the missing ones; 0 or less when it would now.</summary>
+    public double Left =>
+        _quorum!.IsClosed ? 0
+        : _quorum.MissingNodes is [_, ..] missing ? missing.Max(LeftFor)
+        : (_awaitsReturn ? policy.WaitForReturn : policy.WaitToStart) - Waited;
+
+    /// <summary>Whether an order has excluded all who are missing.</summary>
+    public bool AreMissingExcluded =>
+        _quorum!.MissingNodes is [_, ..] missing && missing.All(node => self.Register[node] == Presence.Excluded);
+
+    /// <summary>Takes who is present now.</summary>
     /// <param name="quorum">Who is present.</param>
     /// <param name="hasBegun">Whether the run has decided something, or has trained.</param>
-    /// <param name="now">The time.</param>
-    public void See(Quorum quorum, bool hasBegun, double now)
+    public void See(Quorum quorum, bool hasBegun)
     {
-        // Members that have given up on the missing ones, and have then decided something, do not wait for them a second time.
-        _hasGivenUp = quorum.Count == _present && Left(now) <= 0;
-        if (quorum.Count != _present)
-            (_present, _since) = (quorum.Count, now);
+        if (quorum.Count != _quorum?.Count)
+            _since = self.Now;
+        _quorum = quorum;
         _hasSeenAll |= quorum.IsComplete;
-        _awaitsNobody = quorum.IsClosed;
         _awaitsReturn = (_hasSeenAll || hasBegun) && _mending.IsSubsetOf(quorum.Names);
+        foreach (int node in quorum.NodesOf.SelectMany(nodes => nodes))
+            self.Register.See(node);
+        foreach (int node in _awaitsReturn ? quorum.MissingNodes : [])
+            self.Register.Miss(node);
     }
 
     /// <summary>A member leaves to mend its table. That takes a person, so the others wait as they do before the start.</summary>
     public void AwaitMending(string member) => _mending.Add(member);
 
-    /// <summary>Stops waiting for sites to correct their tables.</summary>
-    public void Mended() => _mending.Clear();
+    /// <summary>The members decide something. They no longer wait for corrected tables, nor a second time for those who are missing.</summary>
+    /// <param name="withoutMissing">Whether they have given up those who are missing.</param>
+    public void GoOn(bool withoutMissing)
+    {
+        _mending.Clear();
+        foreach (int node in withoutMissing ? _quorum!.MissingNodes : [])
+            self.Register.EndWait(node);
+    }
 
-    /// <summary>Seconds since the number of those present last changed.</summary>
-    public double Waited(double now) => now - _since;
-
-    /// <summary>Seconds until the member would go on without the missing ones; 0 or less when it would now.</summary>
-    public double Left(double now) =>
-        _awaitsNobody || _hasGivenUp ? 0 : (_awaitsReturn ? plan.WaitForReturn : plan.WaitToStart) - Waited(now);
+    private double LeftFor(int node) =>
+        _awaitsReturn ? self.Register.SecondsLeft(node, policy.WaitForReturn)
+        : self.Register[node] == Presence.Excluded ? 0
+        : policy.WaitToStart - Waited;
 }

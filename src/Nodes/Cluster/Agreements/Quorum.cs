@@ -49,9 +49,12 @@ internal sealed class Quorum
     /// <summary>The names of the members that count: once there are seats, those that have one.</summary>
     public IReadOnlyList<string> Present => [.. Names.Where((_, k) => !AreSeated || NodesOf[k].Count > 0)];
 
+    /// <summary>The nodes that no member of the round has; none until the members have seats.</summary>
+    public IReadOnlyList<int> MissingNodes => field ??= AreSeated ? [.. Enumerable.Range(0, All).Except(NodesOf.SelectMany(nodes => nodes))] : [];
+
     /// <summary>The missing nodes by name, as far as their names are known. Before the roster, only a graph has names.</summary>
     public IReadOnlyList<string> Missing =>
-        AreSeated ? [.. Enumerable.Range(0, All).Except(NodesOf.SelectMany(nodes => nodes)).Select(NameOf)]
+        AreSeated ? [.. MissingNodes.Select(NameOf)]
         : Names.All(_plan.NodeNames.Contains) ? [.. _plan.NodeNames.Except(Names)]
         : [];
 

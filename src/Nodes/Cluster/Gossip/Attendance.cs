@@ -1,104 +1,111 @@
 using System.Collections.Immutable;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>
-/// One process's part in keeping the <see cref="Absences"/>: it sets nodes aside that hold the run back, gives up those that stay away,
-/// and brings its own back. Akka.Cluster says which process has each node, but nobody waits for an expulsion.
+/// One process's part in keeping the <see cref="AbsenceRegister"/> of nodes on a graph: it sets nodes aside that hold the run back, gives up
+/// those that stay away, and brings its own back. Akka.Cluster says which process has each node, but nobody waits for an expulsion.
 /// </summary>
 internal sealed class Attendance(LiveHost host)
 {
-    /// <summary>A node that is set aside again waits so many seconds, and twice as long each further time.</summary>
-    private const double FirstWait = 2;
-
-    private const double LongestWait = 300;
-
-    /// <summary>A node that has taken part for so many times its last wait, and for a minute, has a clean record.</summary>
-    private const double Probation = 4;
-
-    /// <summary>The seconds after which a process has surely heard of a new member.</summary>
-    private const double NewsOfMembers = 15;
-
     private readonly NeighbourWatch _neighbours = new(host.Wire);
 
     /// <summary>The last life that each node has had in the objective; 0 for none.</summary>
     private readonly uint[] _lives = new uint[host.AllNodes];
-    private readonly Dictionary<int, double> _ownerlessSince = [];
-    private readonly Dictionary<int, Record> _records = host.OwnNodes.ToDictionary(node => node, _ => new Record());
+
+    /// <summary>Since when no member has had a node whose record says that it is present.</summary>
+    private readonly Dictionary<int, double> _unseenSince = [];
+    private readonly Dictionary<int, BackOff> _backOffs = host.OwnNodes.ToDictionary(node => node, _ => new BackOff(host.Options.Absence));
     private readonly Dictionary<int, Presence> _told = [];
 
     /// <summary>Whether the run is under way, as far as this process knows.</summary>
-    public bool HasBegun => _lives.Any(life => life != 0) || Register.Nodes.Any();
+    public bool HasBegun => _lives.Any(life => life != 0) || Records.Nodes.Any();
 
-    /// <summary>The nodes that are away, in order.</summary>
-    public IEnumerable<int> Away => Register.Nodes.Where(node => IsOfRun(node) && Register[node]?.State == Presence.Away);
+    private AbsencePolicy Policy => host.Options.Absence;
 
-    private Absences Register => host.Orders.Absences;
+    private AbsenceRegister Register => host.Register;
+
+    private Absences Records => Register.Records;
 
     private double Now => host.Platform.Seconds();
 
+    /// <summary>Seconds since 1970, for people.</summary>
+    public static string TimeOfDay(long since) => FormattableString.Invariant($"{DateTimeOffset.FromUnixTimeSeconds(since):HH:mm:ss} UTC");
+
     /// <summary>To be called several times a second. Returns each node's incarnation, 0 where it takes no part, and the nodes that are away.</summary>
-    public (ImmutableArray<uint> Incarnations, ImmutableArray<int> Away) Follow(Member?[] owners)
+    /// <param name="owners">The member that has each node; null for none.</param>
+    /// <param name="unreachable">The members that cannot be reached.</param>
+    public (ImmutableArray<uint> Incarnations, ImmutableArray<int> Away) Follow(Member?[] owners, ImmutableHashSet<Member> unreachable)
     {
         uint[] lives = [.. owners.Select(owner => owner is null ? 0 : MemberRoles.Of(owner)!.Incarnation)];
         int[] nodes = [.. Enumerable.Range(0, lives.Length).Where(IsOfRun)];
         foreach (int node in nodes)
-            FollowOwner(node, lives[node]);
-        if (!host.Options.NeedsMajority && host.Epoch is { } epoch)
+        {
+            FollowLife(node, lives[node]);
+            FollowWait(node, owners[node], unreachable);
+        }
+        if (Policy.HasSuspicion && host.Epoch is { } epoch)
             Suspect(epoch, owners, lives);
-        foreach (int node in nodes.Intersect(host.News.Lost).Where(node => Register[node]?.State == Presence.Away))
-            GiveUp(node);
-        bool areAllNeeded = host.Options.WaitsForAbsent || 2 * nodes.Count(node => TakesPart(node, lives[node])) <= nodes.Length;
+        bool areAllNeeded = 2 * nodes.Count(node => TakesPart(node, lives[node])) <= nodes.Length;
         foreach (int node in host.OwnNodes.Where(IsOfRun))
             BringBack(node, lives[node], areAllNeeded);
-        Tell();
+        foreach (int node in Records.Nodes.Where(IsOfRun))
+            Tell(node, why: "");
+
         ImmutableArray<uint> present = [.. lives.Select((life, node) => IsOfRun(node) && TakesPart(node, life) ? life : 0)];
         foreach (int node in nodes.Where(node => present[node] != 0))
             _lives[node] = present[node];
-        return (present, [.. nodes.Where(node => present[node] == 0 && Register[node] is { State: not Presence.Gone })]);
+        return (present, [.. nodes.Where(node => present[node] == 0 && Register[node] is Presence.Away or Presence.Present)]);
     }
 
     /// <summary>Who is away and since when, a sentence each.</summary>
     public IEnumerable<string> Describe() =>
-        Away.Select(node => $"{host.Options.NameOf(node)} has been away since {TimeOfDay(Since(node))}");
+        from node in Records.Nodes
+        where IsOfRun(node) && Register[node] == Presence.Away
+        select $"{host.Options.NameOf(node)} has been away since {TimeOfDay(Since(node))}";
 
     /// <summary>When a node went away, in seconds since 1970.</summary>
-    public long Since(int node) => Register[node]?.Since ?? 0;
+    public long Since(int node) => Records[node]?.Since ?? 0;
 
-    /// <summary>Such seconds for people.</summary>
-    public static string TimeOfDay(long since) => FormattableString.Invariant($"{DateTimeOffset.FromUnixTimeSeconds(since):HH:mm:ss} UTC");
-
-    private bool IsOfRun(int node) => node < _lives.Length && !host.Orders.Excluded.Contains(node);
+    private bool IsOfRun(int node) => node < _lives.Length && Register[node] != Presence.Excluded;
 
     private bool TakesPart(int node, uint life) =>
-        life != 0 && (Register[node] is not { } word || (word.State, word.Life) == (Presence.Back, life));
+        life != 0 && (Records[node] is not { } record || (record.State, record.Life) == (Presence.Present, life));
 
-    /// <summary>A node is away when its life has ended, and is given up when no process has had it for long.</summary>
-    private void FollowOwner(int node, uint life)
+    /// <summary>A node is away when its life has ended. One without any life gets a record, which tells it at its arrival that the run has begun.</summary>
+    private void FollowLife(int node, uint life)
     {
         if (life != _lives[node] && TakesPart(node, _lives[node]))
-            Say(node, Presence.Away, _lives[node]);
-        if (life != 0 || Register[node] is not { State: not Presence.Gone } word)
+            Write(node, Presence.Away, _lives[node]);
+        if (life == 0 && Records[node] is null)
+            Write(node, Presence.NeverCame, life);
+        if (life != 0 || Register[node] != Presence.Present)
         {
-            _ownerlessSince.Remove(node);
+            _unseenSince.Remove(node);
             return;
         }
-        _ownerlessSince.TryAdd(node, Now);
         // A life that has come back may have ended before this process saw it.
-        if (word.State == Presence.Back && Now >= _ownerlessSince[node] + NewsOfMembers)
-            Say(node, Presence.Away, word.Life);
-        if (word.State == Presence.Away && Now >= _ownerlessSince[node] + host.Options.WaitForReturn)
-            GiveUp(node);
+        _unseenSince.TryAdd(node, Now);
+        if (Now >= _unseenSince[node] + AbsencePolicy.NewsOfMembers)
+            Write(node, Presence.Away, Records[node]!.Life);
     }
 
-    private void GiveUp(int node)
+    /// <summary>A node is given up when the wait for it is over and its process is expelled, or when the launcher knows that it is lost.</summary>
+    private void FollowWait(int node, Member? owner, ImmutableHashSet<Member> unreachable)
     {
-        Say(node, Presence.Gone, Register[node]!.Life);
+        if (owner is not null && !unreachable.Contains(owner))
+            Register.See(node);
+        else if (Register[node] != Presence.NeverCame)
+            Register.Miss(node);
+        bool isOver = host.News.Lost.Contains(node) || (owner is null && Register.SecondsLeft(node, Policy.WaitForReturn) <= 0);
+        if (!isOver || Register[node] is not (Presence.Away or Presence.NeverCame))
+            return;
+        Write(node, Presence.GivenUp, Records[node]!.Life);
         _lives[node] = 0;
     }
 
@@ -120,65 +127,65 @@ internal sealed class Attendance(LiveHost host)
                 : null;
             if (why is null)
                 continue;
-            Say(node, Presence.Away, lives[node]);
+            Write(node, Presence.Away, lives[node]);
             Tell(node, $": {why}");
         }
 
         PeerAddress LaneOf(int node) => MemberRoles.LaneOf(owners[node]!);
     }
 
-    /// <summary>A node that was often away waits before it returns, unless the others wait for it, or are no more than half.</summary>
+    /// <summary>A node that was often away may wait before it returns, unless the others are no more than half.</summary>
     private void BringBack(int node, uint life, bool isNeeded)
     {
-        Record record = _records[node];
-        if (life == 0 || TakesPart(node, life) || Register[node] is not { } word)
+        BackOff backOff = _backOffs[node];
+        if (life == 0 || TakesPart(node, life) || Records[node] is not { } record)
             return;
-        if (!record.IsAway)
-            record.SetAside(Now, isOwnFault: word.Life == life && !IsAccusedByOutsider(word.By));
-        // A member that is kept still would hold the others back.
-        bool isKeptStill = !host.Options.NeedsMajority && host.Options.Member?.Pause is not null;
-        if ((Now < record.ReturnsAt && !isNeeded) || host.Pacer.IsHung(node) || isKeptStill)
+        if (!backOff.IsAway)
+            backOff.SetAside(Now, isOwnFault: record.Life == life && !IsAccusedByOutsider(record.By));
+        // A member that is kept still would hold back the others, which train on.
+        bool isKeptStill = Policy.HasSuspicion && record.State != Presence.NeverCame && host.Options.Member?.Pause is not null;
+        if ((Now < backOff.ReturnsAt && !isNeeded) || host.Pacer.IsHung(node) || isKeptStill)
             return;
-        record.Return(Now);
-        Say(node, Presence.Back, life);
+        backOff.Return(Now);
+        Write(node, Presence.Present, life);
     }
 
     /// <summary>A process that was cut off has suspected all others. That is no fault of theirs.</summary>
     private bool IsAccusedByOutsider(int accuser) =>
         host.Epoch is { } epoch && epoch.Away.Contains(accuser) && epoch.Members.Length >= epoch.Away.Length;
 
-    private void Say(int node, Presence state, uint life)
+    private void Write(int node, Presence state, uint life)
     {
-        long since = Register[node] is { State: not Presence.Back } word ? word.Since : host.Platform.GetUtcNow().ToUnixTimeSeconds();
-        host.Adopt(host.Orders with { Absences = Register.After(node, new(0, state, life, host.OwnNodes[0], since)) });
-    }
-
-    private void Tell()
-    {
-        foreach (int node in Register.Nodes.Where(IsOfRun))
-            Tell(node, "");
+        long since = Records[node] is { State: not Presence.Present } record ? record.Since : host.Platform.GetUtcNow().ToUnixTimeSeconds();
+        Register.Write(node, new(0, state, life, host.OwnNodes[0], since));
     }
 
     /// <summary>A run that waits for nobody only says who its members are.</summary>
     private void Tell(int node, string why)
     {
-        (Presence state, Presence before) = (Register[node]!.State, _told.GetValueOrDefault(node, Presence.Back));
+        Presence state = Register[node];
+        Presence before = _told.GetValueOrDefault(node, Presence.Present);
         _told[node] = state;
-        if (state == before || host.Options is { NeedsMajority: true, WaitForReturn: 0 })
+        if (state == before || state == Presence.NeverCame || before == Presence.NeverCame)
+            return;
+        if (Policy is { HasSuspicion: false, WaitForReturn: 0 })
             return;
         string news = state switch
         {
-            Presence.Away when host.Options.WaitsForAbsent => $"is away{why}; the others wait for it",
+            Presence.Away when Policy.Mode == AbsenceMode.StandStill => $"is away{why}; the others wait for it",
             Presence.Away => $"is away{why}; the others go on, and keep its place",
-            Presence.Gone => "is given up; the others go on with their own rows alone",
+            Presence.GivenUp => "is given up; the others go on with their own rows alone",
             _ => "is back",
         };
         host.Notice(NoticeKind.Membership, $"{host.Options.NameOf(node)} {news}");
     }
 
-    /// <summary>How often an own node has been set aside lately. Times are in seconds.</summary>
-    private sealed class Record
+    /// <summary>How long an own node waits to return, by how often it has been set aside lately. Times are in seconds.</summary>
+    private sealed class BackOff(AbsencePolicy policy)
     {
+        /// <summary>The waiting is forgotten when the node has taken part for so many times its last wait, and for a minute.</summary>
+        private const double Probation = 4;
+
         private double _wait;
         private double _returnedAt = double.NegativeInfinity;
 
@@ -191,10 +198,15 @@ internal sealed class Attendance(LiveHost host)
             if (now > _returnedAt + Math.Max(60, Probation * _wait))
                 _wait = 0;
             else if (isOwnFault)
-                _wait = Math.Clamp(2 * _wait, FirstWait, LongestWait);
-            (IsAway, ReturnsAt) = (true, isOwnFault ? now + _wait : now);
+                _wait = Math.Min(Math.Max(2 * _wait, AbsencePolicy.FirstBackOff), policy.LongestBackOff);
+            IsAway = true;
+            ReturnsAt = isOwnFault ? now + _wait : now;
         }
 
-        public void Return(double now) => (IsAway, _returnedAt) = (false, now);
+        public void Return(double now)
+        {
+            IsAway = false;
+            _returnedAt = now;
+        }
     }
 }

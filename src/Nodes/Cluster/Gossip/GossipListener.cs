@@ -21,7 +21,7 @@ internal sealed class GossipListener : MembershipListener
         if (host.MeasuresCosts) _costs = new(host, this);
     }
 
-    protected override bool HasBegun => !_host.Options.NeedsMajority && _host.Attendance.HasBegun;
+    protected override bool HasBegun => _host.Options.Absence.HasSuspicion && _host.Attendance.HasBegun;
 
     protected override void FollowMembers()
     {
@@ -33,7 +33,8 @@ internal sealed class GossipListener : MembershipListener
 
     protected override void Consider(Member?[] owners)
     {
-        (ImmutableArray<uint> incarnations, ImmutableArray<int> away) = _host.Attendance.Follow(owners);
+        (ImmutableArray<uint> incarnations, ImmutableArray<int> away) = _host.Attendance.Follow(owners, Cluster.State.Unreachable);
+        _host.StopIfWaiting();
         CostTable table = _costs?.Table ?? CostTable.None;
         string rates = _host.Orders.Rates;
         bool isSafe = _host.NeedsSafeMethod();

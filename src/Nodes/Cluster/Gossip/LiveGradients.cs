@@ -1,5 +1,6 @@
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Engines.Machines;
@@ -18,10 +19,6 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
 
     /// <summary>A gradient that is late by this factor is taken to last longer, and gets a longer span.</summary>
     private const double Late = 1.25;
-
-    /// <summary>A gradient hangs when it has taken so many times as long as usual, and at least so many seconds.</summary>
-    private const double HungFactor = 10,
-        HungSeconds = 3;
 
     private readonly GraphPacer _pacer = around.Pacer;
     private readonly GradientSpans _spans = new(around.Pacer.Delays, around.ExpectedSeconds);
@@ -60,7 +57,7 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
 
     /// <summary>Whether the gradient under way has taken far longer than this node's gradients do.</summary>
     public bool IsHung(double now) =>
-        IsComputing && now - _begun!.At > Math.Max(HungSeconds, HungFactor * Math.Max(_spans.Usual, _spans.Last));
+        IsComputing && now - _begun!.At > Math.Max(AbsencePolicy.Hung, AbsencePolicy.HungFactor * Math.Max(_spans.Usual, _spans.Last));
 
     /// <summary>The node's gradient clock has ticked.</summary>
     public void AddTick()

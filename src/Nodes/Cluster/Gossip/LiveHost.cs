@@ -7,6 +7,7 @@ using Gossip.Core.Messages;
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
@@ -44,7 +45,8 @@ public sealed class LiveHost : ProcessHost
         Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
         double patience = Math.Max(Link.LeastDeadline, definition.Dimension / NumbersPerSecond);
-        _nodes = [.. own.Select(o => new LiveNode(o.Node, o.Objective, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
+        _nodes = [.. own.Select(o => new LiveNode(o.Node, o.Objective, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen(),
+            SharesModel = definition.SharesModel })];
         Pacer = new(Clock, Clocks, _nodes, options)
         {
             AwaitsGradients = definition.IsAccelerated,
@@ -58,11 +60,10 @@ public sealed class LiveHost : ProcessHost
             if (checkpoints[k] is not { } from)
             {
                 _nodes[k].Start(own[k]);
-                if (definition.NewcomersAdopt) _nodes[k].AwaitModel();
                 continue;
             }
             own[k].Objective.Recall(from.X);
-            _nodes[k].Resume(from.X, from.Gradients);
+            _nodes[k].Resume(from);
             Notice(string.Create(CultureInfo.InvariantCulture, $"node {from.Node} resumes from its checkpoint after {from.Gradients} gradients"));
         }
         Attendance = new(this);
@@ -96,7 +97,9 @@ public sealed class LiveHost : ProcessHost
 
     internal override int AllNodes => _definition.Graph.Nodes;
 
-    private protected override bool IsReady => _epoch is { } epoch && (epoch.Away.IsEmpty || !Options.WaitsForAbsent);
+    private protected override bool IsReady => _epoch is { } epoch && WhyToWait(epoch) is null;
+
+    private bool HasDualRows => _nodes[0].Rows.Method.Rest is not null;
 
     /// <summary>Starts a process with its nodes. A port that is taken, or a damaged checkpoint, is an <see cref="InputException"/>.</summary>
     public static Task<LiveHost> Start(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
@@ -114,10 +117,15 @@ public sealed class LiveHost : ProcessHost
     internal override async Task<ProcessReport> Report(Detail detail)
     {
         IEnumerable<NodeReport> nodes = (await Ask(detail, _definition.Dimension).ConfigureAwait(false)).SelectMany(answer => answer.Nodes);
-        return Reported(_epoch?.Id ?? 0, _epoch is null ? 0 : _epoch.Incarnations.Count(i => i != 0), nodes.Where(node => _epoch?.Has(node.Node) != false)) with
+        MembershipView? epoch = _epoch;
+        NodeReport[] members = [.. nodes.Where(node => epoch?.Has(node.Node) != false)];
+        IEnumerable<int> coming = OwnNodes.Where(node => epoch?.Has(node) != true && Register[node] is not (Presence.Away or Presence.Excluded));
+        return Reported(epoch?.Id ?? 0, epoch?.Members.Length ?? 0, members) with
         {
+            Reading = ClockReading.OfNodes(members),
+            IsStarting = members.Any(node => node.IsStarting) || coming.Any(),
             Underweighted = [.. Pacer.Underweighted],
-            Away = (_epoch?.Away ?? []).ToDictionary(node => node, Attendance.Since),
+            Away = (epoch?.Away ?? []).ToDictionary(node => node, Attendance.Since),
             IsBehindGradient = Pacer.IsBehindGradient,
             Epochs = Interlocked.Read(ref _epochs),
             Dimension = _definition.Dimension,
@@ -172,8 +180,25 @@ public sealed class LiveHost : ProcessHost
         Options.Log?.Invoke(string.Create(CultureInfo.InvariantCulture, $"rates: {epoch.Rated.Rates.Count(rate => rate > 0)} edges in use, chi1 {epoch.Chi1:G4}, costs of version {epoch.CostVersion}"));
         int nodes = epoch.Incarnations.Count(i => i != 0);
         Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit of time"));
-        if (IsReady) Resume();
-        else Pause("paused: waiting for the nodes that are away");
+        TimeAway.Take(epoch.Incarnations);
+        StopIfWaiting();
+        Resume();
+    }
+
+    /// <summary>Stops the clocks where the nodes are to wait for those that are away.</summary>
+    internal void StopIfWaiting()
+    {
+        if (_epoch is { } epoch && !IsStill && WhyToWait(epoch) is { } why) Pause($"paused: {why}");
+    }
+
+    /// <summary>Null where the nodes of an epoch may train. A minority waits, since the model of the others would replace its own.</summary>
+    private string? WhyToWait(MembershipView epoch)
+    {
+        if (epoch.Away.IsEmpty) return null;
+        bool isMinority = epoch.Members.Length < epoch.Away.Length && (HasDualRows || _definition.SharesModel);
+        if (isMinority || Options.Absence.Mode == AbsenceMode.StandStill) return "waiting for the nodes that are away";
+        bool wouldSpoil = Array.Exists(_nodes, node => node.State == NodeState.Waiting && node.Epoch == epoch);
+        return wouldSpoil ? "training on would spoil the model; waiting for the nodes that are away" : null;
     }
 
     private protected override IEnumerable<string> Troubles() => base.Troubles().Concat(Attendance.Describe().Take(10));
@@ -205,6 +230,9 @@ public sealed class LiveHost : ProcessHost
             IsLight = IsLight(place),
             ExpectedSeconds = ExpectedSeconds(place),
             Checkpoints = Checkpoints is null ? null : (Checkpoints, Roles.Incarnation, _definition.Digest),
+            // One machine is lost with all its nodes. For a single node, the copy of a large share is seldom worth its memory.
+            SavesShare = Checkpoints is not null && node.Rows.Method.Rest is { Momentum: > 0 }
+                && (_nodes.Length > 1 || _definition.Dimension <= SmallModel),
             Snapshots = _snapshots,
             Log = Options.Log,
             CorrectsSpeed = _definition.CorrectsSpeed,
@@ -221,7 +249,7 @@ public sealed class LiveHost : ProcessHost
     {
         foreach (LiveNode node in _nodes) node.Leave();
         (_epoch, _hasTakenUp) = (null, false);
-        ForgetAbsences();
+        Register.Forget();
     }
 
     private protected override void DisposeNodes()
@@ -272,6 +300,6 @@ public sealed class LiveHost : ProcessHost
         LinearMethod method = definition.Method(1, 1);
         long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
         if (numbers >= Array.MaxLength - 1 - TreeMean.Head) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
-        return Math.Max(Math.Max((int)numbers + 1, Census.Length(definition.Graph.Nodes)) + TreeMean.Head, method.Compression?.Words(definition.Dimension) ?? 0);
+        return Math.Max(Math.Max((int)numbers + 1, CensusEntry.Length * definition.Graph.Nodes) + TreeMean.Head, method.Compression?.Words(definition.Dimension) ?? 0);
     }
 }

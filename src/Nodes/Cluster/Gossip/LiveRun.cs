@@ -45,8 +45,8 @@ public sealed record LiveRun
     /// <summary>Whether gradients have noise that is planned for every tick, so that a typical node should drop none.</summary>
     internal bool IsPrivate { get; init; }
 
-    /// <summary>Whether a node without a checkpoint takes a neighbour's model, if the cluster has learned before it came.</summary>
-    internal bool NewcomersAdopt { get; init; }
+    /// <summary>Whether newcomers and nodes that return take the model of the others. Methods with dual rows always do that.</summary>
+    internal bool SharesModel { get; init; }
 
     /// <summary>d.</summary>
     public required int Dimension { get; init; }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Wire;
@@ -8,9 +9,6 @@ namespace Gossip.Nodes.Live;
 /// <summary>Finds the neighbouring processes that have died or hang. A living one sends a sign of life at least once a second.</summary>
 internal sealed class NeighbourWatch
 {
-    /// <summary>The seconds without a byte after which a process is suspected.</summary>
-    private const double Silence = 3;
-
     /// <summary>A process that has not looked for so many seconds was stopped itself, and cannot judge the others' silence.</summary>
     private const double Asleep = 1;
 
@@ -50,10 +48,10 @@ internal sealed class NeighbourWatch
             // A process that wakes finds that the others have hung up on it.
             double since = Math.Max(heardAt - ClusterListener.Period.TotalSeconds, _wokeAt + Asleep);
             bool isClosed = !_lane.Connect(lane) && _closedAt.GetValueOrDefault(lane) > since;
-            if (isClosed || now > heardAt + Silence)
+            if (isClosed || now > heardAt + AbsencePolicy.Silence)
                 suspects[lane] = isClosed;
             // If only the link is cut, a new call finds a way through another process.
-            if (now > heardAt + Silence)
+            if (now > heardAt + AbsencePolicy.Silence)
                 _lane.CallAgain(lane);
         }
         return suspects;

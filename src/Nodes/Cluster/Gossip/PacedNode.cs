@@ -26,6 +26,9 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     /// <summary>The estimate in the last checkpoint, which its writer may need until it asks for the next.</summary>
     private MessageBuffer _saved = MessageBuffer.Empty;
 
+    /// <summary>The same for the share; null where checkpoints hold none.</summary>
+    private readonly double[]? _savedShare = around.SavesShare ? new double[node.Dimension] : null;
+
     // Seconds of the wall clock: of the present message, at which the limit of speed allowed the node's time, and of its next alarm.
     private double _now;
     private double _allowedAt;
@@ -37,7 +40,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     private bool IsAtRest => around.Watch?.IsAtRest == true;
 
     private WaitKind OwnWait =>
-        !_clock.IsRunning ? WaitKind.Pause
+        !_clock.IsRunning || node.State == NodeState.Waiting ? WaitKind.Pause
         : _gradients.IsComputing && (node.IsStarting ? !node.AskedPoint.IsEmpty : _gradients.Due <= node.Time) ? WaitKind.Gradient
         : WaitKind.None;
 
@@ -71,7 +74,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     /// <summary>Asks again for what has not come, and tells the process how the node fares.</summary>
     protected override void Check(double lag)
     {
-        node.AskAgain(_now);
+        node.Check(_now);
         if (_clock.IsRunning)
             _probes.SendDue(_now);
         around.Pacer.Learn(node.Id, (node.IsMember ? TakeFigures() : new(0)) with { IsHung = _gradients.IsHung(_now) });
@@ -91,7 +94,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
             Interlocked.Exchange(ref _saved, MessageBuffer.Empty).Dispose();
             _saved = mean is null ? node.Rows.CopyEstimate(node.Time) : MessagePool.Shared.Copy(mean, isSingle: false);
             (around.Objective as IStatefulObjective)?.Save(memory);
-            return new(node.Id, incarnation, node.Time, node.Gradients, memory) { Head = _saved };
+            return new(node.Id, incarnation, node.Time, node.Gradients, memory) { Head = _saved, Weight = node.Weight, Share = _savedShare is null ? null : node.SaveShare(_savedShare), };
         }
     }
 
@@ -109,6 +112,10 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
             Staleness = node.Time - node.Rows.Time,
             EarlierGradients = node.EarlierGradients,
             Busy = _gradients.Busy.At(_now),
+            IsStarting = !node.HasStarted,
+            TimeWithAll = node.TimeWithAll,
+            GradientsInAbsences = node.InAbsences.Gradients,
+            ExchangesInAbsences = node.InAbsences.Exchanges,
         };
         return new([report]);
     }

@@ -4,6 +4,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
@@ -33,6 +34,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         (Options, OwnNodes, _digest) = (options, nodes, Convert.ToHexStringLower(digest.Span));
         _seeds = [.. options.Seeds, .. options.Known];
         _wasMember = options.Known.Count > 0;
+        Register = new(() => Platform.GetElapsedTime(0).TotalSeconds);
+        options.Member?.Register = Register;
         if (options.Handover is { } place)
         {
             (Port, Wire, Roles, _digest, _seeds) = (place.Port, place.Wire, place.Roles, place.Digest, place.Known);
@@ -103,6 +106,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     internal abstract int AllNodes { get; }
 
     internal Platform Platform => Options.Platform;
+
+    /// <summary>Who is present, away or given up.</summary>
+    internal AbsenceRegister Register { get; }
 
     internal IPort Port { get; }
 

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Wire;
@@ -84,20 +85,14 @@ public sealed record HostOptions
     /// <summary>Seconds for which a member must stay unreachable before the others expel it; null follows the number of processes.</summary>
     public double? StableAfter { get; init; }
 
-    /// <summary>Whether nodes on a graph stand still until a lost member is expelled, and then need a majority. Else they set it aside at once.</summary>
-    internal bool NeedsMajority { get; init; } = true;
-
-    /// <summary>Whether nodes on a graph stand still while one is set aside, until it is back or given up.</summary>
-    internal bool WaitsForAbsent { get; init; }
+    /// <summary>Who waits for a missing node, and for how long.</summary>
+    internal AbsencePolicy Absence { get; init; } = AbsencePolicy.Plain;
 
     /// <summary>Whether <c>gossip cluster</c> has started the process, and sends it news.</summary>
     internal bool HasLauncher { get; init; }
 
     /// <summary>The seconds after which a gradient counts as hung for good, so that the process should be started again.</summary>
     internal double GradientTimeout { get; init; } = double.PositiveInfinity;
-
-    /// <summary>The seconds for which nodes on a graph keep the share of one that no member has, before they give it up.</summary>
-    internal double WaitForReturn { get; init; }
 
     /// <summary>What people call a node.</summary>
     public Func<int, string> NameOf { get; init; } = node => $"node {node}";

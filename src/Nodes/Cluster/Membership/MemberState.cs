@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Membership;
@@ -7,6 +8,9 @@ internal sealed class MemberState
 {
     /// <summary>Told the cluster several times a second.</summary>
     public Action<ICluster>? Watcher { get; set; }
+
+    /// <summary>The register of the process's present host; null until it has one.</summary>
+    public AbsenceRegister? Register { get; set; }
 
     /// <summary>The node of each site, by name; null where processes were given their nodes.</summary>
     public IReadOnlyDictionary<string, int>? Roster { get; set; }

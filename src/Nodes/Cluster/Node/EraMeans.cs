@@ -10,7 +10,7 @@ internal enum EraMean
     /// <summary>Who has rows, and from which era.</summary>
     Census,
 
-    /// <summary>The estimates, and those of checkpoints.</summary>
+    /// <summary>The estimates that go on, and those of a second point.</summary>
     Present,
     Saved,
 
@@ -104,7 +104,7 @@ internal sealed class EraMeans
     }
 }
 
-/// <summary>A way to start an era of a method with dual rows (docs/adr/cluster.md).</summary>
+/// <summary>A way to start an era (docs/adr/cluster.md).</summary>
 internal interface IEraStart
 {
     /// <summary>Goes on with the means that are known by now, and returns whether the members have agreed.</summary>
@@ -117,4 +117,7 @@ internal interface IEraStart
 /// <summary>What a node takes from the start of an era, beside its rows.</summary>
 /// <param name="Message">A vector near the messages of all members, and the same at all; empty for none.</param>
 /// <param name="Kept">The shares of the nodes that are away.</param>
-internal sealed record AgreedStart(double[] Message, IReadOnlyDictionary<int, KeptShare> Kept);
+internal sealed record AgreedStart(double[] Message, IReadOnlyDictionary<int, KeptShare> Kept)
+{
+    public static AgreedStart Plain { get; } = new([], new Dictionary<int, KeptShare>());
+}

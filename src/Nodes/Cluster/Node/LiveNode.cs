@@ -9,6 +9,25 @@ using Gossip.Objectives;
 
 namespace Gossip.Nodes.Live;
 
+/// <summary>Where a node stands in its era.</summary>
+internal enum NodeState
+{
+    /// <summary>It has no epoch in which it takes part.</summary>
+    Apart,
+
+    /// <summary>The members take their census.</summary>
+    Counting,
+
+    /// <summary>The members agree on their rows, and on the rates of their edges.</summary>
+    Starting,
+
+    /// <summary>Its clocks tick.</summary>
+    Ticking,
+
+    /// <summary>Its clocks stand still until the members change, since going on without the absent nodes would spoil the model.</summary>
+    Waiting,
+}
+
 /// <summary>
 /// A node in real time: its rows, its links and its Poisson clocks. It knows no wall clock, thread or socket: its owner moves it from tick to
 /// tick, and carries its messages, however badly. Not for several threads at once.
@@ -17,10 +36,9 @@ namespace Gossip.Nodes.Live;
 /// at an exchange for its neighbour. The earliest event of the cluster can always happen, so nothing deadlocks.
 /// </para>
 /// <para>
-/// Whenever members or rates change, an era begins, which ends all waiting. Its <see cref="Census"/> gives it a logical time, and decides
-/// between <see cref="KeptRows"/> and a <see cref="Restart"/>. Eras are counted, and the higher count wins among nodes of one epoch, since
-/// some may have seen more changes.
-/// A newcomer may also have to wait for a neighbour's model, see <see cref="Adoption"/>.
+/// Whenever members or rates change, an era begins, which ends all waiting. Its <see cref="Census"/> gives it a logical time, says whose model
+/// goes on, and so decides among <see cref="KeptRows"/>, a <see cref="Restart"/> and a <see cref="SharedModel"/>. Eras are counted, and the
+/// higher count wins among nodes of one epoch, since some may have seen more changes.
 /// </para>
 /// </summary>
 /// <param name="id">The node's number.</param>
@@ -36,18 +54,23 @@ internal sealed class LiveNode(
     double firstRoundTrip = Link.LeastDeadline
 ) : IDisposable
 {
+    /// <summary>A node that has not been checked on for so many seconds was suspended.</summary>
+    private const double Asleep = 1;
+
     private readonly Dictionary<int, Link> _links = [];
-    private Adoption? _adoption;
     private EraMeans? _means;
     private Census? _census;
     private IEraStart? _start;
-    private Lineage? _lineage;
+    private Lineage _lineage = new(Lineage.OfCheckpoints, Weight: 0);
     private GrowthWatch _growth = new();
-    private EstimateSource _source;
     private PoissonSource? _ticks;
+    private double _checkedAt;
 
-    /// <summary>The estimate of its checkpoint, until a start has considered it.</summary>
-    private double[] _checkpoint = [];
+    /// <summary>Whether its model has been trained, here or by the nodes that it has it from.</summary>
+    private bool _hasLearned;
+
+    /// <summary>The estimate and the share of its checkpoint, until a start has considered them.</summary>
+    private (double[] Estimate, SavedShare? Share) _checkpoint = ([], null);
 
     /// <summary>Its estimate when the last of the largest sets of members lost one, for a restart with the same members.</summary>
     private (ImmutableArray<int> Members, double[] Estimate) _beforeLoss = ([], []);
@@ -71,6 +94,18 @@ internal sealed class LiveNode(
 
     /// <summary>The logical time before which it has taken all its events. Other threads may read it.</summary>
     public double Time { get; private set; }
+
+    /// <summary>The units of time for which the model has been trained while no node was away. The goals of a run count only these.</summary>
+    public double TimeWithAll { get; private set; }
+
+    /// <summary>The gradients and the exchanges of this life while some node was away.</summary>
+    public (long Gradients, long Exchanges) InAbsences { get; private set; }
+
+    /// <summary>Other threads may read it.</summary>
+    public NodeState State { get; private set; }
+
+    /// <inheritdoc cref="Lineage.Weight"/>
+    public double Weight => _lineage.Weight;
 
     /// <summary>The next tick of its gradient clock or of one of its edges.</summary>
     public Event NextTick { get; private set; }
@@ -102,6 +137,9 @@ internal sealed class LiveNode(
     /// <summary>What judges the vectors of neighbours; null for nothing.</summary>
     public Screen? Screen { get; init; }
 
+    /// <inheritdoc cref="LiveRun.SharesModel"/>
+    public bool SharesModel { get; init; }
+
     /// <summary>Length d of a row.</summary>
     public int Dimension => Epoch.Kernel.Dimension;
 
@@ -109,19 +147,21 @@ internal sealed class LiveNode(
     public bool SendsSingle => Rows.Method.Compression is null && (post.IsSingle || Rows.Store.IsSingle);
 
     /// <summary>Whether the cluster has given it an epoch in which it takes part.</summary>
-    public bool IsMember => _means is not null;
+    public bool IsMember => State != NodeState.Apart;
 
     /// <summary>Whether absences have made its rows grow.</summary>
     public bool HasGrown => _growth.HasGrown;
 
-    /// <summary>Whether it waits for a neighbour's model.</summary>
-    public bool IsNewcomer => _adoption is not null;
+    /// <summary>Whether it has only the start of the run, and may yet get a trained model from the others.</summary>
+    public bool IsNewcomer => SharesModel && !HasDualRows && !_hasLearned && !IsTicking;
 
     /// <summary>Whether the members have yet to agree on the start of the present era.</summary>
-    public bool IsStarting => IsMember && _ticks is null;
+    public bool IsStarting => State is NodeState.Counting or NodeState.Starting;
 
-    /// <summary>Whether its clocks tick: the era has started, and it has a model.</summary>
-    public bool IsTicking => _ticks is not null && !IsNewcomer;
+    public bool IsTicking => State == NodeState.Ticking;
+
+    /// <summary>Whether the members have agreed on the start of the era, so that its estimate is of the model that goes on.</summary>
+    public bool HasStarted => _ticks is not null;
 
     /// <summary>The neighbour whose message it waits for, at an exchange or in the start of an era; null for none.</summary>
     public int? Awaited => IsStarting ? _means!.Awaited ?? Unrated.FirstOrDefault()?.Peer : Exchange.Link?.Peer;
@@ -129,11 +169,7 @@ internal sealed class LiveNode(
     /// <summary>The point at which the start of the era asks for a gradient; empty where it asks for none.</summary>
     public ReadOnlySpan<double> AskedPoint => _start is Restart restart ? restart.AskedPoint : [];
 
-    /// <summary>Whether the model has been trained before the present era, so that a newcomer needs it.</summary>
-    private bool HasLearned => _source != EstimateSource.None;
-
-    /// <summary>Whether it has had an event in this life, and is past the start of its era.</summary>
-    private bool IsUnderWay => _ticks is not null && Gradients - EarlierGradients + Exchanges > 0;
+    private DriftWatch Drift => field ??= new(Rows);
 
     private IEnumerable<Link> Unrated => _links.Values.Where(link => link.Rate is null);
 
@@ -155,16 +191,24 @@ internal sealed class LiveNode(
             Rows.Start(hosted.Start);
     }
 
-    /// <summary>Makes it a newcomer, whose start counts only where the cluster has not learned yet. Dual rows get the model with their start.</summary>
-    public void AwaitModel() => _adoption = HasDualRows ? null : new(firstRoundTrip);
-
-    /// <summary>Starts from an estimate x, length d, of an earlier life, in which so many gradients were taken.</summary>
-    public void Resume(ReadOnlySpan<double> x, long gradients)
+    /// <summary>Starts from the checkpoint of an earlier life.</summary>
+    public void Resume(NodeCheckpoint saved)
     {
-        (Gradients, EarlierGradients, _source) = (gradients, gradients, EstimateSource.Checkpoint);
+        Gradients = EarlierGradients = saved.Gradients;
+        _hasLearned = true;
+        _lineage = new(Lineage.OfCheckpoints, saved.Weight);
         if (HasDualRows)
-            _checkpoint = LongVectors.Copy(x[..Dimension]);
-        Rows.Reset(x);
+            _checkpoint = (LongVectors.Copy(saved.X.AsSpan(0, Dimension)), saved.Share);
+        Rows.Reset(saved.X);
+    }
+
+    /// <summary>The share for its next checkpoint, in a buffer of length d; null where it has none that the members could use.</summary>
+    public SavedShare? SaveShare(double[] buffer)
+    {
+        if (_lineage.Objective is not { } shared)
+            return _checkpoint.Share;
+        Rows.ReadShare(buffer);
+        return new(shared, Time, buffer);
     }
 
     /// <summary>A copy of the estimate x now, length d.</summary>
@@ -174,6 +218,8 @@ internal sealed class LiveNode(
     public void MoveTo(double time)
     {
         Invariants.Assert(time >= Time && time <= NextTick.Time && Exchange.Link is null, "time passes no event");
+        if (Epoch.Away.IsEmpty)
+            TimeWithAll += time - Time;
         Time = time;
     }
 
@@ -198,6 +244,8 @@ internal sealed class LiveNode(
     {
         // It counts even where it moves no row: it may have spent privacy.
         Gradients++;
+        if (!Epoch.Away.IsEmpty)
+            InAbsences = InAbsences with { Gradients = InAbsences.Gradients + 1 };
         if (HasDualRows && (era != Era || !IsMember))
             return;
         if (HasDualRows && IsStarting)
@@ -208,14 +256,22 @@ internal sealed class LiveNode(
         }
         _isAtRest = false;
         Rows.Step(Time, weight, PooledTerm);
+        _hasLearned |= HasStarted;
         Memory?.Settle();
         Applied?.Invoke(this, null);
+        if (!HasDualRows || !IsTicking)
+            return;
+        Drift.Follow();
+        if (Drift.HasDrifted)
+            Become(NodeState.Waiting);
     }
 
-    /// <summary>Asks again for what has not come in time.</summary>
-    public void AskAgain(double now)
+    /// <summary>To be called several times a second. Adds to the model's weight, and asks again for what has not come in time.</summary>
+    public void Check(double now)
     {
-        AskForModel(now);
+        if (_hasLearned && HasStarted && now < _checkedAt + Asleep)
+            _lineage = _lineage with { Weight = _lineage.Weight + Epoch.Members.Length * (now - _checkedAt) };
+        _checkedAt = now;
         if (IsStarting && _means!.Resend(now))
             foreach (Link link in Unrated)
                 link.SendRate();
@@ -249,15 +305,6 @@ internal sealed class LiveNode(
                 link?.HearRate(header.Rate);
                 FollowStart();
                 break;
-            case EdgeMessageKind.Ask when link is not null:
-                GiveModel(link.Peer);
-                break;
-            case EdgeMessageKind.Deny:
-                _adoption?.HearNone(header.From);
-                break;
-            case EdgeMessageKind.State when IsNewcomer && (arrival.Vector.IsEmpty || arrival.Vector.Length == Dimension):
-                Adopt(arrival.Vector);
-                break;
         }
     }
 
@@ -272,7 +319,7 @@ internal sealed class LiveNode(
     /// <summary>The present members part. The node keeps its rows, and does nothing until its next epoch.</summary>
     public void Leave()
     {
-        if (HasDualRows && IsUnderWay && Epoch.Members.Length >= _beforeLoss.Members.Length)
+        if (HasDualRows && HasStarted && _hasLearned && Epoch.Members.Length >= _beforeLoss.Members.Length)
             _beforeLoss = (Epoch.Members, Estimate());
         EndEra();
     }
@@ -320,16 +367,31 @@ internal sealed class LiveNode(
         if (Exchange.TryApply(now) is not { } link)
             return;
         Exchanges++;
+        if (!Epoch.Away.IsEmpty)
+            InAbsences = InAbsences with { Exchanges = InAbsences.Exchanges + 1 };
+        _hasLearned = true;
         _growth.Add(link.Disagreement);
         Applied?.Invoke(this, link);
     }
 
+    /// <summary>The one place where the state changes.</summary>
+    private void Become(NodeState next)
+    {
+        bool mayFollow = next switch
+        {
+            NodeState.Counting => State == NodeState.Apart,
+            NodeState.Starting => State == NodeState.Counting,
+            NodeState.Ticking => State == NodeState.Starting,
+            NodeState.Waiting => State is NodeState.Starting or NodeState.Ticking && !Epoch.Away.IsEmpty,
+            _ => true,
+        };
+        Invariants.Assert(mayFollow, "an era has its census, then its start, and then its ticks; and only an absence makes it wait");
+        State = next;
+    }
+
     private void EndEra()
     {
-        if (IsUnderWay)
-            _source = EstimateSource.Running;
-        if (_lineage is not null && _ticks is not null)
-            _lineage = _lineage with { Units = _lineage.Units + Time - EraTime };
+        Become(NodeState.Apart);
         if (HasDualRows && Rows.Time < Time)
             Rows.MessageAt(Time, SendsSingle).Dispose();
         (_means, _census, _start, _ticks) = (null, null, null, null);
@@ -339,7 +401,7 @@ internal sealed class LiveNode(
 
     private void SkipTo(double time)
     {
-        if (_lineage is null)
+        if (_lineage.Objective is null)
             Rows.Rebase(Epoch.Kernel, time);
         else
             Rows.Skip(Epoch.Kernel, time);
@@ -351,7 +413,7 @@ internal sealed class LiveNode(
     {
         EndEra();
         // Under other constants, only the estimate and the share keep their meaning.
-        bool isAnew = HasDualRows ? _lineage is not null && epoch.IsSafe != Epoch.IsSafe : HasLearned;
+        bool isAnew = HasDualRows ? _lineage.Objective is not null && epoch.IsSafe != Epoch.IsSafe : _hasLearned;
         (double[] x, double[] share) = (isAnew ? Estimate() : [], isAnew && HasDualRows ? Rows.Share() : []);
         (Epoch, Era) = (epoch, era);
         Rows.Rebase(epoch.Kernel, Time);
@@ -363,11 +425,31 @@ internal sealed class LiveNode(
         Relink();
         if (!epoch.Has(Id))
             return;
+        Become(NodeState.Counting);
         _means = new(Id, epoch, HeaderOf(EdgeMessageKind.Subtotal, Id), post, firstRoundTrip);
-        _means[EraMean.Census].Give(Census.EntryOf(Id, epoch, _lineage is not null && MayKeepRows() ? _lineage : null, _growth.Peak));
+        CensusEntry entry = OwnEntry();
+        _means[EraMean.Census].Give(entry is { HasLearned: false, Share: ShareSource.None } ? [] : entry.Placed(Id, epoch.Incarnations.Length));
         // The question also tells a child of this era.
         _means[EraMean.Census].AskChildren();
         FollowStart();
+    }
+
+    private CensusEntry OwnEntry()
+    {
+        bool hasRows = _lineage.Objective == Epoch.Objective && MayKeepRows();
+        bool hasSavedShare = _checkpoint.Share?.Objective == Epoch.Objective;
+        return new(_hasLearned, _lineage.Name, _lineage.Weight)
+        {
+            Share =
+                hasRows ? ShareSource.Rows
+                : hasSavedShare ? ShareSource.Checkpoint
+                : ShareSource.None,
+            SavedAt = _checkpoint.Share?.Time ?? 0,
+            Peak = _growth.Peak,
+            Radius = hasRows ? Drift.Radius() : 0,
+            HasDrifted = hasRows && Drift.HasDrifted,
+            TimeWithAll = TimeWithAll,
+        };
     }
 
     /// <summary>Lies and clipping do not keep the sum of the shares, and broken rows would spoil those of all nodes that return.</summary>
@@ -404,62 +486,80 @@ internal sealed class LiveNode(
     {
         if (!IsStarting || !_means![EraMean.Census].IsKnown)
             return;
-        if (_census is null)
+        if (State == NodeState.Counting)
         {
+            Become(NodeState.Starting);
             _census = new(Epoch, _means[EraMean.Census]);
             SkipTo(_means.Time);
-            if (HasDualRows)
-                _start = _census.Current.IsEmpty ? BeginRestart() : BeginWithRows();
+            _start = BeginStart(_census);
         }
         if (_start is KeptRows kept && !kept.Advance() && kept.HasFailed)
-            _start = BeginRestart();
-        if (_source != EstimateSource.Running && _start is Restart { PresentMean: { IsEmpty: false } mean })
         {
-            Rows.Reset(mean);
-            _source = EstimateSource.Running;
+            // A restart would lose the pull of the nodes that are still away.
+            if (!Epoch.Away.IsEmpty)
+            {
+                Become(NodeState.Waiting);
+                return;
+            }
+            _start = BeginRestart(_census!);
         }
         if (_start?.Advance() == false || Unrated.Any())
             return;
-        (EraTime, _checkpoint) = (Time, []);
+        EraTime = Time;
+        FinishStart(_census!);
         StartClocks();
-        if (_start is not null)
-            FinishStart(_start);
+        Become(NodeState.Ticking);
         _means.Release();
     }
 
-    private KeptRows BeginWithRows() => new(Id, Lineage.NameOf(Epoch, Era), Epoch, _means!, _census!, Rows, _lineage);
-
-    private Restart BeginRestart()
+    /// <summary>Null where every node goes on with its own model.</summary>
+    private IEraStart? BeginStart(Census census)
     {
-        double[] x = HasLearned ? Estimate() : [];
-        if (HasLearned)
-            Rows.Reset(x);
-        (_lineage, _growth) = (null, new());
-        (double[] saved, EstimateSource ofSaved) = _beforeLoss.Members.SequenceEqual(Epoch.Members)
-            ? (_beforeLoss.Estimate, EstimateSource.Running)
-            : (_checkpoint, EstimateSource.Checkpoint);
+        if (!HasDualRows)
+        {
+            bool areAlike = census.Current.IsEmpty || census.Current.Count == Epoch.Members.Length;
+            return SharesModel && !areAlike ? new SharedModel(_means!, Rows, census.Current.Contains(Id)) : null;
+        }
+        // A model that has drifted is compared with the one before the loss, which needs the gradients of all nodes.
+        if (!census.HasRows || (census.HasDrifted && Epoch.Away.IsEmpty))
+            return BeginRestart(census);
+        return new KeptRows(Id, Lineage.NameOf(Epoch, Era), Epoch, _means!, census, Rows, _lineage, _checkpoint.Share?.Numbers ?? []);
+    }
+
+    /// <summary>The rows stay as they are until the end, in case another era comes first.</summary>
+    private Restart BeginRestart(Census census)
+    {
+        bool isCurrent = census.Current.Contains(Id);
+        double[] x = isCurrent ? Estimate() : [];
         Restart restart = new(_means!, Rows, PooledTerm);
-        restart.Begin(
-            Screened(x),
-            _census!.Current.Contains(Id) && HasLearned ? EstimateSource.Current : _source,
-            Screened(saved),
-            ofSaved
-        );
+        if (!isCurrent)
+            restart.Begin([], Screened(_checkpoint.Estimate), SecondPoint.Checkpoint);
+        else if (_beforeLoss.Members.SequenceEqual(Epoch.Members))
+            restart.Begin(Screened(x), Screened(_beforeLoss.Estimate), SecondPoint.BeforeLoss);
+        else
+            restart.Begin(Screened(x), [], SecondPoint.Checkpoint);
         return restart;
     }
 
-    private void FinishStart(IEraStart start)
+    private void FinishStart(Census census)
     {
-        AgreedStart agreed = start.Finish();
+        IEraStart? start = _start;
+        AgreedStart agreed = start?.Finish() ?? AgreedStart.Plain;
         _start = null;
+        _checkpoint = ([], null);
+        _hasLearned |= start is not null && !census.Current.IsEmpty;
+        TimeWithAll = census.Largest(entry => entry.TimeWithAll);
         // After a restart without some nodes, their pull is lost, so their return needs another.
-        if (start is KeptRows || Epoch.Away.IsEmpty)
-            _lineage = new(Lineage.NameOf(Epoch, Era), start is KeptRows ? _census!.Units : 0, Epoch.Objective, agreed.Kept);
-        if (start is KeptRows && !_census!.Current.Contains(Id))
-            _source = EstimateSource.Running;
-        if (start is KeptRows && _census!.Current.Count < Epoch.Members.Length + Epoch.Away.Length)
-            _growth.Arm(_census.Peak);
-        _isAtRest |= start is Restart && HasLearned;
+        bool hasAllShares = HasDualRows && (start is KeptRows || Epoch.Away.IsEmpty);
+        _lineage = new(Lineage.NameOf(Epoch, Era), census.Weight) { Objective = hasAllShares ? Epoch.Objective : null, Kept = agreed.Kept };
+        if (!HasDualRows)
+            return;
+        Drift.Begin(hasAllShares ? Epoch.Away : [], census.Largest(entry => entry.Radius));
+        if (start is Restart)
+            _growth = new();
+        else if (census.Current.Count < Epoch.Members.Length + Epoch.Away.Length)
+            _growth.Arm(census.Largest(entry => entry.Peak));
+        _isAtRest |= start is Restart && _hasLearned;
         // A code is exact to a share of what it carries, so it must carry no more than the change of the message.
         foreach (Link link in _links.Values)
             link.Coded?.Reset(1, agreed.Message);
@@ -468,37 +568,6 @@ internal sealed class LiveNode(
     /// <summary>An own vector for a sum, or none if the screen forbids its length: a broken objective would else move all nodes.</summary>
     private ReadOnlySpan<double> Screened(ReadOnlySpan<double> vector) =>
         Screen?.IsForbidden(Clipping.Length(vector)) == true ? [] : vector;
-
-    private void AskForModel(double now)
-    {
-        if (_adoption is null || !IsMember)
-            return;
-        if (_adoption.KeepsStart(Id, Epoch, _links.Keys, now))
-            Adopt([]);
-        else if (_adoption.IsDue(now))
-            foreach (int peer in _links.Keys)
-                post.Send(HeaderOf(EdgeMessageKind.Ask, peer), []);
-    }
-
-    /// <summary>Answers a newcomer: with the estimate, with nothing where the start still holds, or that this node waits too.</summary>
-    private void GiveModel(int peer)
-    {
-        _adoption?.Askers.Add(peer);
-        post.Send(HeaderOf(IsNewcomer ? EdgeMessageKind.Deny : EdgeMessageKind.State, peer), HasLearned ? Estimate() : []);
-    }
-
-    /// <summary>Goes on from a neighbour's estimate, or from the own start where x is empty, and passes that on.</summary>
-    private void Adopt(ReadOnlySpan<double> x)
-    {
-        foreach (double number in x)
-            if (!double.IsFinite(number))
-                return;
-        if (!x.IsEmpty)
-            Rows.Reset(x);
-        (HashSet<int> askers, _adoption, _source) = (_adoption!.Askers, null, x.IsEmpty ? EstimateSource.None : EstimateSource.Running);
-        foreach (int peer in askers.Where(_links.ContainsKey))
-            GiveModel(peer);
-    }
 
     private EdgeHeader HeaderOf(EdgeMessageKind kind, int to) => new(kind, Id, to, Epoch.Id, Era, 0, Time, 0);
 }

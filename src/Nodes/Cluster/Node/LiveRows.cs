@@ -95,13 +95,22 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
     public double[] Share()
     {
         double[] share = LongVectors.New(Dimension);
-        foreach ((int r, double weight) in Method.Rest!.Share.Index().Where(row => row.Item != 0))
+        ReadShare(share);
+        return share;
+    }
+
+    /// <summary>The same into a buffer of the caller.</summary>
+    public void ReadShare(Span<double> share)
+    {
+        using MessageBuffer buffer = MessagePool.Shared.Rent(Dimension, isSingle: false);
+        Span<double> row = buffer.Doubles;
+        share.Clear();
+        foreach ((int r, double weight) in Method.Rest!.Share.Index().Where(each => each.Item != 0))
         {
-            double[] row = this[r];
+            Store.Read(r, row);
             for (int c = 0; c < share.Length; c++)
                 share[c] += weight * row[c];
         }
-        return share;
     }
 
     /// <summary>Changes the share, and leaves the estimate and the message as they are.</summary>

@@ -7,17 +7,23 @@ namespace Gossip.Nodes.Live;
 
 /// <summary>
 /// What a node's next life starts from: its estimate x, length d, for a new life begins an era, and behind it what its objective
-/// remembers. On disk a <see cref="ChecksummedFile"/> per node.
+/// remembers. Version 4 adds the model's weight and the node's share. On disk a <see cref="ChecksummedFile"/> per node.
 /// </summary>
 internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, long Gradients, double[] X)
 {
-    private const string Mark = "gossip node 3";
+    private const string Mark = "gossip node 4", EarlierMark = "gossip node 3";
 
     /// <summary>Numbers that are read or written at once: the bytes of a whole model may not fit into one span.</summary>
     private const int Part = 1 << 16;
 
     /// <summary>Numbers that are written before <see cref="X"/>, as a part of it. An estimate in float32 is widened only on its way to the disk.</summary>
     public MessageBuffer Head { get; init; } = MessageBuffer.Empty;
+
+    /// <inheritdoc cref="Cluster.Node.Lineage.Weight"/>
+    public double Weight { get; init; }
+
+    /// <summary>The node's share; null where it is not saved.</summary>
+    public SavedShare? Share { get; init; }
 
     /// <summary>The newest whole checkpoint of a node in a folder, of so many numbers; null where there is none. One of another experiment is an <see cref="InputException"/>.</summary>
     public static NodeCheckpoint? Find(string folder, int node, int numbers, ReadOnlySpan<byte> digest)
@@ -30,22 +36,26 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
                 : null;
         }
         using BinaryReader from = ChecksummedFile.Open(path);
-        if (from.ReadString() != Mark) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
+        string mark = from.ReadString();
+        if (mark is not (Mark or EarlierMark)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
         if (!EarlierDigests.Match(from.ReadBytes(digest.Length), digest))
             throw InputException.At(path, "a checkpoint of another experiment", "one of this experiment; restore it, or remove the checkpoint to reset the node");
         (int id, uint incarnation, double time, long gradients, int count) =
             (from.ReadInt32(), from.ReadUInt32(), from.ReadDouble(), from.ReadInt64(), from.ReadInt32());
         if (id != node || count != numbers)
             throw InputException.At(path, $"node {id} with {count} numbers", $"node {node} with {numbers}, as in this experiment");
-        double[] x = new double[count];
-        for (int k = 0; k < count; k += Part) from.BaseStream.ReadExactly(BytesOf(x, k));
-        return new(id, incarnation, time, gradients, x);
+        NodeCheckpoint found = new(id, incarnation, time, gradients, Read(from, count));
+        if (mark == EarlierMark) return found;
+        found = found with { Weight = from.ReadDouble() };
+        int shared = from.ReadInt32();
+        if (shared < 0 || shared > count) throw InputException.At(path, $"a share of {shared} numbers", $"at most {count}");
+        return shared == 0 ? found : found with { Share = new(from.ReadUInt64(), from.ReadDouble(), Read(from, shared)) };
     }
 
     /// <summary>How far the node in a file has come: later checkpoints have larger stamps. Zero for a file of another experiment or version.</summary>
     public static (uint Incarnation, long Gradients) StampOf(BinaryReader from, ReadOnlySpan<byte> digest)
     {
-        if (from.ReadString() != Mark || !EarlierDigests.Match(from.ReadBytes(digest.Length), digest)) return default;
+        if (from.ReadString() is not (Mark or EarlierMark) || !EarlierDigests.Match(from.ReadBytes(digest.Length), digest)) return default;
         (_, uint incarnation, _, long gradients) = (from.ReadInt32(), from.ReadUInt32(), from.ReadDouble(), from.ReadInt64());
         return (incarnation, gradients);
     }
@@ -73,8 +83,26 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
                 Head.Read(k, numbers);
                 to.Write(MemoryMarshal.AsBytes(numbers));
             }
-            for (int k = 0; k < X.Length; k += Part) to.Write(BytesOf(X, k));
+            Write(to, X);
+            to.Write(Weight);
+            to.Write(Share?.Numbers.Length ?? 0);
+            if (Share is null) return;
+            to.Write(Share.Objective);
+            to.Write(Share.Time);
+            Write(to, Share.Numbers);
         });
+    }
+
+    private static double[] Read(BinaryReader from, int count)
+    {
+        double[] x = new double[count];
+        for (int k = 0; k < count; k += Part) from.BaseStream.ReadExactly(BytesOf(x, k));
+        return x;
+    }
+
+    private static void Write(BinaryWriter to, double[] x)
+    {
+        for (int k = 0; k < x.Length; k += Part) to.Write(BytesOf(x, k));
     }
 
     private static Span<byte> BytesOf(double[] x, int first) => MemoryMarshal.AsBytes(x.AsSpan(first, Math.Min(Part, x.Length - first)));
@@ -82,3 +110,9 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     /// <summary>The file of a node's latest checkpoint.</summary>
     public static string PathOf(string folder, int node) => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"node-{node}.checkpoint"));
 }
+
+/// <summary>A node's share in its checkpoint.</summary>
+/// <param name="Objective">The <see cref="MembershipView.Objective"/> that it belongs to.</param>
+/// <param name="Time">The logical time at which the node had it.</param>
+/// <param name="Numbers">The vector, length d.</param>
+internal sealed record SavedShare(ulong Objective, double Time, double[] Numbers);

@@ -4,29 +4,23 @@ using Gossip.Methods.Linear;
 
 namespace Gossip.Nodes.Cluster.Node;
 
-/// <summary>Where a node's estimate comes from. Of the members' estimates, only those from the best source count.</summary>
-internal enum EstimateSource
+/// <summary>Where a node has the second point of a <see cref="Restart"/> from. Only the points from the best source count.</summary>
+internal enum SecondPoint
 {
-    /// <summary>The node has learned nothing.</summary>
-    None,
-
     /// <summary>A checkpoint, which may be old.</summary>
-    Checkpoint,
+    Checkpoint = 1,
 
-    /// <summary>The node has been running until now.</summary>
-    Running,
-
-    /// <summary>So it has, with the pull of all nodes that count now.</summary>
-    Current,
+    /// <summary>Its estimate when the same members last ran together.</summary>
+    BeforeLoss,
 }
 
 /// <summary>
-/// Starts the method anew, where the members cannot keep their rows. The members agree on the mean of their estimates. Each
+/// Starts the method anew, where the members cannot keep their rows. They agree on the mean of the estimates that go on. Each
 /// takes a gradient there, and one sum tells each how far its gradient deviates from the mean gradient.
 /// <para>
 /// If the same members have run together before a loss, the mean of their estimates at that time is a second point; or else that of the
 /// checkpoints which members bring. The others may have moved far from it meanwhile. The members start from it if its gradient is less
-/// than half as long.
+/// than half as long, and its loss is lower.
 /// </para>
 /// </summary>
 /// <param name="means">The members' means.</param>
@@ -35,9 +29,6 @@ internal enum EstimateSource
 internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : IEraStart
 {
     private static readonly EraMean[] s_points = [EraMean.Present, EraMean.Saved];
-
-    /// <summary>The mean of the members' estimates; empty until it is known, and where nobody has learned.</summary>
-    public ReadOnlySpan<double> PresentMean => means[EraMean.Present].IsKnown ? means[EraMean.Present].Mean : [];
 
     /// <summary>The point at which the node is to take a gradient now; empty for none.</summary>
     public ReadOnlySpan<double> AskedPoint => NextPoint is { } point ? means[point].Mean : [];
@@ -49,10 +40,10 @@ internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : 
     private EraMean? NextPoint => HasPoints ? Points.Where(point => !GradientAt(point).HasOwn).Cast<EraMean?>().FirstOrDefault() : null;
 
     /// <summary>Gives the node's present estimate, and its second point. An empty estimate counts as none.</summary>
-    public void Begin(ReadOnlySpan<double> present, EstimateSource source, ReadOnlySpan<double> saved, EstimateSource ofSaved)
+    public void Begin(ReadOnlySpan<double> present, ReadOnlySpan<double> saved, SecondPoint source)
     {
-        means[EraMean.Present].Give(present, (int)source);
-        means[EraMean.Saved].Give(saved, (int)ofSaved);
+        means[EraMean.Present].Give(present);
+        means[EraMean.Saved].Give(saved, (int)source);
     }
 
     /// <summary>Takes the gradient at <see cref="AskedPoint"/>. An empty one counts as none.</summary>
@@ -67,37 +58,56 @@ internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : 
             return true;
         TreeMean vote = means[EraMean.Vote];
         if (!vote.HasOwn)
-            vote.Give([StepLength(EraMean.Saved) < StepLength(EraMean.Present) / 2 ? 1 : 0]);
+            vote.Give([IsSavedBetter() ? 1 : 0]);
         return vote.IsKnown;
     }
 
     /// <summary>Where no member has learned, the rows stay as they are.</summary>
     public AgreedStart Finish()
     {
-        Dictionary<int, KeptShare> none = [];
         if (!Points.Any())
-            return new([], none);
+            return AgreedStart.Plain;
         EraMean point = means[EraMean.Vote] is { IsKnown: true, Mean: [> 0.5] } ? EraMean.Saved : Points.First();
         double[] x = [.. means[point].Mean];
         rows.Reset(x, GradientAt(point).Deviation());
         LinearMethod method = rows.Method;
         double share = method.Message.Zip(method.Rest!.Point).Sum(row => row.First * row.Second);
-        return new(method.Compression is null ? [] : Array.ConvertAll(x, number => share * number), none);
+        return AgreedStart.Plain with { Message = method.Compression is null ? [] : Array.ConvertAll(x, number => share * number) };
     }
 
     private TreeMean GradientAt(EraMean point) => means[point == EraMean.Present ? EraMean.PresentGradient : EraMean.SavedGradient];
 
-    /// <summary>|x − prox(x − γ∇F(x))| at a point, which is zero at the optimum; infinite where no node had a finite gradient.</summary>
-    private double StepLength(EraMean point)
+    /// <summary>
+    /// A gradient is short along flat directions, however far the optimum is. So the losses are compared too, by the trapezoid rule along
+    /// the line between the points, which is exact for quadratics.
+    /// </summary>
+    private bool IsSavedBetter()
+    {
+        if (StepAt(EraMean.Saved) is not { } ofSaved)
+            return false;
+        if (StepAt(EraMean.Present) is not { } ofPresent)
+            return true;
+        ReadOnlySpan<double> saved = means[EraMean.Saved].Mean;
+        ReadOnlySpan<double> present = means[EraMean.Present].Mean;
+        double rise = 0;
+        for (int c = 0; c < saved.Length; c++)
+            rise += (ofSaved[c] + ofPresent[c]) * (saved[c] - present[c]);
+        return rise < 0 && Clipping.Length(ofSaved) < Clipping.Length(ofPresent) / 2;
+    }
+
+    /// <summary>x − prox(x − γ∇F(x)) at a point, which is zero at the optimum; null where no node had a finite gradient.</summary>
+    private double[]? StepAt(EraMean point)
     {
         ReadOnlySpan<double> x = means[point].Mean;
         ReadOnlySpan<double> gradient = GradientAt(point).Mean;
         if (gradient.Length != x.Length)
-            return double.PositiveInfinity;
+            return null;
         double γ = -rows.Method.GradientGain[0];
-        (double[] from, double[] to) = (Padding.Copy(x), Padding.Copy(x));
+        double[] to = Padding.Copy(x);
         Vectors.Add(-γ, Padding.Copy(gradient), to);
         term?.Prox(to, γ);
-        return Math.Sqrt(Vectors.SquaredDistance(from, to));
+        double[] step = Padding.Copy(x);
+        Vectors.Add(-1, to, step);
+        return step;
     }
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Gossip.Nodes.Cluster.Process;
 
 namespace Gossip.Nodes.Live;
 
@@ -28,9 +27,6 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
         private init => _excluded = string.Concat(value.Distinct().Order().Select(node => $",{node}"));
     }
 
-    /// <summary>The nodes that are away. Processes set them aside themselves, and spread that like an order.</summary>
-    public Absences Absences { get; init; } = Absences.None;
-
     /// <summary>Whether some process has asked for the safe constants. Nothing takes that back.</summary>
     public bool IsSafe { get; init; }
 
@@ -55,11 +51,11 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
     {
         ControlState state = IsStopping != other.IsStopping ? (IsStopping ? this : other) : IsLater((other.StateVersion, other.State), (StateVersion, State)) ? other : this;
         ControlState rates = IsLater((other.RatesVersion, other.Rates), (RatesVersion, Rates)) ? other : this;
-        return new(state.StateVersion, state.State, rates.RatesVersion, rates.Rates) { Excluded = [.. Excluded, .. other.Excluded], Absences = Absences.Merge(other.Absences), IsSafe = IsSafe || other.IsSafe };
+        return new(state.StateVersion, state.State, rates.RatesVersion, rates.Rates) { Excluded = [.. Excluded, .. other.Excluded], IsSafe = IsSafe || other.IsSafe };
     }
 
     /// <summary>As a line for other processes.</summary>
-    public string ToLine() => string.Create(CultureInfo.InvariantCulture, $"{Word}{_excluded}{Absences}{(IsSafe ? $";{Safe}" : "")} {StateVersion} {State} {RatesVersion} {Rates}");
+    public string ToLine() => string.Create(CultureInfo.InvariantCulture, $"{Word}{_excluded}{(IsSafe ? $";{Safe}" : "")} {StateVersion} {State} {RatesVersion} {Rates}");
 
     /// <summary>A line of <see cref="ToLine"/>; null if it is something else.</summary>
     public static ControlState? Parse(string line)
@@ -69,8 +65,8 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
         return head[0] == Word && !excluded.Contains(-1) && words is [_, var first, Run or Paused or Stopping, var second, var rates]
             && long.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out long stateVersion)
             && long.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out long ratesVersion)
-            && Absences.Parse(parts.Skip(1).Where(part => part != Safe)) is { } absences
-            ? new(stateVersion, words[2], ratesVersion, rates) { Excluded = excluded, Absences = absences, IsSafe = parts.Contains(Safe) } : null;
+            && parts is [_] or [_, Safe]
+            ? new(stateVersion, words[2], ratesVersion, rates) { Excluded = excluded, IsSafe = parts.Contains(Safe) } : null;
     }
 
     private static bool IsLater((long Version, string Text) one, (long Version, string Text) other) =>

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Wire;
@@ -38,11 +39,11 @@ internal abstract class MembershipListener : ClusterListener
 
     protected override void HearNodes(string line, Address sender)
     {
-        ControlState before = _host.Orders;
+        Absences before = _host.Register.Records;
         if (Pace.Parse(line) is { } pace) _host.Pacer.Hear(sender, pace);
         else if (!_orders.Heard(line, sender)) _ = Heard(line);
         // the others wait for this process in their new epoch
-        if (_host.Orders.Absences != before.Absences) Look();
+        if (_host.Register.Records != before) Look();
     }
 
     /// <summary>Takes a line of another process; false if it is about the way in.</summary>
@@ -83,7 +84,7 @@ internal abstract class MembershipListener : ClusterListener
         ClusterEvent.CurrentClusterState state = Cluster.State;
         foreach (Member member in state.Members) _host.Remember(member.Address);
         int members = state.Members.Count, reachable = members - state.Unreachable.Count;
-        if (_host.Options.NeedsMajority && 2 * reachable <= members && members > 1)
+        if (!_host.Options.Absence.HasSuspicion && 2 * reachable <= members && members > 1)
         {
             _host.Pause($"paused: only {reachable} of {members} processes are reachable, not a majority");
             Part();
@@ -132,7 +133,7 @@ internal abstract class MembershipListener : ClusterListener
         if (_hasStarted || HasBegun) return true;
         int[] missing = [.. Enumerable.Range(0, owners.Length).Where(i => owners[i] is null)];
         bool most = 2 * (owners.Length - missing.Length) > owners.Length;
-        if (missing.Length == 0 || (most && _host.Platform.GetElapsedTime(_changedAt) > _host.Patience)) return _hasStarted = true;
+        if (missing.Length == 0 || (most && _host.Platform.GetElapsedTime(_changedAt).TotalSeconds > AbsencePolicy.WaitForMore)) return _hasStarted = true;
         string waiting = MemberRoles.WaitingFor(missing);
         if (waiting != _waitingFor) _host.Notice(NoticeKind.Membership, _waitingFor = waiting);
         _host.Standing = waiting;

@@ -4,6 +4,7 @@ using System.ComponentModel;
 using Akka.Actor;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Process;
@@ -36,6 +37,7 @@ public abstract class ProcessHost : ClusterHost
         _clockThread = Platform.Drive(Clocks);
         Mean = new(options.Wall);
         _work = new(options.Wall);
+        TimeAway = new(() => Platform.Seconds());
     }
 
     /// <summary>The actors of its nodes, in the present actor system.</summary>
@@ -53,7 +55,8 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Whether its nodes are to begin no work: it is held, or its study keeps it still.</summary>
     internal bool IsStill => IsHeld || Options.Member?.Pause is not null;
 
-    internal TimeSpan Patience { get; } = TimeSpan.FromSeconds(10);
+    /// <summary>For how long each node has been missing.</summary>
+    internal TimeAway TimeAway { get; }
 
     private protected MessageSender Post { get; }
 
@@ -131,6 +134,7 @@ public abstract class ProcessHost : ClusterHost
         {
             ControlState before = Orders;
             Orders = orders = before.Merge(orders);
+            Register.Exclude(orders.Excluded);
             if (orders.Rates != before.Rates) Notice(orders.Rates.Length == 0 ? "returned to the experiment's own rates, on request" : $"switched to other rates, on request: {RateOrder.Parse(orders.Rates).Label}");
             foreach (int node in orders.Excluded.Except(before.Excluded).Where(node => node < AllNodes)) Notice($"{Options.NameOf(node)} is excluded");
             if (orders.State == before.State) return;
@@ -139,12 +143,6 @@ public abstract class ProcessHost : ClusterHost
             else if (orders.IsPaused) Hold("paused on request");
             else Release();
         }
-    }
-
-    /// <summary>A process that was cut off has set all others aside, which is no news for them.</summary>
-    private protected void ForgetAbsences()
-    {
-        lock (_ordering) Orders = Orders with { Absences = Absences.None };
     }
 
     /// <summary>A screen that reports to people, and excludes where the rules say so.</summary>

@@ -33,4 +33,18 @@ public sealed record NodeReport(
     /// <summary>Of a server on a graph: the updates of its own client in this life.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Updates { get; init; }
+
+    /// <summary>Whether it has yet to agree with the other nodes on the model that goes on, so that its estimate may be an old one.</summary>
+    internal bool IsStarting { get; init; }
+
+    /// <inheritdoc cref="LiveNode.TimeWithAll"/>
+    internal double TimeWithAll { get; init; }
+
+    /// <summary>Those of its gradients in this life that it took while some node was away.</summary>
+    [JsonInclude]
+    internal long GradientsInAbsences { get; set; }
+
+    /// <summary>Those of its exchanges that it applied while some node was away.</summary>
+    [JsonInclude]
+    internal long ExchangesInAbsences { get; set; }
 }

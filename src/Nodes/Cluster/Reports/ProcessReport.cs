@@ -98,6 +98,14 @@ public sealed record ProcessReport(
     [JsonInclude]
     internal IReadOnlyDictionary<int, long> Away { get; set; } = new Dictionary<int, long>();
 
+    /// <summary>The clocks of its nodes on a graph; null for other processes.</summary>
+    [JsonInclude]
+    internal ClockReading? Reading { get; set; }
+
+    /// <summary>Whether one of its nodes is about to join an era, and may still have an old model.</summary>
+    [JsonInclude]
+    internal bool IsStarting { get; set; }
+
     /// <summary>Its time as that of the run; 0 where all its nodes are excluded.</summary>
     internal double RunTime => Nodes.IsEmpty && Excluded.Count > 0 ? 0 : Time;
 

@@ -23,7 +23,11 @@ internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<
         return [.. lanes];
     }
 
-    protected override void Consider(Member?[] owners) => Tell();
+    protected override void Consider(Member?[] owners)
+    {
+        _host.TimeAway.Take([.. owners.Select(owner => owner is null || Cluster.State.Unreachable.Contains(owner) ? 0 : MemberRoles.Of(owner)!.Incarnation)]);
+        Tell();
+    }
 
     protected override void Part() => Tell();
 

@@ -36,19 +36,19 @@ public enum EdgeMessageKind : byte
     /// <summary>Who holds the server, and in which term.</summary>
     Announce = 10,
 
-    /// <summary>The server's state, to be kept; on a graph, the model for a newcomer.</summary>
+    /// <summary>The server's state, to be kept.</summary>
     State = 11,
 
     /// <summary>A state is kept.</summary>
     Stored = 12,
 
-    /// <summary>A process wants to hold the server in a term; on a graph, a newcomer asks for the model.</summary>
+    /// <summary>A process wants to hold the server in a term.</summary>
     Ask = 13,
 
     /// <summary>Nobody of an earlier term is listened to any more; with the state that is kept, if any.</summary>
     Promise = 14,
 
-    /// <summary>A term is too low; on a graph, the asked node is a newcomer too.</summary>
+    /// <summary>A term is too low.</summary>
     Deny = 15,
 
     /// <summary>A server's question in secure aggregation; the era is four times the number of the sum, plus the step.</summary>

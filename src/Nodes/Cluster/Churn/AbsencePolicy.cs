@@ -1,0 +1,82 @@
+namespace Gossip.Nodes.Cluster.Churn;
+
+/// <summary>What the others do while a node is missing.</summary>
+internal enum AbsenceMode
+{
+    /// <summary>They set it aside at once, and train on. A result still waits for it.</summary>
+    TrainOn,
+
+    /// <summary>They set it aside at once, and stop their clocks until it is back or given up.</summary>
+    StandStill,
+
+    /// <summary>Nothing changes until a majority has expelled its process. A run with a result pauses until it is back or given up.</summary>
+    Majority,
+
+    /// <summary>A majority goes on at once, and neither its training nor its result waits. This suits a server that awaits no client.</summary>
+    GoOnWithout,
+}
+
+/// <summary>What follows when the wait for a missing node is over.</summary>
+internal enum AfterWait
+{
+    /// <summary>The others go on to the optimum of their own rows.</summary>
+    GiveUp,
+
+    /// <summary>The members decide nothing without it, unless it is excluded. One that wants a result fails.</summary>
+    Fail,
+}
+
+/// <summary>Who waits for a missing node, and for how long. Nodes, members and the launcher all follow it. All times are in seconds.</summary>
+/// <param name="Mode">What the others do meanwhile.</param>
+internal sealed record AbsencePolicy(AbsenceMode Mode)
+{
+    /// <summary>A neighbour's process is suspected after so long without a byte. A living one sends one at least once a second.</summary>
+    public const double Silence = 3;
+
+    /// <summary>A gradient hangs when it has taken this long, and <see cref="HungFactor"/> times as long as usual.</summary>
+    public const double Hung = 3;
+
+    public const double HungFactor = 10;
+
+    /// <summary>Nodes begin without some, if they are more than half and nobody has come for so long.</summary>
+    public const double WaitForMore = 10;
+
+    /// <summary>After so long, a process has surely heard of a new member.</summary>
+    public const double NewsOfMembers = 15;
+
+    /// <summary>A node that is set aside again waits so long to return, and twice as long each further time.</summary>
+    public const double FirstBackOff = 2;
+
+    /// <summary>The wait for processes on the same machine, and the least wait of a finished member for a latecomer.</summary>
+    public const double ShortWait = 60;
+
+    public const double UsualWaitToStart = 3600;
+
+    /// <summary>Long enough for a reboot.</summary>
+    public const double UsualWaitForReturn = 600;
+
+    /// <summary>The others may have ended long ago.</summary>
+    public const double UsualWaitToCompare = 10;
+
+    public const double UsualLongestBackOff = 300;
+
+    /// <summary>The policy of a host that no experiment has set up: a node is given up at its expulsion.</summary>
+    public static AbsencePolicy Plain { get; } = new(AbsenceMode.Majority) { WaitForReturn = 0 };
+
+    public AfterWait AfterWait { get; init; }
+
+    /// <summary>The wait for members that have not arrived yet.</summary>
+    public double WaitToStart { get; init; } = UsualWaitToStart;
+
+    /// <summary>The wait for a node that no reachable process has. Each node has its own.</summary>
+    public double WaitForReturn { get; init; } = UsualWaitForReturn;
+
+    /// <summary>The wait of a finished member for the others, to see whether one of them trains anew.</summary>
+    public double WaitToCompare { get; init; } = UsualWaitToCompare;
+
+    /// <summary>The most that a node which is often away waits to return. A run with a result needs that node, and has 0.</summary>
+    public double LongestBackOff { get; init; } = UsualLongestBackOff;
+
+    /// <summary>Whether neighbours suspect a node themselves, and need no majority.</summary>
+    public bool HasSuspicion => Mode is AbsenceMode.TrainOn or AbsenceMode.StandStill;
+}

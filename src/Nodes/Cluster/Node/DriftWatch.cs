@@ -1,0 +1,112 @@
+using System.Collections.Immutable;
+using Gossip.Core;
+using Gossip.Core.Messages;
+
+namespace Gossip.Nodes.Cluster.Node;
+
+/// <summary>
+/// Tells that the kept pull of absent nodes carries the model away. That pull is constant, so along a coefficient of which only these nodes
+/// have data, nothing brakes it. A run that converges has about as far to go as it has come lately. So during an absence, the model may
+/// move only a few times that far.
+/// </summary>
+/// <param name="rows">The node's rows.</param>
+internal sealed class DriftWatch(LiveRows rows)
+{
+    /// <summary>The radius over the distance that the model has come lately.</summary>
+    private const double Factor = 2;
+
+    /// <summary>Moves below this part of the model's length are rounding.</summary>
+    private const double Rounding = 1e-9,
+        SingleRounding = 1e-5;
+
+    /// <summary>The units of time between two looks during an absence.</summary>
+    private const double Glance = 4;
+
+    /// <summary>The least units of time between two marks, for a method without momentum.</summary>
+    private const double FirstStretch = 64;
+
+    /// <summary>A model is remembered by so many signed sums of its numbers. Such a count sketch keeps distances to about a fifth.</summary>
+    private const int Buckets = 64;
+
+    private double[] _olderMark = [];
+    private double[] _newerMark = [];
+    private double _firstMarkAt;
+    private double _markAt;
+    private double _lookAt;
+
+    /// <summary>The nodes that were away at <see cref="_anchor"/>, and have been ever since.</summary>
+    private ImmutableArray<int> _away = [];
+    private double[] _anchor = [];
+    private double _radius;
+
+    /// <summary>Whether the model has left the radius.</summary>
+    public bool HasDrifted { get; private set; }
+
+    /// <summary>How far the model may move in an absence that begins now.</summary>
+    public double Radius()
+    {
+        if (_olderMark.Length == 0)
+            return 0;
+        double[] x = Sketch();
+        double lately = Math.Max(Distance(x, _olderMark), Distance(x, _newerMark));
+        double rounding = (rows.Store.IsSingle ? SingleRounding : Rounding) * Distance(x, new double[Buckets]);
+        return Math.Max(Factor * lately, rounding);
+    }
+
+    /// <summary>An era begins, which keeps the pull of some nodes. While one of an earlier loss is among them, that absence goes on.</summary>
+    /// <param name="away">These nodes.</param>
+    /// <param name="radius">The largest <see cref="Radius"/> of the members.</param>
+    public void Begin(ImmutableArray<int> away, double radius)
+    {
+        if (_olderMark.Length == 0)
+        {
+            _firstMarkAt = rows.Time;
+            _newerMark = Sketch();
+            Mark();
+        }
+        _away = [.. _away.Intersect(away)];
+        if (!_away.IsEmpty)
+            return;
+        _away = away;
+        _anchor = away.IsEmpty ? [] : Sketch();
+        _radius = radius;
+        HasDrifted = false;
+    }
+
+    /// <summary>To be called after each gradient.</summary>
+    public void Follow()
+    {
+        if (rows.Time >= _markAt)
+            Mark();
+        if (_away.IsEmpty || rows.Time < _lookAt)
+            return;
+        _lookAt = rows.Time + Glance;
+        HasDrifted |= Distance(Sketch(), _anchor) > _radius;
+    }
+
+    private static double Distance(double[] x, double[] y) => Math.Sqrt(x.Zip(y, (a, b) => (a - b) * (a - b)).Sum());
+
+    /// <summary>The marks lie as far apart as momentum lasts. Without momentum, the older one lies in the first half of the training.</summary>
+    private void Mark()
+    {
+        double momentum = rows.Method.Rest!.Momentum;
+        _olderMark = _newerMark;
+        _newerMark = Sketch();
+        _markAt = rows.Time + Math.Max(momentum, momentum > 0 ? Glance : Math.Max(FirstStretch, rows.Time - _firstMarkAt));
+    }
+
+    private double[] Sketch()
+    {
+        using MessageBuffer x = rows.CopyEstimate(rows.Time);
+        double[] sums = new double[Buckets];
+        Span<double> part = stackalloc double[Buckets];
+        for (int first = 0; first < x.Length; first += Buckets)
+        {
+            x.Read(first, part);
+            ulong signs = CounterStream.Mix(CounterStream.Golden + (ulong)first);
+            for (int k = 0; k < Buckets; k++)
+                sums[k] += (1 - 2 * (int)((signs >> k) & 1)) * part[k];
+        }
+        return sums;
+    }
+}
