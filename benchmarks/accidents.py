@@ -2,6 +2,8 @@
 
 stalls  the longest time without any gradient after kill -9, after a freeze, and when a gradient hangs
 job     a job's time to 1e-8 if a process is lost after every 20 s and stays away for 20 s, over its quiet time
+pairs   the same with two nodes in each process
+pauses  the time of a job with stop.time if a process stands still for 4 s in every 20, over its quiet time
 quiet   the nodes that are set aside in ten minutes without an accident, beside two busy loops
 
 With --earlier, the gossip of another release is measured too. It needs numpy, Linux, and an idle machine.
@@ -25,7 +27,8 @@ from conditions import Vector, only_tensor, parse_figures, print_figures
 from ports import free_ports
 
 NODES, DIMENSION, GRADIENT_SECONDS = 4, 20, 0.05
-PERIOD = 20
+PERIOD, PAUSE = 20, 4
+TO_OPTIMUM = {"error": 1e-8, "time": 1e6}
 
 
 class Parabola:
@@ -57,15 +60,16 @@ class Parabola:
 
 
 class Ring:
-    """A process of `gossip node` for each node."""
+    """Four processes of `gossip node`, each with so many nodes."""
 
-    def __init__(self, gossip: str, folder: Path, kappa: float, is_job: bool) -> None:
-        self.gossip, self.folder, self.is_job, self.ports = gossip, folder, is_job, free_ports(NODES)
+    def __init__(self, gossip: str, folder: Path, kappa: float, stop: dict[str, float] | None, each: int) -> None:
+        self.gossip, self.folder, self.each, self.ports = gossip, folder, each, free_ports(NODES)
+        self.is_job = stop is not None
         experiment = {
             "problem": {"loss": "process", "command": [sys.executable, str(Path(__file__).resolve()), "--serve", str(kappa)]},
-            "graph": f"ring:{NODES}",
+            "graph": f"ring:{NODES * each}",
             "method": {"name": "dadao", "constants": "tuned"},
-            "stop": {"error": 1e-8, "time": 1e6},
+            "stop": stop or TO_OPTIMUM,
         }
         (folder / "run.yaml").write_text(json.dumps(experiment))
         (folder / "asked").touch()
@@ -73,7 +77,8 @@ class Ring:
 
     def start(self, node: int) -> subprocess.Popen[bytes]:
         seeds = ",".join(f"127.0.0.1:{port}" for port in self.ports)
-        command = [self.gossip, "node", "run.yaml", "--nodes", str(node), "--port", str(self.ports[node]), "--seeds", seeds]
+        nodes = ",".join(str(node * self.each + k) for k in range(self.each))
+        command = [self.gossip, "node", "run.yaml", "--nodes", nodes, "--port", str(self.ports[node]), "--seeds", seeds]
         command += ["--out", f"out-{node}"] if self.is_job else []
         with (self.folder / "log").open("a") as log:
             return subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log)
@@ -85,7 +90,7 @@ class Ring:
         return sorted(map(float, (self.folder / "asked").read_text().split()))
 
     def await_training(self) -> None:
-        while self.log().count(f"{NODES} of {NODES} nodes") < NODES:
+        while self.log().count(f"{NODES * self.each} of {NODES * self.each} nodes") < NODES:
             if self.has_ended():
                 raise RuntimeError(self.log())
             time.sleep(0.1)
@@ -101,9 +106,9 @@ class Ring:
 
 
 @contextlib.contextmanager
-def training(gossip: str, kappa: float, is_job: bool = False) -> Iterator[Ring]:
+def training(gossip: str, kappa: float, stop: dict[str, float] | None = None, each: int = 1) -> Iterator[Ring]:
     with tempfile.TemporaryDirectory() as folder:
-        ring = Ring(gossip, Path(folder), kappa, is_job)
+        ring = Ring(gossip, Path(folder), kappa, stop, each)
         try:
             ring.await_training()
             yield ring
@@ -134,9 +139,9 @@ def stalls(gossip: str, runs: int) -> str:
     return ", ".join(f"{seconds:.1f} s after {name}" for name, seconds in medians.items())
 
 
-def job_seconds(gossip: str, kappa: float, has_losses: bool) -> float:
+def job_seconds(gossip: str, kappa: float, has_losses: bool, each: int = 1) -> float:
     """The seconds until a result, which must be the pooled optimum."""
-    with training(gossip, kappa, is_job=True) as ring:
+    with training(gossip, kappa, TO_OPTIMUM, each) as ring:
         began = time.monotonic()
         for node in itertools.cycle(range(NODES)):
             if ring.ends_within(PERIOD):
@@ -148,8 +153,8 @@ def job_seconds(gossip: str, kappa: float, has_losses: bool) -> float:
                 ring.processes[node] = ring.start(node)
         seconds = time.monotonic() - began
         model = only_tensor(next(ring.folder.glob("out-*/model.safetensors")))
-    parabolas = [Parabola(node, kappa) for node in range(NODES)]
-    optimum = np.average([each.centre for each in parabolas], axis=0, weights=[each.curvature for each in parabolas])
+    parabolas = [Parabola(node, kappa) for node in range(NODES * each)]
+    optimum = np.average([one.centre for one in parabolas], axis=0, weights=[one.curvature for one in parabolas])
     if np.sum((model - optimum) ** 2) > 1e-8 * np.sum(optimum**2):
         raise RuntimeError(f"the model {model} is not the optimum {optimum}")
     return seconds
@@ -163,6 +168,27 @@ def job(gossip: str, runs: int) -> str:
     return ", ".join(lines)
 
 
+def pairs(gossip: str, runs: int) -> str:
+    calm, lossy = (statistics.median(job_seconds(gossip, 7500, losses, each=2) for _ in range(runs)) for losses in (False, True))
+    return f"{lossy / calm:.2f} at L/mu = 7500 ({lossy:.0f} s over {calm:.0f} s)"
+
+
+def paused_seconds(gossip: str, has_pauses: bool) -> float:
+    with training(gossip, kappa=1e5, stop={"time": 1200}) as ring:
+        began = time.monotonic()
+        while not ring.ends_within(PERIOD - PAUSE):
+            if has_pauses:
+                ring.processes[3].send_signal(signal.SIGSTOP)
+                time.sleep(PAUSE)
+                ring.processes[3].send_signal(signal.SIGCONT)
+        return time.monotonic() - began
+
+
+def pauses(gossip: str, runs: int) -> str:
+    calm, paused = (statistics.median(paused_seconds(gossip, has_pauses) for _ in range(runs)) for has_pauses in (False, True))
+    return f"{paused / calm:.2f} ({paused:.0f} s over {calm:.0f} s)"
+
+
 def quiet(gossip: str, runs: int) -> str:
     with training(gossip, kappa=1e5) as ring:
         loops = [subprocess.Popen([sys.executable, "-c", "while True: pass"]) for _ in range(2)]
@@ -174,7 +200,7 @@ def quiet(gossip: str, runs: int) -> str:
         return f"{ring.log().count(' is away')} notices of a node that is away"
 
 
-FIGURES = {"stalls": stalls, "job": job, "quiet": quiet}
+FIGURES = {"stalls": stalls, "job": job, "pairs": pairs, "pauses": pauses, "quiet": quiet}
 
 
 def main() -> None:

@@ -311,20 +311,60 @@ public sealed class No_machine_stops_the_run
         }
     }
 
+    /// <summary>The unit is short, so that the job has several absences. Plain waiting would double its time.</summary>
+    [LongFact]
+    public async Task A_job_that_lacks_a_process_with_two_nodes_half_of_the_time_needs_at_most_half_as_long_again()
+    {
+        foreach (bool isUneven in (bool[])[false, true])
+        {
+            double ratio = await SecondsOfPairs(isUneven, hasLosses: true) / await SecondsOfPairs(isUneven, hasLosses: false);
+            TestContext.Current.TestOutputHelper!.WriteLine($"uneven {isUneven}: {ratio:0.00} times the quiet time");
+            ratio.ShouldBeLessThan(1.5);
+        }
+    }
+
+    [Fact]
+    public async Task A_job_with_a_machine_that_pauses_for_a_fifth_of_the_time_needs_little_more_than_waiting()
+    {
+        using World world = new();
+        Fleet fleet = new(world, Ring.Replace("error: 1e-8, time: 1e6", "time: 200") + "cluster: { min-time-scale: 1 }", 4, isJob: true);
+        await world.Until(() => fleet.GradientTimes.Count > 0);
+
+        double seconds = await SecondsUnder(world, fleet, period: 20, turn => new(Mishap.Freeze, Victim: 3, Seconds: 4));
+
+        TestContext.Current.TestOutputHelper!.WriteLine($"{seconds / 200:0.00} times the quiet time");
+        seconds.ShouldBeLessThan(1.3 * 200);
+    }
+
+    private static async Task<double> SecondsOfPairs(bool isUneven, bool hasLosses)
+    {
+        using World world = new();
+        string keys = Ring.Replace("ring:4", "exponential:8") + "cluster: { min-time-scale: 0.1 }";
+        Fleet fleet = new(world, keys, processes: 4, each: 2, κ: 1e4, isJob: true, shape: new(isUneven));
+        await fleet.Trains();
+        return await SecondsUnder(world, fleet, period: 40, turn => hasLosses ? new(Mishap.Kill, turn % 4, Seconds: 20) : null);
+    }
+
+    /// <summary>The seconds until a job's result, with an accident in the middle of each period.</summary>
+    private static async Task<double> SecondsUnder(World world, Fleet fleet, int period, Func<int, Accident?> accident)
+    {
+        int second = 0;
+        for (; fleet.Result is null; second++)
+        {
+            if (second % period == period / 2)
+                accident(second / period)?.Strike(world, fleet);
+            await world.Run(1);
+        }
+        return second;
+    }
+
     /// <summary>With losses, a process is killed after every 20 s, and started again 20 s later.</summary>
     private static async Task<double> SecondsOfJob(double κ, bool hasLosses)
     {
         using World world = new();
         Fleet fleet = new(world, Ring + "cluster: { min-time-scale: 0.25 }", processes: 4, κ: κ, isJob: true);
         await fleet.Trains();
-        int second = 0;
-        for (; !fleet.All.Any(process => File.Exists(process["out/summary.json"])); second++)
-        {
-            if (hasLosses && second % 40 == 20)
-                Strike(world, fleet, victim: second / 40 % 4, "kill", seconds: 20);
-            await world.Run(1);
-        }
-        return second;
+        return await SecondsUnder(world, fleet, period: 40, turn => hasLosses ? new(Mishap.Kill, turn % 4, Seconds: 20) : null);
     }
 
     private static async Task ShouldEndAtOptimum(World world, Fleet fleet, double error = 1e-8)
@@ -335,36 +375,8 @@ public sealed class No_machine_stops_the_run
         Fleet.Distance([.. cells.Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))], fleet.Optimum).ShouldBeLessThan(error);
     }
 
-    /// <summary>Lets an accident happen to a process, and undoes it after so many seconds.</summary>
-    private static void Strike(World world, Fleet fleet, int victim, string accident, double seconds)
-    {
-        Process process = fleet.All[victim];
-        string next = fleet.All[(victim + 1) % fleet.All.Length].Name;
-        world.Note(process.Name, $"({accident})");
-        switch (accident)
-        {
-            case "kill" or "term":
-                (accident == "kill" ? (Action)process.Kill : process.Interrupt)();
-                world.Agenda.After(seconds, () =>
-                {
-                    process.Kill();
-                    fleet.StartAgain(victim);
-                });
-                break;
-            case "freeze":
-                process.Stop(seconds);
-                break;
-            case "hang":
-                fleet.Hang(fleet.NodesOf(victim).First(), seconds);
-                break;
-            default:
-                (Func<string, string, bool> before, double end) = (world.Connects, world.Now + seconds);
-                world.Connects = (a, b) => before(a, b) && (world.Now > end || !(IsCut(a, b) || IsCut(b, a)));
-                break;
-        }
-
-        bool IsCut(string a, string b) => a == process.Name && (accident == "isolate" || b == next);
-    }
+    private static void Strike(World world, Fleet fleet, int victim, string accident, double seconds) =>
+        new Accident(Enum.Parse<Mishap>(accident, ignoreCase: true), victim, seconds).Strike(world, fleet);
 
     /// <summary>Asks four processes, keeps the run's time and tells them of it, as <c>gossip cluster</c> does.</summary>
     private sealed class Launcher(World world, ClusterClient client, double end)

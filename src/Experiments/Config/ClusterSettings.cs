@@ -33,7 +33,7 @@ public sealed record ClusterSettings(
     [Key("seconds that sites wait for one that has not arrived, before more than half of them start without it; default 3600", Least = 0)]
     public double? WaitToStart { get; init; }
 
-    /// <summary>Seconds to wait for a site that has gone; null for a minute.</summary>
+    /// <summary>Seconds to wait for a node that has gone; null for ten minutes.</summary>
     [Key("seconds that members wait for one that has gone, before they give it up and more than half of them finish without it; default 600. With async-fedavg, fedbuff or fedfix and one server, the training goes on at once by default", Least = 0)]
     public double? WaitForReturn { get; init; }
 }

@@ -127,7 +127,12 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
             ColdStart = [1, 0, 0, 0, 0, 0],
             WarmStart = [1, 1, -ν, -ν, 0, 0],
             WarmStartGradient = [0, 0, 1, 1, 0, 0],
-            Rest = new([1, 1, -ν, -ν, 0, 0], [0, 0, 1, 1, -1, -1], [0, 0, 0, 0, -1 / (1 + ρ), -ρ / (1 + ρ)]) { Momentum = 8 * γTilde / γ },
+            Rest = new([1, 1, -ν, -ν, 0, 0], [0, 0, 1, 1, -1, -1], [0, 0, 0, 0, -1 / (1 + ρ), -ρ / (1 + ρ)])
+            {
+                Momentum = 8 * γTilde / γ,
+                Imbalance = [0, 0, 0, 0, 1, -1],
+                Balance = [0, 0, ρ / (1 + ρ), ρ / (1 + ρ), -ρ / (1 + ρ), 1 / (1 + ρ)],
+            },
         };
     }
 }

@@ -18,4 +18,13 @@ internal sealed record RestState(ImmutableArray<double> Point, ImmutableArray<do
     /// from the optimum falls to about a third.
     /// </summary>
     public double Momentum { get; init; }
+
+    /// <summary>
+    /// b, where two rows make up the share; else empty. Over all nodes, bᵀ·rows sums to zero, as the shares do. After an absence it does not,
+    /// and what is left fades more slowly than any other error.
+    /// </summary>
+    public ImmutableArray<double> Imbalance { get; init; } = [];
+
+    /// <summary>v, with bᵀv = −1 and cᵀv = 0. So adding v ⊗ m takes m from the imbalance, and keeps the share and the message.</summary>
+    public ImmutableArray<double> Balance { get; init; } = [];
 }

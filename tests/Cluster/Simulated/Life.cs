@@ -63,6 +63,7 @@ internal sealed class Life : ICluster
     {
         if (World.Membership.At(member) is not { } other || !World.Membership.Talk(this, other))
             return;
+        World.Lines++;
         Address self = SelfUniqueAddress.Address;
         other.InTurn(World.CableOf(Machine.Name, other.Machine.Name).Delay, "member", () =>
             other._listener?.Hear(line, self, answer => other.Send(self, answer))

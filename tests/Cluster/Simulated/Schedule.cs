@@ -25,7 +25,7 @@ internal enum Plot
 internal sealed class Schedule
 {
     /// <summary>The seconds of the job without accidents, about.</summary>
-    private const double Length = 60;
+    private const double Length = 40;
 
     private readonly Random _random;
     private readonly double[] _gradientSeconds;
@@ -53,7 +53,8 @@ internal sealed class Schedule
         double unit = Length / Units;
         _delay = OneOf(1e-3, unit / 20);
         _gradientSeconds = [.. Enumerable.Range(0, Processes * Each).Select(_ => OneOf(1e-4, 1e-4, unit / 4))];
-        double leastUnit = OneOf(unit, unit / 2);
+        double leastUnit = Math.Round(OneOf(unit, 0.75 * unit), 4);
+        LeastSeconds = Units * leastUnit;
         _keys = FormattableString.Invariant(
             $$"""
             graph: {{OneOf("ring", "complete", "path", "star")}}:{{Processes * Each}}
@@ -81,6 +82,9 @@ internal sealed class Schedule
     /// <summary>The job's units of time, about.</summary>
     public double Units { get; }
 
+    /// <summary>The seconds of these units at the job's limit of speed.</summary>
+    public double LeastSeconds { get; }
+
     public double WaitForReturn { get; }
 
     public override string ToString() => $"{Plot}, {Processes} × {Each}, L/μ {κ}, {Shape}, {_keys.ReplaceLineEndings("; ")}";
@@ -96,12 +100,12 @@ internal sealed class Schedule
         return world.Now - began;
     }
 
-    /// <summary>Plays the job with its accidents, which are spread over the seconds that it would take without them.</summary>
-    public async Task<Play> Play(World world, double quietSeconds)
+    /// <summary>Plays the job with its accidents, which are spread over its training.</summary>
+    public async Task<Play> Play(World world)
     {
         Fleet fleet = await Start(world);
         Play play = new(fleet, world.Now);
-        Queue<(double At, Accident Accident)> coming = new(Accidents(quietSeconds).OrderBy(each => each.At));
+        Queue<(double At, Accident Accident)> coming = new(Accidents(LeastSeconds).OrderBy(each => each.At));
         double[] freeAt = new double[Processes];
         while (fleet.Result is null)
         {
@@ -277,6 +281,11 @@ internal sealed class Play(Fleet fleet, double began)
     private IEnumerable<int> Struck(double from, double to) =>
         Accidents.Where(each => each.At < to && each.At + each.Accident.Seconds + Window > from).Select(each => each.Accident.Victim);
 
-    private IEnumerable<double> Errors(double[] optimum, int[] nodes, double from, double to) =>
-        fleet.Trace.Where(step => step.At >= from && step.At < to && nodes.Contains(step.Node)).Select(step => Fleet.Distance(step.Point, optimum));
+    /// <summary>The errors at which some nodes have taken their gradients. A restart tries a second point once, which does not count.</summary>
+    private IEnumerable<double> Errors(double[] optimum, int[] nodes, double since, double until) =>
+        from step in fleet.Trace
+        where step.At >= since && step.At < until && nodes.Contains(step.Node)
+        group Fleet.Distance(step.Point, optimum) by step.Node into errors
+        from pair in errors.Zip(errors.Skip(1), Math.Min)
+        select pair;
 }

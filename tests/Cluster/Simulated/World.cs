@@ -53,25 +53,38 @@ internal sealed class World : IDisposable
     /// <summary>The seconds of a node's next gradient or local round.</summary>
     public Func<int, double> WorkSeconds { get; set; } = _ => 1e-3;
 
+    /// <summary>The lines that processes have sent each other beside their exchanges and sums, such as paces, orders and absences.</summary>
+    public long Lines { get; set; }
+
     /// <summary>All that the processes have said, with the times.</summary>
     public string Story => $"GOSSIP_SEED={_seed}\n{string.Join('\n', _story)}";
 
     /// <summary>Runs a test in one world after another, with the seeds of <see cref="Effort.Seeds"/>.</summary>
     public static async Task Each(ulong most, Func<World, Task> test)
     {
+        foreach (ulong seed in Seeds(most))
+            await With(seed, test);
+    }
+
+    /// <summary>The seeds of <see cref="Effort.Seeds"/>, in order.</summary>
+    public static IEnumerable<ulong> Seeds(ulong most)
+    {
         ConcurrentBag<ulong> seeds = [];
         Effort.Seeds(most, seeds.Add);
-        foreach (ulong seed in seeds.Order())
+        return seeds.Order();
+    }
+
+    /// <summary>Runs a test in one world. Its failure tells the world's story.</summary>
+    public static async Task With(ulong seed, Func<World, Task> test)
+    {
+        using World world = new(seed);
+        try
         {
-            using World world = new(seed);
-            try
-            {
-                await test(world);
-            }
-            catch (Exception failure)
-            {
-                throw new InvalidOperationException($"{failure.Message}\n{world.Story}", failure);
-            }
+            await test(world);
+        }
+        catch (Exception failure)
+        {
+            throw new InvalidOperationException($"{failure.Message}\n{world.Story}", failure);
         }
     }
 

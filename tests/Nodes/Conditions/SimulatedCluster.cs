@@ -321,7 +321,7 @@ internal sealed class SimulatedCluster : IDisposable
             if (checkpoint.X is null)
                 node.Start(hosted);
             else
-                node.Resume(checkpoint.X, checkpoint.Gradients);
+                node.Resume(checkpoint);
             NodeEnvironment around = new(hosted.Objective, Pacer, at => _ticker.SetAlarm(_mailboxes[id], at))
             {
                 Log = _cluster.Log.Add,

@@ -45,9 +45,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private bool _hasStalled;
     private double _seconds;
 
-    /// <summary>Since when seconds have counted that are not yet among these; null while they do not count.</summary>
+    /// <summary>When <see cref="_seconds"/> were last brought up to date; null before the first round.</summary>
     private long? _pulsedAt;
-    private double _measuringSeconds;
+
+    /// <summary>The seconds of the last two measurements. The shorter counts, since an accident may have held up one of them.</summary>
+    private (double Last, double Before) _measuring = (0, double.PositiveInfinity);
     private double _limit = double.PositiveInfinity;
 
     public MemberTraining(MemberModel model, IMemberContext site, MemberMeter meter, MemberRecord record, Ledger? ledger)
@@ -115,9 +117,6 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
         _state = new(round, ends, agenda, await _meter.Origin(round)) { MeasuredAt = measuredAt, Measurements = measurements };
         _hasStalled = false;
-        // Seconds count whenever nodes train, also between two rounds.
-        if (_pulsedAt is null || Host.Options.Absence.Mode != AbsenceMode.TrainOn)
-            _pulsedAt = Wall.GetTimestamp();
         StopReason reason = await new RunFollower(Experiment, _model.Problem).Follow(this);
         return (await Result(reason, _state.Last!, quorum)).ToBytes();
     }
@@ -136,7 +135,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (await Average() is not { } common)
             yield break;
         MemberReading reading = await Measure(common, isLast: reason is not null) with { ByCounts = reason };
-        _measuringSeconds = Wall.GetElapsedTime(began).TotalSeconds;
+        _measuring = (Wall.GetElapsedTime(began).TotalSeconds, _measuring.Last > 0 ? _measuring.Last : double.PositiveInfinity);
         if (reading.Row.Time == 0)
             _startLoss = reading.Row["loss"];
         if (_state.Ends)
@@ -192,13 +191,16 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         double known = double.IsNaN(startLoss) ? double.NegativeInfinity : startLoss;
         // A server's time counts only between two pulses of the same members. Nodes on a graph know themselves what counts.
         ClockReading reading = Host is LiveHost ? _clock.Last : ClockReading.None;
-        double[] own = [measuredAt, _record.Count, Time, _seconds, known, reading.Clock, reading.WithAll];
+        // Where the nodes train on, the seconds between two rounds count too.
+        bool hasTrainedOn = Host.Options.Absence.Mode == AbsenceMode.TrainOn && _pulsedAt is not null;
+        double seconds = _seconds + (hasTrainedOn ? Wall.GetElapsedTime(_pulsedAt!.Value).TotalSeconds : 0);
+        double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll];
         double[] counts = _counts.ToArray();
         Tally total = await round.Sum(new() { Maxima = [.. own, .. counts, .. Host.TimeAway.Ended(_model.Nodes)] });
         _clock.Continue(total.Maxima[2], new(total.Maxima[5], total.Maxima[6]));
         _seconds = total.Maxima[3];
         _counts = RunCounts.Of(total.Maxima[own.Length..]);
-        _pulsedAt = _seconds > own[3] ? null : _pulsedAt;
+        _pulsedAt = Wall.GetTimestamp();
         Host.TimeAway.Recall(total.Maxima[(own.Length + counts.Length)..]);
         _startLoss = double.IsNegativeInfinity(total.Maxima[4]) ? double.NaN : total.Maxima[4];
         return (total.Maxima[0], total.Maxima[1]);
@@ -217,7 +219,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             _reported = bytes;
         long now = Wall.GetTimestamp();
         double seconds = _seconds + Wall.GetElapsedTime(_pulsedAt!.Value, now).TotalSeconds;
-        Pulse pulse = await Pulse.Take(_state.Round, _model, report, own.Since(_reported), seconds, _measuringSeconds, _hasStalled);
+        double measuring = Math.Min(_measuring.Last, _measuring.Before);
+        Pulse pulse = await Pulse.Take(_state.Round, _model, report, own.Since(_reported), seconds, measuring, _hasStalled);
         _reported = own;
         _counts = _counts.Plus(pulse.Counts);
         _seconds = pulse.Seconds;

@@ -13,14 +13,14 @@ namespace Gossip.Nodes.Cluster.Node;
 internal sealed class DriftWatch(LiveRows rows)
 {
     /// <summary>The radius over the distance that the model has come lately.</summary>
-    private const double Factor = 2;
+    private static readonly double Factor = double.Parse(Environment.GetEnvironmentVariable("DRIFT") ?? "1.5", System.Globalization.CultureInfo.InvariantCulture);
 
     /// <summary>Moves below this part of the model's length are rounding.</summary>
     private const double Rounding = 1e-9,
         SingleRounding = 1e-5;
 
-    /// <summary>The units of time between two looks during an absence.</summary>
-    private const double Glance = 4;
+    /// <summary>The time between two looks, as a part of the absence so far.</summary>
+    private const double Glance = 1.0 / 32;
 
     /// <summary>The least units of time between two marks, for a method without momentum.</summary>
     private const double FirstStretch = 64;
@@ -37,6 +37,7 @@ internal sealed class DriftWatch(LiveRows rows)
     /// <summary>The nodes that were away at <see cref="_anchor"/>, and have been ever since.</summary>
     private ImmutableArray<int> _away = [];
     private double[] _anchor = [];
+    private double _anchoredAt;
     private double _radius;
 
     /// <summary>Whether the model has left the radius.</summary>
@@ -69,6 +70,7 @@ internal sealed class DriftWatch(LiveRows rows)
             return;
         _away = away;
         _anchor = away.IsEmpty ? [] : Sketch();
+        _anchoredAt = _lookAt = rows.Time;
         _radius = radius;
         HasDrifted = false;
     }
@@ -80,7 +82,7 @@ internal sealed class DriftWatch(LiveRows rows)
             Mark();
         if (_away.IsEmpty || rows.Time < _lookAt)
             return;
-        _lookAt = rows.Time + Glance;
+        _lookAt = rows.Time + Glance * (rows.Time - _anchoredAt);
         HasDrifted |= Distance(Sketch(), _anchor) > _radius;
     }
 
@@ -92,7 +94,7 @@ internal sealed class DriftWatch(LiveRows rows)
         double momentum = rows.Method.Rest!.Momentum;
         _olderMark = _newerMark;
         _newerMark = Sketch();
-        _markAt = rows.Time + Math.Max(momentum, momentum > 0 ? Glance : Math.Max(FirstStretch, rows.Time - _firstMarkAt));
+        _markAt = rows.Time + (momentum > 0 ? momentum : Math.Max(FirstStretch, rows.Time - _firstMarkAt));
     }
 
     private double[] Sketch()

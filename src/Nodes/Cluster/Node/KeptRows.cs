@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Node;
@@ -98,7 +99,9 @@ internal sealed class KeptRows : IEraStart
         if (!IsCurrent)
             _rows.Start(_means[EraMean.Rows].Mean);
         _rows.SetShare(own);
-        AgreedStart start = new(_rows.Method.Compression is null ? [] : MeanMessage(), kept);
+        if (_needsRows && _epoch.Away.IsEmpty && _rows.Method.Rest!.Imbalance is [_, ..] imbalance)
+            _rows.Balance(MeanOf(imbalance));
+        AgreedStart start = new(_rows.Method.Compression is null ? [] : MeanOf(_rows.Method.Message), kept);
         // A child gives its share only when it has these means.
         foreach (TreeMean mean in _missed.Select(KeptFor).Append(_means[EraMean.Rows]))
             mean.Forget();
@@ -132,12 +135,13 @@ internal sealed class KeptRows : IEraStart
 
     private TreeMean KeptFor(int node) => _means[EraMean.KeptShare + node];
 
-    private double[] MeanMessage()
+    /// <summary>A combination of the mean rows, with one weight for each row.</summary>
+    private double[] MeanOf(ImmutableArray<double> weights)
     {
         ReadOnlySpan<double> mean = _means[EraMean.Rows].Mean;
-        double[] message = new double[_rows.Dimension];
+        double[] sum = new double[_rows.Dimension];
         for (int k = 0; k < mean.Length; k++)
-            message[k % message.Length] += _rows.Method.Message[k / message.Length] * mean[k];
-        return message;
+            sum[k % sum.Length] += weights[k / sum.Length] * mean[k];
+        return sum;
     }
 }

@@ -123,6 +123,13 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
         Store.Add(Method.Rest!.Deviation, WorkVector.Spare);
     }
 
+    /// <summary>Takes a vector from the node's <see cref="RestState.Imbalance"/>.</summary>
+    public void Balance(ReadOnlySpan<double> imbalance)
+    {
+        Store.Write(WorkVector.Spare, imbalance);
+        Store.Add(Method.Rest!.Balance, WorkVector.Spare);
+    }
+
     /// <summary>Sets the rows that belong to a point, and to the deviation of the node's gradient there if that is known.</summary>
     public void Reset(ReadOnlySpan<double> x, ReadOnlySpan<double> deviation = default)
     {

@@ -1,0 +1,166 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Gossip.Cluster.Tests.Simulated;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>Whose model goes on when processes meet again, and what the files say of it. All seconds are simulated.</summary>
+public sealed class After_an_absence
+{
+    private const string Dadao = "method: { name: dadao, constants: tuned }\n";
+    private const string Endless = "stop: { error: 1e-8, time: 1e6 }\n";
+    private const string Ring = "graph: ring:4\n" + Dadao + Endless;
+
+    [Theory, InlineData(Dadao), InlineData("method: { name: ad-psgd, step-size: 0.5 }\n")]
+    public async Task A_machine_that_wakes_up_late_takes_the_model_of_the_others(string method)
+    {
+        using World world = new();
+        string keys = "graph: ring:4\n" + method + Endless + "cluster: { min-time-scale: 0.05, wait-for-return: 5 }";
+        Fleet fleet = new(world, keys, processes: 4, κ: 100, shape: new(Spread: 1e-3));
+        await fleet.Trains();
+
+        fleet.All[3].Stop(50);
+        await world.Run(50);
+        fleet.ErrorFrom(fleet.Optimum, [0, 1, 2]).ShouldBeLessThan(1e-4);
+        await fleet.All[0].Tells("node 3 is back");
+        await world.Run(2);
+
+        fleet.Error.ShouldBeLessThan(1e-4);
+    }
+
+    [Theory, InlineData(600), InlineData(5)]
+    public async Task A_fast_machine_that_was_cut_off_takes_the_model_of_the_many(double waitForReturn)
+    {
+        using World world = new() { CableOf = (_, _) => new(Delay: 0.02) };
+        string keys = Ring + $"cluster: {{ min-time-scale: 0.01, wait-for-return: {waitForReturn} }}";
+        Fleet fleet = new(world, keys, processes: 4, κ: 1e3, shape: new(IsUneven: true, Spread: 0.3));
+        await fleet.Trains();
+        await world.Run(5);
+
+        new Accident(Mishap.Isolate, Victim: 3, Seconds: 40).Strike(world, fleet);
+        await world.Run(40);
+        double before = fleet.ErrorFrom(fleet.Optimum, [0, 1, 2]);
+        await fleet.All[0].Tells("node 3 is back");
+        await world.Run(1);
+
+        fleet.ErrorFrom(fleet.Optimum, [0, 1, 2]).ShouldBeLessThan(10 * before);
+    }
+
+    [Theory, InlineData(Dadao), InlineData("method: { name: ad-psgd, memory: true }\n")]
+    public async Task A_pull_that_would_carry_the_model_away_stops_the_clocks_until_its_node_is_back(string method)
+    {
+        using World world = new();
+        string keys = "graph: ring:4\n" + method + Endless + "cluster: { min-time-scale: 0.01 }";
+        Fleet fleet = new(world, keys, processes: 4, κ: 1e5, shape: new(IsUneven: true));
+        await world.Until(() => fleet.GradientTimes.Count > 40);
+
+        new Accident(Mishap.Kill, Victim: 0, Seconds: 60).Strike(world, fleet);
+        await world.Run(59);
+
+        fleet.ErrorFrom(fleet.Optimum, [1, 2, 3]).ShouldBeLessThan(3, world.Story);
+        world.Story.ShouldContain("paused: training on would spoil the model");
+        await world.Until(() => Enumerable.Range(0, 4).All(fleet.IsTraining), seconds: 20);
+    }
+
+    [Fact]
+    public async Task A_machine_that_comes_late_stops_nobody()
+    {
+        using World world = new();
+        string keys = "graph: ring:5\n" + Dadao + Endless + "cluster: { min-time-scale: 0.05 }";
+        Fleet fleet = new(world, keys, processes: 5, problem: "mu: 0.003, l: 1");
+        fleet.All[3].Kill();
+        fleet.All[4].Kill();
+        await world.Until(() => fleet.GradientTimes.Count > 100);
+        double since = world.Now;
+
+        fleet.StartAgain(3);
+        await world.Run(20);
+
+        fleet.IsTraining(3).ShouldBeTrue(world.Story);
+        fleet.LongestStall(since).ShouldBeLessThan(1.5, world.Story);
+    }
+
+    [Fact]
+    public async Task A_job_does_not_wait_for_a_node_that_is_excluded()
+    {
+        using World world = new();
+        Fleet fleet = new(world, Ring + "cluster: { min-time-scale: 0.05 }", processes: 4, κ: 30, isJob: true);
+        await fleet.Trains();
+        fleet.All[3].Kill();
+
+        await (await world.Visit("p0")).Order(OperatorCommand.Exclude([3]));
+
+        await world.Until(() => fleet.Result is not null, seconds: 40);
+        Fleet.Distance(fleet.Result!, fleet.OptimumOf([0, 1, 2])).ShouldBeLessThan(1e-8);
+    }
+
+    [Fact]
+    public async Task A_process_with_two_nodes_gets_their_shares_from_its_checkpoint_and_the_method_does_not_restart()
+    {
+        using World world = new();
+        string keys = "graph: ring:8\n" + Dadao + Endless + "cluster: { min-time-scale: 0.1 }";
+        Fleet fleet = new(world, keys, processes: 4, each: 2, κ: 3e3, isJob: true);
+        await fleet.Trains();
+        await world.Run(20);
+
+        new Accident(Mishap.Kill, Victim: 2, Seconds: 5).Strike(world, fleet);
+        await fleet.All[0].Tells("node 5 is back");
+        await world.Run(5);
+
+        // At a restart, all nodes take a gradient at one point.
+        fleet.Trace.Where(step => step.At > world.Now - 10).CountBy(step => step.Point[0]).Max(point => point.Value).ShouldBeLessThan(8);
+    }
+
+    [Fact]
+    public async Task The_files_of_a_job_count_all_work_and_its_report_says_who_was_away()
+    {
+        using World world = new();
+        string keys = "graph: ring:4\n" + Dadao + "stop: { time: 300 }\ncluster: { min-time-scale: 0.1 }";
+        Fleet fleet = new(world, keys, processes: 4, κ: 1e3, isJob: true);
+        await fleet.Trains();
+        await world.Run(8);
+
+        new Accident(Mishap.Kill, Victim: 2, Seconds: 12).Strike(world, fleet);
+        await world.ShouldAllEndWell(fleet.All[0], fleet.All[1], fleet.All[3]);
+
+        JsonNode summary = JsonNode.Parse(File.ReadAllText(fleet.All[0]["out/summary.json"]))!;
+        ((double)summary["time"]!).ShouldBe(300);
+        // The killed process has not told the others of its last second or two.
+        ((double)summary["gradients"]!).ShouldBe(fleet.GradientTimes.Count, tolerance: 30);
+        ((double)summary["seconds"]!).ShouldBe(fleet.GradientTimes[^1] - fleet.GradientTimes[0], tolerance: 2);
+        string report = File.ReadAllText(fleet.All[0]["out/report.html"]);
+        Regex.Count(report, @"node \d for \d+ s").ShouldBe(1);
+        report.ShouldMatch("node 2 for 1[2-7] s");
+        report.ShouldContain(">seconds</text>");
+    }
+
+    [LongFact]
+    public async Task A_job_of_a_hundred_processes_ends_at_the_optimum_in_spite_of_accidents()
+    {
+        const int Processes = 100;
+        using World world = new();
+        string keys = "graph: torus:10x10\n" + Dadao + "stop: { error: 1e-6, time: 1e6 }\ncluster: { min-time-scale: 0.25 }";
+        Fleet fleet = new(world, keys, Processes, κ: 20, isJob: true, problem: "mu: 0.05, l: 1");
+        await world.Until(() => fleet.GradientTimes.Count > 2 * Processes);
+
+        long quiet = await LinesIn(world, seconds: 5);
+        new Accident(Mishap.Kill, Victim: 17, Seconds: 8).Strike(world, fleet);
+        long afterKill = await LinesIn(world, seconds: 5);
+        new Accident(Mishap.Freeze, Victim: 42, Seconds: 4).Strike(world, fleet);
+        new Accident(Mishap.Hang, Victim: 73, Seconds: 6).Strike(world, fleet);
+        await world.Until(() => fleet.Result is not null);
+
+        Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-6);
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"a process sends {quiet / 5.0 / Processes:0.0} lines a second, and one kill costs {afterKill - quiet} further lines in all"
+        );
+    }
+
+    private static async Task<long> LinesIn(World world, double seconds)
+    {
+        long before = world.Lines;
+        await world.Run(seconds);
+        return world.Lines - before;
+    }
+}

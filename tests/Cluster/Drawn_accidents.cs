@@ -1,0 +1,41 @@
+using Gossip.Cluster.Tests.Simulated;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>Jobs of whole processes under the accidents of a <see cref="Schedule"/>. All seconds are simulated.</summary>
+public sealed class Drawn_accidents
+{
+    /// <summary>Errors are squares, and DADAO's swing by some factor without any accident.</summary>
+    private const double ErrorFactor = 10;
+
+    private const double TimeFactor = 1.2;
+
+    /// <summary>With <c>GOSSIP_SCHEDULES=2000</c>, a long run draws so many, in about half an hour.</summary>
+    private static ulong Count => ulong.TryParse(Environment.GetEnvironmentVariable("GOSSIP_SCHEDULES"), out ulong count) ? count : 120;
+
+    [Fact]
+    public async Task Never_cost_the_best_model_nor_much_more_time_than_waiting()
+    {
+        foreach (ulong seed in World.Seeds(Count))
+        {
+            Schedule schedule = new(seed);
+            Play play = null!;
+            await World.With(seed, async world =>
+            {
+                play = await schedule.Play(world);
+                play.RiseAtReturns().ShouldBeLessThan(ErrorFactor, $"{schedule}");
+                if (schedule.EndsByTime)
+                    play.ResultOverBest().ShouldBeLessThan(ErrorFactor, $"{schedule}");
+                else
+                    Fleet.Distance(play.Fleet.Result!, play.Fleet.Optimum).ShouldBeLessThan(1e-8, $"{schedule}");
+            });
+
+            double seconds = play.Ended - play.Began;
+            // No quiet job is faster than its limit of speed, so most need not be played.
+            if (schedule.EndsByTime && seconds <= TimeFactor * (schedule.LeastSeconds + play.Waited))
+                continue;
+            double waiting = await schedule.QuietSeconds() + play.Waited;
+            seconds.ShouldBeLessThanOrEqualTo(TimeFactor * waiting, $"GOSSIP_SEED={seed}: {schedule}");
+        }
+    }
+}
