@@ -321,7 +321,7 @@ internal sealed class SimulatedCluster : IDisposable
             if (checkpoint.X is null)
                 node.Start(hosted);
             else
-                node.Resume(checkpoint);
+                node.Resume(new(node.Id, 0, 0, checkpoint.Gradients, checkpoint.X));
             NodeEnvironment around = new(hosted.Objective, Pacer, at => _ticker.SetAlarm(_mailboxes[id], at))
             {
                 Log = _cluster.Log.Add,

@@ -132,6 +132,9 @@ internal sealed class Census
     /// <summary>Whether the pull of absent nodes has carried their model away.</summary>
     public bool HasDrifted => Current.Any(node => _entries[node].HasDrifted);
 
+    /// <summary>The mean of their <see cref="DriftWatch.Radius"/>.</summary>
+    public double Radius => Current.Select(node => _entries[node].Radius).DefaultIfEmpty().Average();
+
     public CensusEntry this[int node] => _entries[node];
 
     /// <summary>The largest of a number among the members whose model goes on; 0 where there are none.</summary>

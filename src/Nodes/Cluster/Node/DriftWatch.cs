@@ -7,13 +7,13 @@ namespace Gossip.Nodes.Cluster.Node;
 /// <summary>
 /// Tells that the kept pull of absent nodes carries the model away. That pull is constant, so along a coefficient of which only these nodes
 /// have data, nothing brakes it. A run that converges has about as far to go as it has come lately. So during an absence, the model may
-/// move only a few times that far.
+/// move only a little further.
 /// </summary>
 /// <param name="rows">The node's rows.</param>
 internal sealed class DriftWatch(LiveRows rows)
 {
     /// <summary>The radius over the distance that the model has come lately.</summary>
-    private static readonly double Factor = double.Parse(Environment.GetEnvironmentVariable("DRIFT") ?? "1.5", System.Globalization.CultureInfo.InvariantCulture);
+    private const double Factor = 1.5;
 
     /// <summary>Moves below this part of the model's length are rounding.</summary>
     private const double Rounding = 1e-9,
@@ -56,7 +56,7 @@ internal sealed class DriftWatch(LiveRows rows)
 
     /// <summary>An era begins, which keeps the pull of some nodes. While one of an earlier loss is among them, that absence goes on.</summary>
     /// <param name="away">These nodes.</param>
-    /// <param name="radius">The largest <see cref="Radius"/> of the members.</param>
+    /// <param name="radius">The mean <see cref="Radius"/> of the members.</param>
     public void Begin(ImmutableArray<int> away, double radius)
     {
         if (_olderMark.Length == 0)

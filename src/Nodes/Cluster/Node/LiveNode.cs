@@ -554,7 +554,7 @@ internal sealed class LiveNode(
         _lineage = new(Lineage.NameOf(Epoch, Era), census.Weight) { Objective = hasAllShares ? Epoch.Objective : null, Kept = agreed.Kept };
         if (!HasDualRows)
             return;
-        Drift.Begin(hasAllShares ? Epoch.Away : [], census.Largest(entry => entry.Radius));
+        Drift.Begin(hasAllShares ? Epoch.Away : [], census.Radius);
         if (start is Restart)
             _growth = new();
         else if (census.Current.Count < Epoch.Members.Length + Epoch.Away.Length)

@@ -83,7 +83,9 @@ internal sealed class PaceTable
     {
         lock (_gate)
         {
-            int gone = _members.Except(members).Count(member => _others.Remove(member.Address));
+            // A new life at the same address may have told its pace already.
+            IEnumerable<Address> left = _members.Select(member => member.Address).Except(members.Select(member => member.Address));
+            int gone = left.Count(_others.Remove);
             foreach (Akka.Cluster.UniqueAddress member in members.Except(_members))
                 send(member.Address, _own.ToLine());
             (_members, _send) = (members, send);
