@@ -83,7 +83,7 @@ public sealed class Changes_of_a_release(TestCluster cluster)
         user.Run("kubectl wait job/network-gossip --for=jsonpath='{.status.ready}'=4 --timeout=1h");
         string pod = "{.spec.template.spec.containers[0].image} {.spec.template.spec.containers[0].resources.limits}";
         user.Run($"kubectl get job network-gossip -o jsonpath='{pod}'")
-            .ShouldBe("""registry.example/gossip:0.5.0-cuda {"memory":"8Gi","nvidia.com/gpu":"1"}""");
+            .ShouldBe("""registry.example/gossip:0.6.0-cuda {"memory":"8Gi","nvidia.com/gpu":"1"}""");
     }
 
     [FullFact]

@@ -49,6 +49,7 @@ public sealed class Programs_of_the_third_release : IDisposable
     [InlineData("8b1b222a")]
     [InlineData("2f12b770")]
     [InlineData("a166255a")]
+    [InlineData("37bdf7cc")]
     public void Commands_keep_their_options(string release)
     {
         string flags = Repository.Data("releases", release, "programs", "flags.txt");

@@ -20,6 +20,9 @@ public sealed class Runs_of_the_fifth_release(StoredProgram program) : StoredRel
         StoredNumbers.FileShouldStay(Copy["stored/measured-links.plan.json"], Copy["plan.json"], 1e-3, 1e-6);
     }
 
+    [FullFact]
+    public void A_service_keeps_its_routes_codes_and_metrics() => ServiceShouldKeepItsRoutes();
+
     /// <summary>A later learner may take other steps, so its answers after the late labels need only be near.</summary>
     [FullTheory]
     [InlineData("service")]

@@ -39,6 +39,9 @@ public sealed class Runs_of_the_sixth_release() : StoredRelease("a166255a", port
         Contents("stored/latest").Values.ShouldContain(Convert.ToHexString(System.Text.Encoding.UTF8.GetBytes(edited)));
     }
 
+    [FullFact]
+    public void A_service_keeps_its_routes_codes_and_metrics() => ServiceShouldKeepItsRoutes();
+
     /// <summary>A later learner may take other steps, so its answers after the late labels need only be near.</summary>
     [FullTheory]
     [InlineData("service")]

@@ -12,7 +12,7 @@ internal static class StoredNumbers
         + "forecast_rate held_back slowdown_causes optimum_residual measured_rate convergence_rate notes"
     ).Split(' ');
 
-    public static void FolderShouldStay(string then, string now)
+    public static void FolderShouldStay(string then, string now, double relative = 1e-6, double absolute = 1e-12)
     {
         foreach (string name in Directory.GetFiles(then).Select(file => Path.GetFileName(file)))
         {
@@ -20,7 +20,7 @@ internal static class StoredNumbers
                 continue;
             File.Exists(Path.Combine(now, name)).ShouldBeTrue($"{name} is gone");
             if (name.EndsWith(".csv", StringComparison.Ordinal) || name is "summary.json" or "model.json")
-                FileShouldStay(Path.Combine(then, name), Path.Combine(now, name));
+                FileShouldStay(Path.Combine(then, name), Path.Combine(now, name), relative, absolute);
         }
     }
 

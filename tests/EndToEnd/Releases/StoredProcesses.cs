@@ -30,10 +30,13 @@ internal sealed class StoredProcesses(Shell shell, int port) : IDisposable
     public void Serve(string run, int node) =>
         StartNode(run, node, "--checkpoint", $"stored/{run}/{node}", "--http", $"127.0.0.1:{port + node}");
 
-    public void StartNode(string run, int node, params string[] options)
+    public void StartNode(string run, int node, params string[] options) => StartProcess(run, node, $"{node}", options);
+
+    /// <summary>Starts one of three processes with its nodes, such as <c>4-7</c>. Process 0 is the seed.</summary>
+    public void StartProcess(string run, int process, string nodes, params string[] options)
     {
-        string[] address = ["--port", $"{NodePort + node}", "--seeds", $"127.0.0.1:{NodePort}"];
-        Start(["node", $"files/{run}.yaml", "--nodes", $"{node}", .. address, .. options]);
+        string[] address = ["--port", $"{NodePort + process}", "--seeds", $"127.0.0.1:{NodePort}"];
+        Start(["node", $"files/{run}.yaml", "--nodes", nodes, .. address, .. options]);
     }
 
     /// <summary>Runs the release's client against a node, and returns the file with its answers.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Gossip.EndToEnd.Tests;
 
-/// <summary>The checks that the fifth and the sixth release share: both stored services, and nodes that were interrupted in real time.</summary>
+/// <summary>The checks of the releases from the fifth on, which stored services, and nodes that were interrupted in real time.</summary>
 public abstract class StoredRelease : IDisposable
 {
     private readonly string _release;
@@ -26,30 +26,32 @@ public abstract class StoredRelease : IDisposable
         GC.SuppressFinalize(this);
     }
 
+    /// <summary>The options with which the stored service ran last.</summary>
+    protected virtual string[] ServiceOptions => [];
+
     [FullFact]
     public void A_new_service_starts_from_the_stored_model()
     {
         JsonObject expected = new() { ["answers"] = JsonNode.Parse(Copy.Read("stored/service.asked.json"))!["answers"]!.DeepClone() };
         Copy.Write("expected.json", expected.ToJsonString());
-        Processes.StartService("service", "--set", "start.from=../stored/service/model.json", "--out", "started");
+        Processes.StartService("service", [.. ServiceOptions, "--set", "start.from=../stored/service/model.json", "--out", "started"]);
         StoredNumbers.FileShouldStay(Copy["expected.json"], RunClient("ask", "service"));
     }
 
-    [FullFact]
-    public void A_service_keeps_its_routes_codes_and_metrics()
+    /// <summary>Takes a step of the release's client, and returns the file with its answers.</summary>
+    protected abstract string RunClient(string action, string run, int node = 0);
+
+    protected void ServiceShouldKeepItsRoutes()
     {
         Processes.StartService("service", "--out", "new");
         RunClient("teach", "service");
         RunClient("routes", "service");
     }
 
-    /// <summary>Takes a step of the release's client, and returns the file with its answers.</summary>
-    protected abstract string RunClient(string action, string run, int node = 0);
-
-    protected void OwnFileShouldGiveTheStoredModel(string run)
+    protected void OwnFileShouldGiveTheStoredModel(string run, double relative = 1e-6, double absolute = 1e-12)
     {
         Succeeds("run", $"files/{run}.yaml", "--out", "again");
-        StoredNumbers.FileShouldStay(Copy[$"stored/{run}/model.json"], Copy["again/model.json"]);
+        StoredNumbers.FileShouldStay(Copy[$"stored/{run}/model.json"], Copy["again/model.json"], relative, absolute);
     }
 
     protected void ServiceShouldGiveTheStoredScores(string table)

@@ -17,8 +17,9 @@ public sealed class What_releases_stored : IDisposable
 
     public static TheoryData<string, string> FinishedRuns =>
         Runs(name =>
-            !name.Contains('-') && name is not ("live" or "cluster" or "sweep" or "service" or "finished" or "program")
+            !name.Contains('-') && name is not ("live" or "cluster" or "sweep" or "service" or "finished" or "program" or "stalled")
             || name is "online-squares" or "private-clients" or "newton-poisson" or "sparse-lbfgs"
+            || name is "intercept-server" or "intercept-learner"
         );
 
     public static TheoryData<string, string> InterruptedRuns =>
@@ -35,7 +36,8 @@ public sealed class What_releases_stored : IDisposable
     {
         Open(release);
         Succeeds("run", $"stored/{run}/experiment.yaml", "--out", "again");
-        StoredNumbers.FolderShouldStay(_shell[$"stored/{run}"], _shell["again"]);
+        (double relative, double absolute) = ToleranceOf(run);
+        StoredNumbers.FolderShouldStay(_shell[$"stored/{run}"], _shell["again"], relative, absolute);
         Succeeds("plot", $"stored/{run}", "--out", "plot.svg");
         if (!File.Exists(_shell[$"stored/{run}/scores.expected.csv"]))
             return;
@@ -49,7 +51,8 @@ public sealed class What_releases_stored : IDisposable
     {
         Open(release);
         Succeeds("run", "--resume", $"stored/{run}");
-        StoredNumbers.FileShouldStay(_shell[$"stored/{run}.expected.json"], _shell[$"stored/{run}/summary.json"]);
+        (double relative, double absolute) = ToleranceOf(run);
+        StoredNumbers.FileShouldStay(_shell[$"stored/{run}.expected.json"], _shell[$"stored/{run}/summary.json"], relative, absolute);
     }
 
     [Theory]
@@ -150,6 +153,10 @@ public sealed class What_releases_stored : IDisposable
                 .Some(),
         ];
 
+    /// <summary>In float32, a later release or another processor may round at other places.</summary>
+    private static (double Relative, double Absolute) ToleranceOf(string run) =>
+        run.StartsWith("float32", StringComparison.Ordinal) ? (1e-3, 1e-6) : (1e-6, 1e-12);
+
     private string ScoredTable(string release, string run)
     {
         string experiment = _shell.Read($"stored/{run}/experiment.yaml");
@@ -162,7 +169,12 @@ public sealed class What_releases_stored : IDisposable
         return ((string[])["two.csv", "three.csv", "sparse.svm"]).FirstOrDefault(experiment.Contains, usual);
     }
 
-    private void Open(string release) => _shell.CopyAll(Repository.Data("releases", release));
+    private void Open(string release)
+    {
+        _shell.CopyAll(Repository.Data("releases", release));
+        if (release == Runs_of_the_seventh_release.Commit)
+            Runs_of_the_seventh_release.RestoreStartingModel(_shell);
+    }
 
     private void Succeeds(params string[] arguments)
     {
