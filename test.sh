@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Builds everything and runs the tests; names those that it has skipped, and why, and ends with "N passed, N failed, N skipped".
+# Builds and runs the tests; names those that it has skipped, and why, and ends with "N passed, N failed, N skipped".
+#   ./test.sh                 the quick tests, which tests/quick-tests chooses, without analyzers
+#   ./test.sh --full          as in CI: analyzers, all tests, and every row of long tables instead of a third
 #   ./test.sh --long          from an empty package cache, with new seeds and everything that finds rare faults
 #   ./test.sh --long PART     one part of that, with the usual cache; tests/long-parts lists them
-#   ./test.sh --full          as in CI: more real processes, and every row of long tables instead of a third
-#   ./test.sh -class '*Name*' other arguments go to the test programs
+#   ./test.sh -class '*Name*' other arguments go to the test programs, and choose among all tests
 set -uo pipefail
 cd "$(dirname "$0")"
 results=$(mktemp -d)
@@ -14,12 +15,15 @@ trap 'rm -rf "$results"' EXIT
 slowest="Cluster EndToEnd Deploy Experiments Torch Nodes Papers Conformance"
 projects="$slowest $(ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE "${slowest// /|}")"
 parts=
+suite=quick
 
 if [ "${1-}" = --full ]; then
   shift
+  suite=full
   export GOSSIP_FULL=1
 elif [ "${1-}" = --long ]; then
   shift
+  suite=long
   parts=$(awk '!/^#/ && !seen[$1]++ { print $1 }' tests/long-parts | xargs)
   if [[ ${1:--} = -* ]]; then
     export NUGET_PACKAGES="$results/packages"
@@ -36,31 +40,44 @@ elif [ "${1-}" = --long ]; then
   export GOSSIP_PROPERTY_SEED=${GOSSIP_PROPERTY_SEED:-$RANDOM$RANDOM$RANDOM}
   echo "property tests draw from GOSSIP_PROPERTY_SEED=$GOSSIP_PROPERTY_SEED"
 fi
-tests/build.sh || { echo "0 passed, 1 failed, 0 skipped"; exit 1; }
+tests/build.sh "--$suite" || { echo "0 passed, 1 failed, 0 skipped"; exit 1; }
+echo "build: $SECONDS s"
 
 # Hundreds of short processes share the cores. Their threads need not spin, and their compiled code need not be mapped twice.
 export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 DOTNET_EnableWriteXorExecute=0 DOTNET_TieredPGO=0 OMP_WAIT_POLICY=passive OPENBLAS_NUM_THREADS=1
 
+# Adds up lines of user and system seconds, whose decimal mark depends on the locale.
+cpu_seconds() { tr , . | LC_ALL=C awk '{ sum += $1 + $2 } END { printf "%.0f CPU seconds", sum }'; }
+
 # run NAME FILTER...: runs a project, such as Core, or one of its processes, such as Cluster.1.
 run() {
-  local name=$1 project=${1%.*} began=$SECONDS; shift
+  local name=$1 project=${1%.*} began=$SECONDS TIMEFORMAT='%1U %1S'; shift
   local program=tests/$project/bin/Release/net10.0/Gossip.$project.Tests
-  "$program" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1
+  { time "$program" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1; } 2>"$results/$name.cpu"
   local code=$?
   [ "$code" -eq 0 ] || cat "$results/$name.txt"
   # A project that crashed, or failed outside its tests as in a fixture's cleanup, counts as one failure.
   if [ ! -s "$results/$name.trx" ] || { [ "$code" -ne 0 ] && grep -q '<Counters .* failed="0"' "$results/$name.trx"; }; then
     echo "$name ended with code $code" | tee "$results/$name.crash"
   fi
-  echo "$name: $((SECONDS - began)) s"
+  echo "$name: $((SECONDS - began)) s, $(tail -n1 "$results/$name.cpu" | cpu_seconds)"
 }
-export -f run
+export -f run cpu_seconds
 
 # Takes the arguments of run, a line for each process.
 run_all() { xargs -P 4 -L 1 bash -c 'run "$@"' run; }
 
+# A project that names its quick tests also runs the test of these names, which is in Gossip.Tests.
+list_quick_processes() {
+  for project in $projects; do
+    awk -v project="$project" '
+      $1 == project { filters = filters " " ($2 == "+" ? "-method" : "-method-") " Gossip." project ".Tests." $3 "*" }
+      END { print project filters (filters ~ / -method / ? " -method Gossip.Tests.*" : "") }' tests/quick-tests
+  done
+}
+
 # Cluster and most of EndToEnd run one test at a time, so each gets two processes. The second runs all that the first leaves out.
-list_usual_processes() {
+list_full_processes() {
   for project in $projects; do
     half=
     if [[ $project =~ ^(Cluster|EndToEnd)$ ]]; then
@@ -81,8 +98,10 @@ list_processes_of_part() {
 
 if [ $# -gt 0 ]; then
   printf '%s\n' $projects | xargs -P 4 -I{} bash -c 'run "$@"' run {} "$@"
-elif [ -z "$parts" ]; then
-  list_usual_processes | run_all
+elif [ "$suite" = quick ]; then
+  list_quick_processes | run_all
+elif [ "$suite" = full ]; then
+  list_full_processes | run_all
 else
   for part in $parts; do
     began=$SECONDS
@@ -96,5 +115,10 @@ echo "slowest:"
 grep -ho '<UnitTestResult [^>]*' "$results"/*.trx | sed -E 's/.* testName="([^"]*)".* duration="([^"]*)".*/\2 \1/; s/\\&quot;/"/g' | sort -r | head | cut -c4-160
 count() { grep -ho "<Counters [^>]*" "$results"/*.trx | grep -o " $1=\"[0-9]*\"" | tr -dc '0-9\n' | awk '{ s += $1 } END { print s + 0 }'; }
 passed=$(count passed); failed=$(count failed); broken=$((failed + $(ls "$results" | grep -c 'crash$')))
+echo "in all: $SECONDS s; the tests took $(tail -qn1 "$results"/*.cpu | cpu_seconds)"
+if [ "$suite" = quick ] && [ $# -eq 0 ]; then
+  echo "These were the quick tests. ./test.sh --full adds the analyzers, the benchmarks' build and all other tests, such as those of"
+  echo "real processes under faults, networks, Python, the manual, earlier releases and Kubernetes, with every row of long tables."
+fi
 echo "$passed passed, $broken failed, $(($(count total) - passed - failed)) skipped"
 [ "$broken" -eq 0 ]

@@ -40,6 +40,8 @@ public sealed class A_clone_is_built_when_it_must
             clone.Gossip().Out.ShouldBe(sources + "\n");
             clone.Gossip().ShouldBe(new Finished(0, sources + "\n", ""));
             clone.Builds.ShouldBe(builds);
+            // A build with analyzers would compile every project again.
+            File.ReadAllText(clone["options"]).ShouldContain("-p:RunAnalyzers=false");
         }
     }
 

@@ -10,6 +10,7 @@ public sealed class Clone : IDisposable
         #!/bin/sh
         [ "$1" = build ] || exit 9
         echo "$DOTNET_TieredPGO $DOTNET_gcConcurrent $DOTNET_GCgen0size" >>"$CLONE/builds"
+        echo "$@" >"$CLONE/options"
         [ ! -e "$CLONE/killed" ] || kill -9 $$
         [ ! -e "$CLONE/slow" ] || while [ ! -e "$CLONE/go" ]; do sleep 0.02; done
         if grep -q mistake "$CLONE"/src/Cli/*.cs; then echo "Program.cs(1,1): error CS1002: ; expected"; exit 1; fi

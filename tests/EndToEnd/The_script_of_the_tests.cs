@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace Gossip.EndToEnd.Tests;
 
 /// <summary>The real <c>./test.sh</c>, on ten projects of three classes. Each process reports one passed and one skipped test.</summary>
@@ -43,27 +45,65 @@ public sealed class The_script_of_the_tests : IDisposable
             _shell.Write($"tests/{name}/bin/Release/net10.0/Gossip.{name}.Tests", Project);
         }
         _shell.Write("tests/long-parts", "# a comment\ncluster Cluster\ncluster Nodes\nsites Cluster A B\n");
-        _shell.Write("tools/dotnet", "#!/bin/sh\n");
+        _shell.Write("tests/quick-tests", "# a comment\nCluster + A.\nCluster - A.Dear\n\nCore    - B.\n");
+        _shell.Write("tools/dotnet", "#!/bin/sh\necho \"$@\" >built\n");
     }
+
+    private static IEnumerable<string> RealProjects =>
+        new DirectoryInfo(Repository.PathOf("tests"))
+            .EnumerateDirectories()
+            .Where(folder => folder.GetFiles("*.csproj").Length > 0)
+            .Select(folder => folder.Name);
 
     private string[] Calls => File.ReadAllLines(_shell["calls"]);
 
     public void Dispose() => _shell.Dispose();
 
     [Theory]
-    [InlineData(0, "12 passed, 0 failed, 12 skipped\ncode 0")]
-    [InlineData(1, "12 passed, 1 failed, 12 skipped\ncode 1")]
+    [InlineData(0, "10 passed, 0 failed, 10 skipped\ncode 0")]
+    [InlineData(1, "10 passed, 1 failed, 10 skipped\ncode 1")]
     public void Names_the_skips_and_counts_a_project_that_fails_outside_its_tests(int code, string ending)
     {
         string said = Run("", code);
-        said.ShouldContain("skipped: no dot here\n  Core.Drawings (12)\n");
+        said.ShouldContain("skipped: no dot here\n  Core.Drawings (10)\n");
         said.ShouldEndWith(ending);
+    }
+
+    [Fact]
+    public void Runs_the_listed_tests_and_tells_their_cost_and_what_is_left()
+    {
+        string said = Run("");
+        Calls.ShouldContain("Cluster -method Gossip.Cluster.Tests.A.* -method- Gossip.Cluster.Tests.A.Dear* -method Gossip.Tests.*");
+        Calls.ShouldContain("Core -method- Gossip.Core.Tests.B.*");
+        Calls.ShouldContain("Nodes");
+        said.ShouldMatch(@"\nCore: \d+ s, \d+ CPU seconds\n");
+        said.ShouldContain("./test.sh --full adds");
+    }
+
+    [Theory]
+    [InlineData("", "tests/Tests.slnf -p:RunAnalyzers=false -p:CompileAhead=false")]
+    [InlineData("-class B", "tests/Tests.slnf -p:RunAnalyzers=false -p:CompileAhead=false")]
+    [InlineData("--full", "Gossip.sln")]
+    [InlineData("--long sites", "Gossip.sln")]
+    public void Leaves_out_analyzers_and_machine_code_only_in_a_quick_run(string arguments, string build)
+    {
+        Run(arguments);
+        _shell.Read("built").ShouldStartWith($"build {build} -c Release");
+    }
+
+    [Fact]
+    public void Keeps_the_machine_code_of_an_earlier_build()
+    {
+        _shell.Write("src/Cli/obj/ahead/gossip.dll", "");
+        Run("");
+        _shell.Read("built").ShouldNotContain("CompileAhead");
     }
 
     [Fact]
     public void Gives_a_second_process_all_classes_that_the_first_leaves_out()
     {
-        Run("--full");
+        Run("--full").ShouldEndWith("12 passed, 0 failed, 12 skipped\ncode 0");
+        Calls.ShouldContain("Core");
         Calls.ShouldContain("Cluster -class Gossip.A -class Gossip.C");
         Calls.ShouldContain("Cluster -class- Gossip.A -class- Gossip.C");
     }
@@ -91,8 +131,15 @@ public sealed class The_script_of_the_tests : IDisposable
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             .Where(words => words.Length == 2)
             .Select(words => words[1]);
-        IEnumerable<DirectoryInfo> folders = new DirectoryInfo(Repository.PathOf("tests")).EnumerateDirectories();
-        rests.ShouldBe(folders.Where(folder => folder.GetFiles("*.csproj").Length > 0).Select(folder => folder.Name), ignoreOrder: true);
+        rests.ShouldBe(RealProjects, ignoreOrder: true);
+    }
+
+    [Fact]
+    public void Builds_each_project_in_a_quick_run()
+    {
+        JsonNode filter = JsonNode.Parse(File.ReadAllText(Repository.PathOf("tests/Tests.slnf")))!;
+        IEnumerable<string> built = filter["solution"]!["projects"]!.AsArray().GetValues<string>();
+        built.Select(path => path.Split('\\')[1]).ShouldBe(RealProjects, ignoreOrder: true);
     }
 
     [Fact]
