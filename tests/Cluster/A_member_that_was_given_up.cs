@@ -64,6 +64,8 @@ public sealed class A_member_that_was_given_up
             while (!fleet.All.All(process => process.Code == 0))
             {
                 await world.Until(() => fleet.All.All(process => process.Code == 0) || fleet.All.Any(process => process.Code > 0));
+                // Otherwise a finished member may hear first of one that has begun anew after it.
+                await world.Run(10);
                 foreach (int process in Enumerable.Range(0, 4).Where(process => fleet.All[process].Code > 0))
                 {
                     fleet.All[process].Said.ShouldContain($"start the same command again, to train anew with p{changed}");

@@ -54,11 +54,13 @@ public sealed class After_an_absence
         string keys = "graph: ring:4\n" + method + Endless + "cluster: { min-time-scale: 0.01 }";
         Fleet fleet = new(world, keys, processes: 4, κ: 1e5, shape: new(IsUneven: true));
         await world.Until(() => fleet.GradientTimes.Count > 40);
+        double before = fleet.Error;
 
         new Accident(Mishap.Kill, Victim: 0, Seconds: 60).Strike(world, fleet);
-        await world.Run(59);
+        await world.Run(50);
 
-        fleet.ErrorFrom(fleet.Optimum, [1, 2, 3]).ShouldBeLessThan(3, world.Story);
+        IReadOnlyList<ProcessReport> reports = await (await world.Visit("p1")).Ask();
+        Fleet.Distance(ProcessReport.Mean(reports)!, fleet.Optimum).ShouldBeLessThan(before, world.Story);
         world.Story.ShouldContain("paused: training on would spoil the model");
         await world.Until(() => Enumerable.Range(0, 4).All(fleet.IsTraining), seconds: 20);
     }

@@ -301,17 +301,16 @@ public sealed class No_machine_stops_the_run
 
     /// <summary>A job that waited for its processes would need more than twice its quiet time.</summary>
     [LongFact]
-    public async Task A_job_that_lacks_a_process_half_of_the_time_needs_about_half_as_long_again()
+    public async Task A_job_that_lacks_a_process_half_of_the_time_needs_at_most_half_as_long_again()
     {
         foreach (double κ in (double[])[300, 7500])
         {
             double ratio = await SecondsOfJob(κ, hasLosses: true) / await SecondsOfJob(κ, hasLosses: false);
             TestContext.Current.TestOutputHelper!.WriteLine($"L/μ = {κ}: {ratio:0.00} times the quiet time");
-            ratio.ShouldBeLessThan(1.7);
+            ratio.ShouldBeLessThan(1.5);
         }
     }
 
-    /// <summary>The unit is short, so that the job has several absences. Plain waiting would double its time.</summary>
     [LongFact]
     public async Task A_job_that_lacks_a_process_with_two_nodes_half_of_the_time_needs_at_most_half_as_long_again()
     {
@@ -342,7 +341,15 @@ public sealed class No_machine_stops_the_run
         string keys = Ring.Replace("ring:4", "exponential:8") + "cluster: { min-time-scale: 0.1 }";
         Fleet fleet = new(world, keys, processes: 4, each: 2, κ: 1e4, isJob: true, shape: new(isUneven));
         await fleet.Trains();
-        return await SecondsUnder(world, fleet, period: 40, turn => hasLosses ? new(Mishap.Kill, turn % 4, Seconds: 20) : null);
+        return await SecondsToOptimum(world, fleet, hasLosses);
+    }
+
+    /// <summary>With losses, a process is killed after every 20 s, and started again 20 s later.</summary>
+    private static async Task<double> SecondsToOptimum(World world, Fleet fleet, bool hasLosses)
+    {
+        double seconds = await SecondsUnder(world, fleet, period: 40, turn => hasLosses ? new(Mishap.Kill, turn % 4, Seconds: 20) : null);
+        Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-8);
+        return seconds;
     }
 
     /// <summary>The seconds until a job's result, with an accident in the middle of each period.</summary>
@@ -358,13 +365,12 @@ public sealed class No_machine_stops_the_run
         return second;
     }
 
-    /// <summary>With losses, a process is killed after every 20 s, and started again 20 s later.</summary>
     private static async Task<double> SecondsOfJob(double κ, bool hasLosses)
     {
         using World world = new();
         Fleet fleet = new(world, Ring + "cluster: { min-time-scale: 0.25 }", processes: 4, κ: κ, isJob: true);
         await fleet.Trains();
-        return await SecondsUnder(world, fleet, period: 40, turn => hasLosses ? new(Mishap.Kill, turn % 4, Seconds: 20) : null);
+        return await SecondsToOptimum(world, fleet, hasLosses);
     }
 
     private static async Task ShouldEndAtOptimum(World world, Fleet fleet, double error = 1e-8)

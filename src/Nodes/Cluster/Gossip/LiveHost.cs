@@ -99,8 +99,6 @@ public sealed class LiveHost : ProcessHost
 
     private protected override bool IsReady => _epoch is { } epoch && WhyToWait(epoch) is null;
 
-    private bool HasDualRows => _nodes[0].Rows.Method.Rest is not null;
-
     /// <summary>Starts a process with its nodes. A port that is taken, or a damaged checkpoint, is an <see cref="InputException"/>.</summary>
     public static Task<LiveHost> Start(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
     {
@@ -191,11 +189,11 @@ public sealed class LiveHost : ProcessHost
         if (_epoch is { } epoch && !IsStill && WhyToWait(epoch) is { } why) Pause($"paused: {why}");
     }
 
-    /// <summary>Null where the nodes of an epoch may train. A minority waits, since the model of the others would replace its own.</summary>
+    /// <summary>Null where the nodes of an epoch may train. A minority that keeps no pull waits: it would move far from the model of all.</summary>
     private string? WhyToWait(MembershipView epoch)
     {
         if (epoch.Away.IsEmpty) return null;
-        bool isMinority = epoch.Members.Length < epoch.Away.Length && (HasDualRows || _definition.SharesModel);
+        bool isMinority = epoch.Members.Length < epoch.Away.Length && _definition.SharesModel && _nodes[0].Rows.Method.Rest is null;
         if (isMinority || Options.Absence.Mode == AbsenceMode.StandStill) return "waiting for the nodes that are away";
         bool wouldSpoil = Array.Exists(_nodes, node => node.State == NodeState.Waiting && node.Epoch == epoch);
         return wouldSpoil ? "training on would spoil the model; waiting for the nodes that are away" : null;

@@ -34,7 +34,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         (Options, OwnNodes, _digest) = (options, nodes, Convert.ToHexStringLower(digest.Span));
         _seeds = [.. options.Seeds, .. options.Known];
         _wasMember = options.Known.Count > 0;
-        Register = new(() => Platform.GetElapsedTime(0).TotalSeconds);
+        Register = options.Member?.Register ?? new(() => Platform.GetElapsedTime(0).TotalSeconds);
         options.Member?.Register = Register;
         if (options.Handover is { } place)
         {

@@ -9,7 +9,7 @@ internal sealed class MemberState
     /// <summary>Told the cluster several times a second.</summary>
     public Action<ICluster>? Watcher { get; set; }
 
-    /// <summary>The register of the process's present host; null until it has one.</summary>
+    /// <summary>The register that the process's hosts pass on to each other; null until it has a host.</summary>
     public AbsenceRegister? Register { get; set; }
 
     /// <summary>The node of each site, by name; null where processes were given their nodes.</summary>

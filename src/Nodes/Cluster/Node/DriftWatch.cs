@@ -40,7 +40,7 @@ internal sealed class DriftWatch(LiveRows rows)
     private double _anchoredAt;
     private double _radius;
 
-    /// <summary>Whether the model has left the radius.</summary>
+    /// <summary>Whether the model has left the radius in the present absence.</summary>
     public bool HasDrifted { get; private set; }
 
     /// <summary>How far the model may move in an absence that begins now.</summary>
@@ -57,7 +57,8 @@ internal sealed class DriftWatch(LiveRows rows)
     /// <summary>An era begins, which keeps the pull of some nodes. While one of an earlier loss is among them, that absence goes on.</summary>
     /// <param name="away">These nodes.</param>
     /// <param name="radius">The mean <see cref="Radius"/> of the members.</param>
-    public void Begin(ImmutableArray<int> away, double radius)
+    /// <param name="hasDrifted">Whether the model of some member has left its radius.</param>
+    public void Begin(ImmutableArray<int> away, double radius, bool hasDrifted)
     {
         if (_olderMark.Length == 0)
         {
@@ -66,13 +67,13 @@ internal sealed class DriftWatch(LiveRows rows)
             Mark();
         }
         _away = [.. _away.Intersect(away)];
+        HasDrifted = hasDrifted && !_away.IsEmpty;
         if (!_away.IsEmpty)
             return;
         _away = away;
         _anchor = away.IsEmpty ? [] : Sketch();
         _anchoredAt = _lookAt = rows.Time;
         _radius = radius;
-        HasDrifted = false;
     }
 
     /// <summary>To be called after each gradient.</summary>

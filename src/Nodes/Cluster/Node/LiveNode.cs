@@ -65,6 +65,7 @@ internal sealed class LiveNode(
     private GrowthWatch _growth = new();
     private PoissonSource? _ticks;
     private double _checkedAt;
+    private bool _hasUndoneDrift;
 
     /// <summary>Whether its model has been trained, here or by the nodes that it has it from.</summary>
     private bool _hasLearned;
@@ -262,8 +263,9 @@ internal sealed class LiveNode(
         if (!HasDualRows || !IsTicking)
             return;
         Drift.Follow();
+        // The census of a new era tells all members.
         if (Drift.HasDrifted)
-            Become(NodeState.Waiting);
+            BeginEra(Epoch, Era + 1);
     }
 
     /// <summary>To be called several times a second. Adds to the model's weight, and asks again for what has not come in time.</summary>
@@ -508,8 +510,21 @@ internal sealed class LiveNode(
         EraTime = Time;
         FinishStart(_census!);
         StartClocks();
-        Become(NodeState.Ticking);
         _means.Release();
+        Become(HasDualRows && Drift.HasDrifted ? NodeState.Waiting : NodeState.Ticking);
+        if (State == NodeState.Waiting)
+            UndoDrift();
+    }
+
+    /// <summary>Goes back to the estimate before the loss, for exports and checkpoints. The restart after the return compares both points.</summary>
+    private void UndoDrift()
+    {
+        if (_hasUndoneDrift || _beforeLoss.Members.Length <= Epoch.Members.Length)
+            return;
+        double[] drifted = Estimate();
+        Rows.Reset(_beforeLoss.Estimate, Rows.Share());
+        _beforeLoss = _beforeLoss with { Estimate = drifted };
+        _hasUndoneDrift = true;
     }
 
     /// <summary>Null where every node goes on with its own model.</summary>
@@ -554,7 +569,8 @@ internal sealed class LiveNode(
         _lineage = new(Lineage.NameOf(Epoch, Era), census.Weight) { Objective = hasAllShares ? Epoch.Objective : null, Kept = agreed.Kept };
         if (!HasDualRows)
             return;
-        Drift.Begin(hasAllShares ? Epoch.Away : [], census.Radius);
+        Drift.Begin(hasAllShares ? Epoch.Away : [], census.Radius, census.HasDrifted);
+        _hasUndoneDrift &= Drift.HasDrifted;
         if (start is Restart)
             _growth = new();
         else if (census.Current.Count < Epoch.Members.Length + Epoch.Away.Length)
