@@ -53,7 +53,8 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
         return this with { Panels = [.. Panels.Select(panel => panel.X.SequenceEqual(time) ? Redrawn(panel) : panel)] };
 
         PlotPanel Redrawn(PlotPanel panel) =>
-            new(panel.Title.Replace("against time", "against seconds", StringComparison.Ordinal), "seconds", seconds, panel.Curves, panel.Y);
+            new(panel.Title.Replace("against time", "against seconds", StringComparison.Ordinal), "seconds", seconds,
+                panel.Curves, panel.Y);
     }
 
     /// <summary>The same figures, with another title over the plot and the numbers of a column.</summary>

@@ -50,7 +50,9 @@ internal sealed record Outcome
     /// <summary>Who was away for how long; empty where nobody was.</summary>
     public string Away { get; init; } = "";
 
-    /// <summary>Of a cluster in real time: the seconds at each of the rows that are <see cref="Shown"/>; NaN where they are not known.</summary>
+    /// <summary>
+    /// Of a cluster in real time: the seconds at each of the rows that are <see cref="Shown"/>; NaN where they are not known.
+    /// </summary>
     public IReadOnlyList<double> SecondsOfRows { get; init; } = [];
 
     /// <summary>Of a cluster in real time: which edge and which node did less than was planned, a sentence each.</summary>

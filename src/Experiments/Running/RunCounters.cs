@@ -74,7 +74,8 @@ internal sealed class RunCounters
 
     private void Take(NodeReport node, int process)
     {
-        NodeReport? before = _nodes.TryGetValue(node.Node, out (int Process, NodeReport Counts) last) && last.Process == process ? last.Counts : null;
+        bool isSame = _nodes.TryGetValue(node.Node, out (int Process, NodeReport Counts) last) && last.Process == process;
+        NodeReport? before = isSame ? last.Counts : null;
         // a new life starts its counts of exchanges anew, and that of gradients at its checkpoint
         long more = Math.Max(0, node.Gradients - (before?.Gradients ?? node.EarlierGradients));
         Gradients += more;

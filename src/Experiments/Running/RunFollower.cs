@@ -72,5 +72,9 @@ internal abstract record RunReading(Row Row, Func<double> Largest, bool MayReach
 
     /// <summary>A row without so many of its gradients and exchanges.</summary>
     public static Row Without(Row row, double gradients, double exchanges) =>
-        row.Columns.Row([.. row.Columns.Names.Zip(row.Values), ("gradients", row["gradients"] - gradients), ("exchanges", row["exchanges"] - exchanges)]);
+        row.Columns.Row([
+            .. row.Columns.Names.Zip(row.Values),
+            ("gradients", row["gradients"] - gradients),
+            ("exchanges", row["exchanges"] - exchanges),
+        ]);
 }

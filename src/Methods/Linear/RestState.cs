@@ -20,8 +20,8 @@ internal sealed record RestState(ImmutableArray<double> Point, ImmutableArray<do
     public double Momentum { get; init; }
 
     /// <summary>
-    /// b, where two rows make up the share; else empty. Over all nodes, bᵀ·rows sums to zero, as the shares do. After an absence it does not,
-    /// and what is left fades more slowly than any other error.
+    /// b, where two rows make up the share; else empty. Over all nodes, bᵀ·rows sums to zero, as the shares do. After an absence it does
+    /// not, and what is left fades more slowly than any other error.
     /// </summary>
     public ImmutableArray<double> Imbalance { get; init; } = [];
 

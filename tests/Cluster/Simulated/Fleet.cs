@@ -84,7 +84,12 @@ internal sealed class Fleet
     /// <summary>The model that a process of the job has written; null until one has.</summary>
     public double[]? Result =>
         Array.Find(All, process => File.Exists(process["out/summary.json"])) is { } done
-            ? [.. File.ReadAllLines(done["out/state.csv"])[^1].Split(',')[^Dimension..].Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))]
+            ?
+            [
+                .. File.ReadAllLines(done["out/state.csv"])[^1]
+                    .Split(',')[^Dimension..]
+                    .Select(cell => double.Parse(cell, CultureInfo.InvariantCulture)),
+            ]
             : null;
 
     /// <summary>The largest squared distance from the optimum at which a node has taken its last gradient, relative to the start.</summary>
@@ -159,7 +164,10 @@ internal sealed class Fleet
                 Curvature[2] = node == 0 ? 1 : Mu;
                 Curvature[3] = node == 0 ? Mu : 1;
             }
-            Centre = [.. Enumerable.Range(0, Fleet.Dimension).Select(_ => shape.Spread * (4 * random.NextDouble() - 1) + (1 - shape.Spread))];
+            Centre =
+            [
+                .. Enumerable.Range(0, Fleet.Dimension).Select(_ => shape.Spread * (4 * random.NextDouble() - 1) + (1 - shape.Spread)),
+            ];
         }
 
         public double[] Curvature { get; }

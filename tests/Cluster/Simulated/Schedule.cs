@@ -147,7 +147,14 @@ internal sealed class Schedule
         int victim = _random.Next(Processes);
         double at = quiet * (0.02 + 0.8 * _random.NextDouble());
         List<(double, Accident)> all = [];
-        for (int count = Plot == Plot.Mixed ? 5 : Plot == Plot.LateWaking ? 0 : 1; count > 0; count--)
+        for (
+            int count =
+                Plot == Plot.Mixed ? 5
+                : Plot == Plot.LateWaking ? 0
+                : 1;
+            count > 0;
+            count--
+        )
         {
             double when = (Plot == Plot.Mixed ? 1.2 * quiet : at) * _random.NextDouble();
             double seconds = 2 + (WaitForReturn < 600 ? 3 : 25) * _random.NextDouble();
@@ -190,8 +197,13 @@ internal sealed class Schedule
         {
             while (play.ExcludedAt is null)
             {
-                if (await Experiments.Outside.ClusterInspector.Begin(world.Command(survivor), TimeSpan.FromSeconds(30), default) is { } visit)
-                    play.ExcludedAt = await visit.Tell(OperatorCommand.Exclude([.. play.Fleet.NodesOf(accident.Victim)])) ? world.Now : null;
+                if (
+                    await Experiments.Outside.ClusterInspector.Begin(world.Command(survivor), TimeSpan.FromSeconds(30), default) is
+                    { } visit
+                )
+                    play.ExcludedAt = await visit.Tell(OperatorCommand.Exclude([.. play.Fleet.NodesOf(accident.Victim)]))
+                        ? world.Now
+                        : null;
             }
         }
     }
@@ -258,7 +270,10 @@ internal sealed class Play(Fleet fleet, double began)
             int[] others = [.. Enumerable.Range(0, fleet.All.Length).Except(Struck(at, end)).SelectMany(fleet.NodesOf)];
             double before = Errors(fleet.Optimum, others, at - Window, back).DefaultIfEmpty(double.NaN).Max();
             // A short wait lets the others train on, far beyond their error at the accident.
-            if (Errors(fleet.Optimum, others, back - Window, back).DefaultIfEmpty(double.NaN).Max() is > 0 and var lately && back - at > 3 * Window)
+            if (
+                Errors(fleet.Optimum, others, back - Window, back).DefaultIfEmpty(double.NaN).Max() is > 0 and var lately
+                && back - at > 3 * Window
+            )
                 before = lately;
             double rise = Errors(fleet.Optimum, others, back, end).DefaultIfEmpty().Max() / (before + Floor);
             worst = double.IsNaN(rise) ? worst : Math.Max(worst, rise);
@@ -281,7 +296,9 @@ internal sealed class Play(Fleet fleet, double began)
     private IEnumerable<int> Struck(double from, double to) =>
         Accidents.Where(each => each.At < to && each.At + each.Accident.Seconds + Window > from).Select(each => each.Accident.Victim);
 
-    /// <summary>The errors at which some nodes have taken their gradients. A restart tries a second point once, which does not count.</summary>
+    /// <summary>
+    /// The errors at which some nodes have taken their gradients. A restart tries a second point once, which does not count.
+    /// </summary>
     private IEnumerable<double> Errors(double[] optimum, int[] nodes, double since, double until) =>
         from step in fleet.Trace
         where step.At >= since && step.At < until && nodes.Contains(step.Node)

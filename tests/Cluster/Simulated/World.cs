@@ -53,7 +53,9 @@ internal sealed class World : IDisposable
     /// <summary>The seconds of a node's next gradient or local round.</summary>
     public Func<int, double> WorkSeconds { get; set; } = _ => 1e-3;
 
-    /// <summary>The lines that processes have sent each other beside their exchanges and sums, such as paces, orders and absences.</summary>
+    /// <summary>
+    /// The lines that processes have sent each other beside their exchanges and sums, such as paces, orders and absences.
+    /// </summary>
     public long Lines { get; set; }
 
     /// <summary>All that the processes have said, with the times.</summary>

@@ -6,7 +6,6 @@ using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 using Gossip.Objectives.Shares;
-
 using static TorchSharp.torch;
 
 namespace Gossip.Experiments;

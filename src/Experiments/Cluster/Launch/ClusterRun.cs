@@ -20,7 +20,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     : IFollowedRun<ClusterReading>
 {
     public const string WithoutMean = "not all processes confirmed the mean of the models: some may save their own";
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50), ShowEvery = TimeSpan.FromMilliseconds(300), Fresh = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50), ShowEvery = TimeSpan.FromMilliseconds(300),
+        Fresh = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(90);
     private readonly Experiment _experiment = setup.Experiment;
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
     private readonly List<Row> _points = [];
@@ -129,7 +130,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Warnings = notes,
             Away = RealTimeNotes.OfAbsences(_timeAway.Seconds(setup.Nodes), _excluded, node => $"{setup.Words.Node} {node}"),
         };
-        return outcome with { SecondsOfRows = [.. _secondsOfPoints.Append(Math.Max(seconds, _secondsOfPoints[^1])).Take(outcome.Shown.Count)] };
+        double[] ofRows = [.. _secondsOfPoints, Math.Max(seconds, _secondsOfPoints[^1])];
+        return outcome with { SecondsOfRows = ofRows[..outcome.Shown.Count] };
     }
 
     /// <summary>Why a run that has come to its end has no trained model; null where it has one.</summary>
@@ -143,7 +145,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     }
 
     /// <summary>Nodes that set others aside train without a majority, but a result needs half of them. Says why so many do not suffice; null where they do.</summary>
-    private string? TooFew(int left) => _policy.HasSuspicion && 2 * left < setup.Nodes ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs half of them)" : null;
+    private string? TooFew(int left) => _policy.HasSuspicion && 2 * left < setup.Nodes
+        ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs half of them)" : null;
 
     /// <summary>Names the nodes that took part in the last measurement, but are not in the final reports.</summary>
     private IEnumerable<string> LackOf(IReadOnlyList<ProcessReport> reports)
@@ -367,7 +370,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if ((members, awaitsOthers) != _told && (reading.IsWhole || !IsOnGraph))
         {
             if (awaitsOthers)
-                launch.Told($"{reading.Members.Count} of {all} {nodes} {(_policy.Mode == AbsenceMode.TrainOn ? "train on" : "wait")}, without {NodeList.Text(Absent())}; the run's time stands still meanwhile");
+                launch.Told($"{reading.Members.Count} of {all} {nodes} {(_policy.Mode == AbsenceMode.TrainOn ? "train on" : "wait")}, "
+                    + $"without {NodeList.Text(Absent())}; the run's time stands still meanwhile");
             else if (_told.Members.Length > 0 || reading.Members.Count < all)
                 launch.Told((reading.Members.Count == all, knowsOptimum) switch
                 {

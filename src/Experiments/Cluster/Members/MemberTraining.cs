@@ -93,7 +93,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <summary>Whether the clocks have stopped for good, so that the start of an era may never end.</summary>
     private bool IsHalted => _state.Pulse.IsStopping || _state.Pulse.IsBudgetSpent;
 
-    /// <summary>Whether a server's clock has come to the end of the run. Nodes on a graph stop there by themselves, and can still start an era.</summary>
+    /// <summary>
+    /// Whether a server's clock has come to the end of the run. Nodes on a graph stop there by themselves, and can still start an era.
+    /// </summary>
     private bool IsAtLimit => Host is not LiveHost && Host.Pacer.Time >= Volatile.Read(ref _limit);
 
     public void Pause(string why)

@@ -89,7 +89,9 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 /// <param name="SumBytes">The part of these bytes that went into sums.</param>
 internal readonly record struct RunCounts(double Gradients, double Exchanges, double Bytes, double SumBytes)
 {
-    /// <summary>The part of the gradients that were taken while some node was away. They bring the run no nearer to a goal of <c>stop</c>.</summary>
+    /// <summary>
+    /// The part of the gradients that were taken while some node was away. They bring the run no nearer to a goal of <c>stop</c>.
+    /// </summary>
     public double GradientsInAbsences { get; init; }
 
     /// <summary>The part of the exchanges that happened while some node was away.</summary>

@@ -21,7 +21,10 @@ internal sealed class RunClock(double end)
     /// <summary>The same as a whole number that never falls, by which a time converts back and forth without rounding.</summary>
     public double Uncounted { get; private set; }
 
-    /// <summary>Goes on from a time and a reading that are known from elsewhere. After <see cref="ClockReading.None"/>, the next reading adds nothing.</summary>
+    /// <summary>
+    /// Goes on from a time and a reading that are known from elsewhere. After <see cref="ClockReading.None"/>, the next reading adds
+    /// nothing.
+    /// </summary>
     public void Continue(double time, ClockReading last)
     {
         Time = time;

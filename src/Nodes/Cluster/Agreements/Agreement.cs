@@ -131,8 +131,8 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             );
         if (plan.WantsResult && !quorum.IsMajority && _patience.Waited > Math.Max(Policy.WaitToStart, Policy.WaitForReturn))
             throw new RunFailedException(
-                $"only {quorum.Count} of {quorum.All} {quorum.Unit} are present after {_patience.Waited:0} s, and a run needs more than half; "
-                    + "start the same command again when the others are ready"
+                $"only {quorum.Count} of {quorum.All} {quorum.Unit} are present after {_patience.Waited:0} s, "
+                    + "and a run needs more than half; start the same command again when the others are ready"
                     + (mayBeLate ? ", or have finished and start theirs again" : "")
             );
         return false;

@@ -3,8 +3,8 @@ using Gossip.Nodes.Cluster.Churn;
 namespace Gossip.Nodes.Cluster.Agreements;
 
 /// <summary>
-/// How long a member still waits for the missing ones. Before the run has begun, one wait for all begins anew whenever somebody comes or goes.
-/// After that, the <see cref="AbsenceRegister"/> has a wait for each node.
+/// How long a member still waits for the missing ones. Before the run has begun, one wait for all begins anew whenever somebody comes or
+/// goes. After that, the <see cref="AbsenceRegister"/> has a wait for each node.
 /// </summary>
 internal sealed class Patience(AbsencePolicy policy, IMember self)
 {
@@ -46,7 +46,9 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
     /// <summary>A member leaves to mend its table. That takes a person, so the others wait as they do before the start.</summary>
     public void AwaitMending(string member) => _mending.Add(member);
 
-    /// <summary>The members decide something. They no longer wait for corrected tables, nor a second time for those who are missing.</summary>
+    /// <summary>
+    /// The members decide something. They no longer wait for corrected tables, nor a second time for those who are missing.
+    /// </summary>
     /// <param name="withoutMissing">Whether they have given up those who are missing.</param>
     public void GoOn(bool withoutMissing)
     {

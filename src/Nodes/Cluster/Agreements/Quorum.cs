@@ -50,7 +50,8 @@ internal sealed class Quorum
     public IReadOnlyList<string> Present => [.. Names.Where((_, k) => !AreSeated || NodesOf[k].Count > 0)];
 
     /// <summary>The nodes that no member of the round has; none until the members have seats.</summary>
-    public IReadOnlyList<int> MissingNodes => field ??= AreSeated ? [.. Enumerable.Range(0, All).Except(NodesOf.SelectMany(nodes => nodes))] : [];
+    public IReadOnlyList<int> MissingNodes =>
+        field ??= AreSeated ? [.. Enumerable.Range(0, All).Except(NodesOf.SelectMany(nodes => nodes))] : [];
 
     /// <summary>The missing nodes by name, as far as their names are known. Before the roster, only a graph has names.</summary>
     public IReadOnlyList<string> Missing =>

@@ -9,10 +9,14 @@ internal enum AbsenceMode
     /// <summary>They set it aside at once, and stop their clocks until it is back or given up.</summary>
     StandStill,
 
-    /// <summary>Nothing changes until a majority has expelled its process. A run with a result pauses until it is back or given up.</summary>
+    /// <summary>
+    /// Nothing changes until a majority has expelled its process. A run with a result pauses until it is back or given up.
+    /// </summary>
     Majority,
 
-    /// <summary>A majority goes on at once, and neither its training nor its result waits. This suits a server that awaits no client.</summary>
+    /// <summary>
+    /// A majority goes on at once, and neither its training nor its result waits. This suits a server that awaits no client.
+    /// </summary>
     GoOnWithout,
 }
 
@@ -26,7 +30,9 @@ internal enum AfterWait
     Fail,
 }
 
-/// <summary>Who waits for a missing node, and for how long. Nodes, members and the launcher all follow it. All times are in seconds.</summary>
+/// <summary>
+/// Who waits for a missing node, and for how long. Nodes, members and the launcher all follow it. All times are in seconds.
+/// </summary>
 /// <param name="Mode">What the others do meanwhile.</param>
 internal sealed record AbsencePolicy(AbsenceMode Mode)
 {

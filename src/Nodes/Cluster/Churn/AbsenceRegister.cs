@@ -1,8 +1,8 @@
 namespace Gossip.Nodes.Cluster.Churn;
 
 /// <summary>
-/// A process's one answer to who is present, away or given up. It holds the records that the processes spread among each other, and for each
-/// missing node the one timer of its wait. Timers are local, since the clocks of machines may differ. For several threads.
+/// A process's one answer to who is present, away or given up. It holds the records that the processes spread among each other, and for
+/// each missing node the one timer of its wait. Timers are local, since the clocks of machines may differ. For several threads.
 /// </summary>
 /// <param name="now">Seconds since some moment.</param>
 internal sealed class AbsenceRegister(Func<double> now)
@@ -53,7 +53,9 @@ internal sealed class AbsenceRegister(Func<double> now)
             _missedAt[node] = double.NegativeInfinity;
     }
 
-    /// <summary>What is left for a node of a wait of so many seconds: +∞ while it is not missed, and 0 or less once the wait is over.</summary>
+    /// <summary>
+    /// What is left for a node of a wait of so many seconds: +∞ while it is not missed, and 0 or less once the wait is over.
+    /// </summary>
     public double SecondsLeft(int node, double wait)
     {
         if (this[node] is Presence.GivenUp or Presence.Excluded)

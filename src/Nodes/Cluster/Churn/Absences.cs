@@ -34,7 +34,9 @@ internal sealed record Absence(long Version, Presence State, uint Life, int By, 
         (Version, State, Life, By, Since).CompareTo((other.Version, other.State, other.Life, other.By, other.Since)) > 0;
 }
 
-/// <summary>The records of all nodes that are or were missing. They merge in any order to the same value, so they need no majority.</summary>
+/// <summary>
+/// The records of all nodes that are or were missing. They merge in any order to the same value, so they need no majority.
+/// </summary>
 internal sealed record Absences
 {
     private const string Word = "absences";
@@ -86,7 +88,9 @@ internal sealed record Absences
         new(_records.SetItem(node, record with { Version = (this[node]?.Version ?? 0) + 1 }));
 
     public Absences Merge(Absences other) =>
-        other == this ? this : new(_records.SetItems(other._records.Where(each => this[each.Key] is not { } own || each.Value.IsLater(own))));
+        other == this
+            ? this
+            : new(_records.SetItems(other._records.Where(each => this[each.Key] is not { } own || each.Value.IsLater(own))));
 
     /// <summary>As a line for other processes.</summary>
     public string ToLine() => _line;

@@ -8,8 +8,8 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Live;
 
 /// <summary>
-/// One process's part in keeping the <see cref="AbsenceRegister"/> of nodes on a graph: it sets nodes aside that hold the run back, gives up
-/// those that stay away, and brings its own back. Akka.Cluster says which process has each node, but nobody waits for an expulsion.
+/// One process's part in keeping the <see cref="AbsenceRegister"/> of nodes on a graph: it sets nodes aside that hold the run back, gives
+/// up those that stay away, and brings its own back. Akka.Cluster says which process has each node, but nobody waits for an expulsion.
 /// </summary>
 internal sealed class Attendance(LiveHost host)
 {
@@ -77,7 +77,9 @@ internal sealed class Attendance(LiveHost host)
     private bool TakesPart(int node, uint life) =>
         life != 0 && (Records[node] is not { } record || (record.State, record.Life) == (Presence.Present, life));
 
-    /// <summary>A node is away when its life has ended. One without any life gets a record, which tells it at its arrival that the run has begun.</summary>
+    /// <summary>
+    /// A node is away when its life has ended. One without any life gets a record, which tells it at its arrival that the run has begun.
+    /// </summary>
     private void FollowLife(int node, uint life)
     {
         if (life != _lives[node] && TakesPart(node, _lives[node]))
@@ -95,7 +97,9 @@ internal sealed class Attendance(LiveHost host)
             Write(node, Presence.Away, Records[node]!.Life);
     }
 
-    /// <summary>A node is given up when the wait for it is over and its process is expelled, or when the launcher knows that it is lost.</summary>
+    /// <summary>
+    /// A node is given up when the wait for it is over and its process is expelled, or when the launcher knows that it is lost.
+    /// </summary>
     private void FollowWait(int node, Member? owner, ImmutableHashSet<Member> unreachable)
     {
         if (owner is not null && !unreachable.Contains(owner))

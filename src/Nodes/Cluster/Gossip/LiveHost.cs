@@ -45,8 +45,14 @@ public sealed class LiveHost : ProcessHost
         Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
         double patience = Math.Max(Link.LeastDeadline, definition.Dimension / NumbersPerSecond);
-        _nodes = [.. own.Select(o => new LiveNode(o.Node, o.Objective, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen(),
-            SharesModel = definition.SharesModel })];
+        _nodes = [.. own.Select(o => new LiveNode(o.Node, o.Objective, alone, Post, patience)
+        {
+            Memory = o.Objective as ILiveState,
+            Term = (o.Objective as Composite)?.Term,
+            Applied = Applied(options),
+            Screen = NewScreen(),
+            SharesModel = definition.SharesModel,
+        })];
         Pacer = new(Clock, Clocks, _nodes, options)
         {
             AwaitsGradients = definition.IsAccelerated,
@@ -117,7 +123,8 @@ public sealed class LiveHost : ProcessHost
         IEnumerable<NodeReport> nodes = (await Ask(detail, _definition.Dimension).ConfigureAwait(false)).SelectMany(answer => answer.Nodes);
         MembershipView? epoch = _epoch;
         NodeReport[] members = [.. nodes.Where(node => epoch?.Has(node.Node) != false)];
-        IEnumerable<int> coming = OwnNodes.Where(node => epoch?.Has(node) != true && Register[node] is not (Presence.Away or Presence.Excluded));
+        IEnumerable<int> coming = OwnNodes
+            .Where(node => epoch?.Has(node) != true && Register[node] is not (Presence.Away or Presence.Excluded));
         return Reported(epoch?.Id ?? 0, epoch?.Members.Length ?? 0, members) with
         {
             Reading = ClockReading.OfNodes(members),
@@ -189,7 +196,9 @@ public sealed class LiveHost : ProcessHost
         if (_epoch is { } epoch && !IsStill && WhyToWait(epoch) is { } why) Pause($"paused: {why}");
     }
 
-    /// <summary>Null where the nodes of an epoch may train. A minority that keeps no pull waits: it would move far from the model of all.</summary>
+    /// <summary>
+    /// Null where the nodes of an epoch may train. A minority that keeps no pull waits: it would move far from the model of all.
+    /// </summary>
     private string? WhyToWait(MembershipView epoch)
     {
         if (epoch.Away.IsEmpty) return null;
@@ -298,6 +307,7 @@ public sealed class LiveHost : ProcessHost
         LinearMethod method = definition.Method(1, 1);
         long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
         if (numbers >= Array.MaxLength - 1 - TreeMean.Head) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
-        return Math.Max(Math.Max((int)numbers + 1, CensusEntry.Length * definition.Graph.Nodes) + TreeMean.Head, method.Compression?.Words(definition.Dimension) ?? 0);
+        int ofMeans = Math.Max((int)numbers + 1, CensusEntry.Length * definition.Graph.Nodes) + TreeMean.Head;
+        return Math.Max(ofMeans, method.Compression?.Words(definition.Dimension) ?? 0);
     }
 }

@@ -29,7 +29,9 @@ internal sealed record NodeEnvironment(IObjective Objective, GraphPacer Pacer, A
     /// <summary>What writes the checkpoints, with the node's incarnation and the SHA-256 of the experiment; null where none are kept.</summary>
     public (CheckpointWriter Writer, uint Incarnation, ReadOnlyMemory<byte> Digest)? Checkpoints { get; init; }
 
-    /// <summary>Whether the checkpoints hold the node's share, without which nodes that were lost together must restart the method.</summary>
+    /// <summary>
+    /// Whether the checkpoints hold the node's share, without which nodes that were lost together must restart the method.
+    /// </summary>
     public bool SavesShare { get; init; }
 
     /// <inheritdoc cref="LiveRun.CorrectsSpeed"/>

@@ -94,7 +94,12 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
             Interlocked.Exchange(ref _saved, MessageBuffer.Empty).Dispose();
             _saved = mean is null ? node.Rows.CopyEstimate(node.Time) : MessagePool.Shared.Copy(mean, isSingle: false);
             (around.Objective as IStatefulObjective)?.Save(memory);
-            return new(node.Id, incarnation, node.Time, node.Gradients, memory) { Head = _saved, Weight = node.Weight, Share = _savedShare is null ? null : node.SaveShare(_savedShare), };
+            return new(node.Id, incarnation, node.Time, node.Gradients, memory)
+            {
+                Head = _saved,
+                Weight = node.Weight,
+                Share = _savedShare is null ? null : node.SaveShare(_savedShare),
+            };
         }
     }
 

@@ -140,7 +140,9 @@ internal sealed class Census
     /// <summary>The largest of a number among the members whose model goes on; 0 where there are none.</summary>
     public double Largest(Func<CensusEntry, double> number) => Current.Select(node => number(_entries[node])).DefaultIfEmpty().Max();
 
-    /// <summary>Between weights that differ only by the skew, the number of the nodes decides. Running nodes are newer than checkpoints.</summary>
+    /// <summary>
+    /// Between weights that differ only by the skew, the number of the nodes decides. Running nodes are newer than checkpoints.
+    /// </summary>
     private double RankOf(IGrouping<int, int> part) =>
         part.Max(node => _entries[node].Weight) + (part.Key == Lineage.OfCheckpoints ? 0 : Skew * part.Count());
 }

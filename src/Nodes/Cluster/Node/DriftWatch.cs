@@ -25,7 +25,9 @@ internal sealed class DriftWatch(LiveRows rows)
     /// <summary>The least units of time between two marks, for a method without momentum.</summary>
     private const double FirstStretch = 64;
 
-    /// <summary>A model is remembered by so many signed sums of its numbers. Such a count sketch keeps distances to about a fifth.</summary>
+    /// <summary>
+    /// A model is remembered by so many signed sums of its numbers. Such a count sketch keeps distances to about a fifth.
+    /// </summary>
     private const int Buckets = 64;
 
     private double[] _olderMark = [];
@@ -54,7 +56,9 @@ internal sealed class DriftWatch(LiveRows rows)
         return Math.Max(Factor * lately, rounding);
     }
 
-    /// <summary>An era begins, which keeps the pull of some nodes. While one of an earlier loss is among them, that absence goes on.</summary>
+    /// <summary>
+    /// An era begins, which keeps the pull of some nodes. While one of an earlier loss is among them, that absence goes on.
+    /// </summary>
     /// <param name="away">These nodes.</param>
     /// <param name="radius">The mean <see cref="Radius"/> of the members.</param>
     /// <param name="hasDrifted">Whether the model of some member has left its radius.</param>
@@ -89,7 +93,9 @@ internal sealed class DriftWatch(LiveRows rows)
 
     private static double Distance(double[] x, double[] y) => Math.Sqrt(x.Zip(y, (a, b) => (a - b) * (a - b)).Sum());
 
-    /// <summary>The marks lie as far apart as momentum lasts. Without momentum, the older one lies in the first half of the training.</summary>
+    /// <summary>
+    /// The marks lie as far apart as momentum lasts. Without momentum, the older one lies in the first half of the training.
+    /// </summary>
     private void Mark()
     {
         double momentum = rows.Method.Rest!.Momentum;

@@ -121,7 +121,9 @@ internal sealed class KeptRows : IEraStart
         ).ToDictionary();
     }
 
-    /// <summary>A share is as far off as the model was at its time. So one that is older than momentum lasts costs more than a restart.</summary>
+    /// <summary>
+    /// A share is as far off as the model was at its time. So one that is older than momentum lasts costs more than a restart.
+    /// </summary>
     private bool HasRecentShare(int node) =>
         _census[node].Share == ShareSource.Checkpoint && Math.Abs(LostAt(node) - _census[node].SavedAt) < _rows.Method.Rest!.Momentum;
 

@@ -36,9 +36,9 @@ internal enum NodeState
 /// at an exchange for its neighbour. The earliest event of the cluster can always happen, so nothing deadlocks.
 /// </para>
 /// <para>
-/// Whenever members or rates change, an era begins, which ends all waiting. Its <see cref="Census"/> gives it a logical time, says whose model
-/// goes on, and so decides among <see cref="KeptRows"/>, a <see cref="Restart"/> and a <see cref="SharedModel"/>. Eras are counted, and the
-/// higher count wins among nodes of one epoch, since some may have seen more changes.
+/// Whenever members or rates change, an era begins, which ends all waiting. Its <see cref="Census"/> gives it a logical time, says whose
+/// model goes on, and so decides among <see cref="KeptRows"/>, a <see cref="Restart"/> and a <see cref="SharedModel"/>. Eras are counted,
+/// and the higher count wins among nodes of one epoch, since some may have seen more changes.
 /// </para>
 /// </summary>
 /// <param name="id">The node's number.</param>
@@ -96,7 +96,9 @@ internal sealed class LiveNode(
     /// <summary>The logical time before which it has taken all its events. Other threads may read it.</summary>
     public double Time { get; private set; }
 
-    /// <summary>The units of time for which the model has been trained while no node was away. The goals of a run count only these.</summary>
+    /// <summary>
+    /// The units of time for which the model has been trained while no node was away. The goals of a run count only these.
+    /// </summary>
     public double TimeWithAll { get; private set; }
 
     /// <summary>The gradients and the exchanges of this life while some node was away.</summary>
@@ -430,7 +432,8 @@ internal sealed class LiveNode(
         Become(NodeState.Counting);
         _means = new(Id, epoch, HeaderOf(EdgeMessageKind.Subtotal, Id), post, firstRoundTrip);
         CensusEntry entry = OwnEntry();
-        _means[EraMean.Census].Give(entry is { HasLearned: false, Share: ShareSource.None } ? [] : entry.Placed(Id, epoch.Incarnations.Length));
+        _means[EraMean.Census]
+            .Give(entry is { HasLearned: false, Share: ShareSource.None } ? [] : entry.Placed(Id, epoch.Incarnations.Length));
         // The question also tells a child of this era.
         _means[EraMean.Census].AskChildren();
         FollowStart();
@@ -516,7 +519,9 @@ internal sealed class LiveNode(
             UndoDrift();
     }
 
-    /// <summary>Goes back to the estimate before the loss, for exports and checkpoints. The restart after the return compares both points.</summary>
+    /// <summary>
+    /// Goes back to the estimate before the loss, for exports and checkpoints. The restart after the return compares both points.
+    /// </summary>
     private void UndoDrift()
     {
         if (_hasUndoneDrift || _beforeLoss.Members.Length <= Epoch.Members.Length)

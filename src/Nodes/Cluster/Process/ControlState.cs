@@ -51,11 +51,14 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
     {
         ControlState state = IsStopping != other.IsStopping ? (IsStopping ? this : other) : IsLater((other.StateVersion, other.State), (StateVersion, State)) ? other : this;
         ControlState rates = IsLater((other.RatesVersion, other.Rates), (RatesVersion, Rates)) ? other : this;
-        return new(state.StateVersion, state.State, rates.RatesVersion, rates.Rates) { Excluded = [.. Excluded, .. other.Excluded], IsSafe = IsSafe || other.IsSafe };
+        return new(state.StateVersion, state.State, rates.RatesVersion, rates.Rates)
+            { Excluded = [.. Excluded, .. other.Excluded], IsSafe = IsSafe || other.IsSafe };
     }
 
     /// <summary>As a line for other processes.</summary>
-    public string ToLine() => string.Create(CultureInfo.InvariantCulture, $"{Word}{_excluded}{(IsSafe ? $";{Safe}" : "")} {StateVersion} {State} {RatesVersion} {Rates}");
+    public string ToLine() =>
+        string.Create(CultureInfo.InvariantCulture,
+            $"{Word}{_excluded}{(IsSafe ? $";{Safe}" : "")} {StateVersion} {State} {RatesVersion} {Rates}");
 
     /// <summary>A line of <see cref="ToLine"/>; null if it is something else.</summary>
     public static ControlState? Parse(string line)

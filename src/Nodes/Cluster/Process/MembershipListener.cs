@@ -133,7 +133,8 @@ internal abstract class MembershipListener : ClusterListener
         if (_hasStarted || HasBegun) return true;
         int[] missing = [.. Enumerable.Range(0, owners.Length).Where(i => owners[i] is null)];
         bool most = 2 * (owners.Length - missing.Length) > owners.Length;
-        if (missing.Length == 0 || (most && _host.Platform.GetElapsedTime(_changedAt).TotalSeconds > AbsencePolicy.WaitForMore)) return _hasStarted = true;
+        bool isQuiet = _host.Platform.GetElapsedTime(_changedAt).TotalSeconds > AbsencePolicy.WaitForMore;
+        if (missing.Length == 0 || (most && isQuiet)) return _hasStarted = true;
         string waiting = MemberRoles.WaitingFor(missing);
         if (waiting != _waitingFor) _host.Notice(NoticeKind.Membership, _waitingFor = waiting);
         _host.Standing = waiting;

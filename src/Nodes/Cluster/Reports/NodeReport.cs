@@ -34,7 +34,9 @@ public sealed record NodeReport(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Updates { get; init; }
 
-    /// <summary>Whether it has yet to agree with the other nodes on the model that goes on, so that its estimate may be an old one.</summary>
+    /// <summary>
+    /// Whether it has yet to agree with the other nodes on the model that goes on, so that its estimate may be an old one.
+    /// </summary>
     internal bool IsStarting { get; init; }
 
     /// <inheritdoc cref="LiveNode.TimeWithAll"/>

@@ -25,7 +25,8 @@ internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<
 
     protected override void Consider(Member?[] owners)
     {
-        _host.TimeAway.Take([.. owners.Select(owner => owner is null || Cluster.State.Unreachable.Contains(owner) ? 0 : MemberRoles.Of(owner)!.Incarnation)]);
+        IEnumerable<Member?> reached = owners.Select(owner => owner is null || Cluster.State.Unreachable.Contains(owner) ? null : owner);
+        _host.TimeAway.Take([.. reached.Select(owner => owner is null ? 0 : MemberRoles.Of(owner)!.Incarnation)]);
         Tell();
     }
 
