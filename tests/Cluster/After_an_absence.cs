@@ -66,6 +66,45 @@ public sealed class After_an_absence
     }
 
     [Fact]
+    public async Task A_machine_that_joins_a_paused_run_shows_the_model_of_the_others()
+    {
+        using World world = new();
+        string keys = Ring + "cluster: { min-time-scale: 0.05, wait-for-return: 1 }";
+        Fleet fleet = new(world, keys, processes: 4, κ: 30, problem: "mu: 0.03, l: 1", shape: new(Spread: 1e-3));
+        await fleet.Trains();
+        fleet.All[3].Kill();
+        await world.Run(30);
+        Visitor visitor = await world.Visit("p0");
+        await visitor.Order(OperatorCommand.Pause);
+
+        fleet.StartAgain(3);
+        await world.Run(15);
+
+        IReadOnlyList<ProcessReport> reports = await visitor.Ask();
+        reports.Sum(report => report.Nodes.Length).ShouldBe(4, world.Story);
+        Fleet.Distance(ProcessReport.Mean(reports)!, fleet.Optimum).ShouldBeLessThan(1e-5);
+    }
+
+    [Fact]
+    public async Task A_job_whose_processes_all_start_again_still_takes_the_gradients_of_its_goal_with_all_nodes()
+    {
+        using World world = new();
+        string keys = "graph: ring:4\n" + Dadao + "stop: { gradients: 1200 }\ncluster: { min-time-scale: 0.1 }";
+        Fleet fleet = new(world, keys, processes: 4, κ: 100, isJob: true);
+        await fleet.Trains();
+        new Accident(Mishap.Hang, Victim: 2, Seconds: 20).Strike(world, fleet);
+        await world.Run(28);
+        int inAbsence = fleet.GradientTimes.Count(time => time > world.Now - 24 && time < world.Now - 9);
+
+        foreach (int process in Enumerable.Range(0, 4))
+            new Accident(Mishap.Kill, process, Seconds: 1).Strike(world, fleet);
+        await world.Until(() => fleet.Result is not null);
+
+        inAbsence.ShouldBeGreaterThan(300);
+        fleet.GradientTimes.Count.ShouldBeGreaterThan(1200 + inAbsence);
+    }
+
+    [Fact]
     public async Task A_machine_that_comes_late_stops_nobody()
     {
         using World world = new();

@@ -24,7 +24,7 @@ internal sealed class RunCounters
     public long Communications => _exchanges / 2;
 
     /// <summary>The gradients and the exchanges among these that happened while some node was away.</summary>
-    public (long Gradients, double Exchanges) InAbsences { get; private set; }
+    public Running.AbsentWork InAbsences { get; private set; }
 
     /// <summary>The updates that servers on a graph have taken from their own clients.</summary>
     public long Updates { get; private set; }
@@ -43,6 +43,7 @@ internal sealed class RunCounters
     {
         (Time, Gradients, _exchanges, BytesSent) = (last.Time, Count("gradients"), 2 * Count("exchanges"), Count("bytes"));
         Updates = Count("updates");
+        InAbsences = Running.AbsentWork.Of(last);
 
         long Count(string column) => double.IsNaN(last[column]) ? 0 : last.Count(column);
     }
@@ -55,7 +56,6 @@ internal sealed class RunCounters
         _exchanges = _exchanges - snapshots.Sum(each => each.ExchangesSince),
         BytesSent = BytesSent - snapshots.Sum(each => each.BytesSince),
         Resends = Resends,
-        InAbsences = InAbsences,
     };
 
     /// <summary>Takes in what processes say now.</summary>
@@ -83,7 +83,7 @@ internal sealed class RunCounters
         _exchanges += Added(each => each.Exchanges);
         Resends += Added(each => each.Resends);
         Updates += Added(each => each.Updates);
-        InAbsences = (
+        InAbsences = new(
             InAbsences.Gradients + Added(each => each.GradientsInAbsences),
             InAbsences.Exchanges + Added(each => each.ExchangesInAbsences) / 2.0);
         _nodes[node.Node] = (process, node with { Rows = [] });

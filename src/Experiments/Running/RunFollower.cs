@@ -33,7 +33,7 @@ internal sealed class RunFollower(Experiment experiment, Problem? problem)
     private StopReason? Judge(RunReading reading, Row start, IReadOnlyList<Row> earlier)
     {
         bool counts = reading is { MayReachGoals: true, ByCounts: not StopReason.Diverged };
-        StopReason? reason = (counts ? _rule.Reached(reading.ForGoals) : null) ?? reading.ByCounts;
+        StopReason? reason = (counts ? _rule.Reached(AbsentWork.Without(reading.Row)) : null) ?? reading.ByCounts;
         if (reason is null && counts && _floor?.Holds([.. earlier, reading.Row], reading.Largest) == true)
             reason = StopReason.Stalled;
         return _rule.Verdict(start, reading.Row, reading.Largest, reason);
@@ -65,16 +65,4 @@ internal interface IFollowedRun<T>
 /// <param name="Largest">The largest entry of the models.</param>
 /// <param name="MayReachGoals">Whether it can end the run by a goal of <c>stop</c>. It cannot while some nodes are awaited.</param>
 /// <param name="ByCounts">Why the run ends whatever was measured, such as by its time; null for no reason.</param>
-internal abstract record RunReading(Row Row, Func<double> Largest, bool MayReachGoals, StopReason? ByCounts)
-{
-    /// <summary>The row that the goals of <c>stop</c> judge. What was done while a node was away does not count in it.</summary>
-    public Row ForGoals { get; init; } = Row;
-
-    /// <summary>A row without so many of its gradients and exchanges.</summary>
-    public static Row Without(Row row, double gradients, double exchanges) =>
-        row.Columns.Row([
-            .. row.Columns.Names.Zip(row.Values),
-            ("gradients", row["gradients"] - gradients),
-            ("exchanges", row["exchanges"] - exchanges),
-        ]);
-}
+internal abstract record RunReading(Row Row, Func<double> Largest, bool MayReachGoals, StopReason? ByCounts);

@@ -263,8 +263,9 @@ internal sealed class Play(Fleet fleet, double began)
         foreach ((double at, Accident accident) in Accidents)
         {
             double back = at + accident.Seconds;
-            // Rejoining takes a while after an expulsion.
-            double end = Math.Min(back + 2 * Window, ChangedAt);
+            // Rejoining takes a while after an expulsion. What follows the next return is judged with that one.
+            IEnumerable<double> later = Accidents.Select(each => each.At + each.Accident.Seconds).Where(time => time > back);
+            double end = later.Append(back + 2 * Window).Append(ChangedAt).Min();
             if (back >= end)
                 continue;
             int[] others = [.. Enumerable.Range(0, fleet.All.Length).Except(Struck(at, end)).SelectMany(fleet.NodesOf)];

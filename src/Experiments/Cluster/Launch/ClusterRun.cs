@@ -24,6 +24,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         Fresh = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(90);
     private readonly Experiment _experiment = setup.Experiment;
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
+    private readonly Columns _columns = ColumnsOf(setup);
     private readonly List<Row> _points = [];
     private readonly HashSet<int> _excluded = [];
     private readonly ClusterPoller _watch = new(client) { FirstSlack = ClusterClient.TimeFor(setup.Dimension) };
@@ -62,12 +63,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     /// <summary>Whether some node is set aside. As in a job, nothing is measured meanwhile, so the run cannot end without that node.</summary>
     private bool IsAnyAway => _policy.HasSuspicion && _measured.Reports.Any(report => report.Away.Count > 0);
 
+    /// <summary>The columns of its measurements.</summary>
+    public static Columns ColumnsOf(Setup setup) => new([.. setup.Columns.Names, .. AbsentWork.ColumnsOf(setup.Experiment)]);
+
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
     public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
     {
         await using (_watch.ConfigureAwait(false))
         {
-            using RowFile metrics = new(folder[RunFolder.Metrics], setup.Columns, earlier);
+            using RowFile metrics = new(folder[RunFolder.Metrics], _columns, earlier);
             _record = point =>
             {
                 metrics.Add(point);
@@ -167,8 +171,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         bool awaitsSome = !Lasts(isNearEnd, due) && isNearEnd;
         StopReason? byCounts = own is not null && !(awaitsSome && own == StopReason.Rounds) ? own
             : due.Point.Time >= _experiment.Stop.Time ? StopReason.Time : null;
-        Row forGoals = RunReading.Without(due.Point, counts.InAbsences.Gradients, counts.InAbsences.Exchanges);
-        return new(due, counts, seconds, due.IsWhole && !awaitsSome, byCounts) { ForGoals = forGoals };
+        return new(due, counts, seconds, due.IsWhole && !awaitsSome, byCounts);
     }
 
     /// <summary>Whether what ends the run holds. Whoever is on the way back is waited for, for a while.</summary>
@@ -184,7 +187,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             || client.Platform.GetElapsedTime(_reachedAt).TotalSeconds > AbsencePolicy.ShortWait;
     }
 
-    private Row Accounted(Row point) => setup.Account?.Count(node => meter.Releases(node, _counters)).AddTo(point) ?? point;
+    /// <summary>A measurement with the spent privacy, and with the work during absences.</summary>
+    private Row Accounted(Row point)
+    {
+        Row spent = setup.Account?.Count(node => meter.Releases(node, _counters)).AddTo(point) ?? point;
+        return _columns.Row([.. spent.Columns.Names.Zip(spent.Values), .. _counters.InAbsences.Cells]);
+    }
 
     private Measurement? Accounted(Measurement? reading) => reading is null ? null : reading with { Point = Accounted(reading.Point) };
 

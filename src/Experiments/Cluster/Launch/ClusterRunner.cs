@@ -40,7 +40,7 @@ internal static class ClusterRunner
         (MemberCheckpoints stored, RunIdentity identity) = (new(checkpoints, NodeCheckpoints.Launcher), setup.Identity);
         Verdict verdict = options.Resume || kept is not null ? new SecondStart(stored) { Experiment = experiment }.Decide(identity, isBuilt: true) : new();
         if (verdict.WhyAnew is not null) ExactStatistics.Refuse(experiment);
-        IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, setup.Columns) : [];
+        IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, ClusterRun.ColumnsOf(setup)) : [];
         RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
         verdict.CarryOut(stored, launch.Told);
         if (options.Resume || kept is not null) StoredEdition.Note(stored.Read(), identity, launch.Told);

@@ -70,7 +70,8 @@ internal sealed class MemberRecord : IDisposable
         return $"time {counts} loss accuracy r2 test_loss test_accuracy gradient_norm {StopRule.ErrorBound} bytes"
             .Split(' ')
             .Concat(asked.Where(experiment.Records).Select(name => name.Replace('-', '_')))
-            .Append(Columns.ElapsedSeconds);
+            .Append(Columns.ElapsedSeconds)
+            .Concat(AbsentWork.ColumnsOf(experiment));
     }
 
     private List<Row> Earlier(string path)

@@ -59,7 +59,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (record.Rows is [.., var last])
         {
             _clock.Continue(last.Time, ClockReading.None);
-            _counts = new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0);
+            _counts = new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0) { InAbsences = AbsentWork.Of(last) };
             _seconds = double.IsNaN(last[Columns.ElapsedSeconds]) ? 0 : last[Columns.ElapsedSeconds];
         }
         _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
@@ -128,7 +128,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         await TakePulse();
         if (_state.Pulse.IsStarting && !IsHalted)
             yield break;
-        StopReason? reason = _state.Ends ? ByCounts(ForGoals(Counted()), _state.Pulse) : null;
+        StopReason? reason = _state.Ends ? ByCounts(AbsentWork.Without(Counted()), _state.Pulse) : null;
         if (reason is not null)
             Pause(AtEnd);
         else if (_state.Measurements > 0 && Time < NextMeasurement())
@@ -171,7 +171,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         _site.Progress(MemberWords.Progress(now, _record.Rows is [.., var last] ? last : null, Experiment.Stop.Time));
         await RunClocks(
             _state.Round,
-            Math.Min(NextMeasurement(), _state.Ends ? _state.Agenda.NextGoal(ForGoals(now), _model.Rounds) : double.MaxValue),
+            Math.Min(NextMeasurement(), _state.Ends ? _state.Agenda.NextGoal(AbsentWork.Without(now), _model.Rounds) : double.MaxValue),
             _state.Ends ? Experiment.Stop.Time : null,
             pulse.IsStarting ? WhileStarting : _state.Agenda.PulseSeconds(Time, _counts, pulse)
         );
@@ -252,11 +252,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private async Task<MemberReading> Measure(CommonModel common, bool isLast)
     {
         MemberMeasurement measured = await _meter.Measure(_state.Round, common, _state.Origin, isLast);
-        Row row = Counted(_record.Columns.Row(measured.Measures));
-        return new(row, _state.Ends, common, measured) { ForGoals = ForGoals(row) };
+        return new(Counted(_record.Columns.Row(measured.Measures)), _state.Ends, common, measured);
     }
-
-    private Row ForGoals(Row row) => RunReading.Without(row, _counts.GradientsInAbsences, _counts.ExchangesInAbsences);
 
     /// <summary>Why the run ends by its time, its counts, its budget, an order or its rounding floor; null where it does not.</summary>
     private StopReason? ByCounts(Row now, Pulse pulse) =>
@@ -350,6 +347,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             ("rounds", _state.Pulse.Rounds),
             ("updates", Experiment.Graph.Specs.Count > 0 ? _counts.Exchanges : _state.Pulse.Updates),
             ("bytes", _counts.Bytes),
+            .. _counts.InAbsences.Cells,
             ("epsilon", _state.Pulse.Epsilon),
         ]);
 

@@ -1,4 +1,5 @@
 using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Reports;
@@ -89,26 +90,20 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 /// <param name="SumBytes">The part of these bytes that went into sums.</param>
 internal readonly record struct RunCounts(double Gradients, double Exchanges, double Bytes, double SumBytes)
 {
-    /// <summary>
-    /// The part of the gradients that were taken while some node was away. They bring the run no nearer to a goal of <c>stop</c>.
-    /// </summary>
-    public double GradientsInAbsences { get; init; }
-
-    /// <summary>The part of the exchanges that happened while some node was away.</summary>
-    public double ExchangesInAbsences { get; init; }
+    /// <summary>The part of the gradients and exchanges that happened while some node was away.</summary>
+    public AbsentWork InAbsences { get; init; }
 
     public static RunCounts Of(double[] numbers) =>
-        new(numbers[0], numbers[1], numbers[2], numbers[3]) { GradientsInAbsences = numbers[4], ExchangesInAbsences = numbers[5] };
+        new(numbers[0], numbers[1], numbers[2], numbers[3]) { InAbsences = new(numbers[4], numbers[5]) };
 
     /// <summary>What a node has done in its present life.</summary>
     public static RunCounts Of(NodeReport node) =>
         new(node.Gradients - node.EarlierGradients, node.Exchanges / 2.0 + node.Updates, 0, 0)
         {
-            GradientsInAbsences = node.GradientsInAbsences,
-            ExchangesInAbsences = node.ExchangesInAbsences / 2.0,
+            InAbsences = new(node.GradientsInAbsences, node.ExchangesInAbsences / 2.0),
         };
 
-    public double[] ToArray() => [Gradients, Exchanges, Bytes, SumBytes, GradientsInAbsences, ExchangesInAbsences];
+    public double[] ToArray() => [Gradients, Exchanges, Bytes, SumBytes, InAbsences.Gradients, InAbsences.Exchanges];
 
     public RunCounts Plus(RunCounts other) => Of([.. ToArray().Zip(other.ToArray(), (a, b) => a + b)]);
 

@@ -10,6 +10,9 @@ public sealed class Columns
     /// <summary>The column in which the members of a cluster note the seconds of their training.</summary>
     internal const string ElapsedSeconds = "elapsed_seconds";
 
+    /// <summary>The columns of the work that a cluster has done while some node was away.</summary>
+    internal const string GradientsInAbsences = "gradients_in_absences", ExchangesInAbsences = "exchanges_in_absences";
+
     private readonly Dictionary<string, int> _places;
     private readonly Column[] _columns;
     private readonly (string Was, int Place)[] _further;
@@ -69,8 +72,9 @@ public sealed class Columns
             {
                 string[] heads = [.. cells.Select(Renamed.Now)];
                 (places, width) = ([.. Names.Select(name => Array.IndexOf(heads, name))], heads.Length);
-                // version 0.1.0 did not count the bytes of servers, and members noted no seconds before 0.6.0
-                if (Names.Except([.. heads, "bytes", ElapsedSeconds]).FirstOrDefault() is { } missing)
+                // version 0.1.0 did not count the bytes of servers, and these columns came with 0.6.0
+                string[] later = [ElapsedSeconds, GradientsInAbsences, ExchangesInAbsences];
+                if (Names.Except([.. heads, "bytes", .. later]).FirstOrDefault() is { } missing)
                     throw InputException.At($"{path}, line 1", $"no column '{missing}'", "the metrics of this run");
                 continue;
             }

@@ -124,7 +124,9 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         bool mayBeLate = plan.WantsResult && HasBegun && quorum.IsMinority;
         if (mayBeLate && _patience.Waited > Doubt)
             self.Tell(MayHaveFinished);
-        if (plan.WantsResult && Policy.AfterWait == AfterWait.Fail && !mayDecide && PatienceLeft <= 0)
+        // An exclusion may have come since the roll call.
+        bool lacksSome = !mayDecide && !(quorum.IsMajority && _patience.AreMissingExcluded);
+        if (plan.WantsResult && Policy.AfterWait == AfterWait.Fail && lacksSome && PatienceLeft <= 0)
             throw new RunFailedException(
                 $"still waiting for {self.Absent(quorum)} after {_patience.Waited:0} s, and this run needs all processes; "
                     + "start the same command again when they can run"

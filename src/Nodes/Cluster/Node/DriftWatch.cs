@@ -7,13 +7,13 @@ namespace Gossip.Nodes.Cluster.Node;
 /// <summary>
 /// Tells that the kept pull of absent nodes carries the model away. That pull is constant, so along a coefficient of which only these nodes
 /// have data, nothing brakes it. A run that converges has about as far to go as it has come lately. So during an absence, the model may
-/// move only a little further.
+/// move only twice as far.
 /// </summary>
 /// <param name="rows">The node's rows.</param>
 internal sealed class DriftWatch(LiveRows rows)
 {
     /// <summary>The radius over the distance that the model has come lately.</summary>
-    private const double Factor = 1.5;
+    private const double Factor = 2;
 
     /// <summary>Moves below this part of the model's length are rounding.</summary>
     private const double Rounding = 1e-9,
@@ -39,10 +39,13 @@ internal sealed class DriftWatch(LiveRows rows)
     /// <summary>The nodes that were away at <see cref="_anchor"/>, and have been ever since.</summary>
     private ImmutableArray<int> _away = [];
     private double[] _anchor = [];
+
+    /// <summary>The estimate of which <see cref="_anchor"/> is the sketch; empty once the rows have gone back to it.</summary>
+    private double[] _model = [];
     private double _anchoredAt;
     private double _radius;
 
-    /// <summary>Whether the model has left the radius in the present absence.</summary>
+    /// <summary>Whether the model has left the radius, since all nodes were last there.</summary>
     public bool HasDrifted { get; private set; }
 
     /// <summary>How far the model may move in an absence that begins now.</summary>
@@ -71,13 +74,25 @@ internal sealed class DriftWatch(LiveRows rows)
             Mark();
         }
         _away = [.. _away.Intersect(away)];
-        HasDrifted = hasDrifted && !_away.IsEmpty;
-        if (!_away.IsEmpty)
+        HasDrifted = hasDrifted && !away.IsEmpty;
+        if (HasDrifted || !_away.IsEmpty)
             return;
         _away = away;
+        _model = away.IsEmpty ? [] : rows.EstimateAt(rows.Time);
         _anchor = away.IsEmpty ? [] : Sketch();
         _anchoredAt = _lookAt = rows.Time;
         _radius = radius;
+    }
+
+    /// <summary>Takes the rows back to the model before the absence, once. Returns the estimate that they had; null if they stay.</summary>
+    public double[]? Undo()
+    {
+        if (_model.Length == 0)
+            return null;
+        double[] drifted = rows.EstimateAt(rows.Time);
+        rows.MoveTo(_model);
+        _model = [];
+        return drifted;
     }
 
     /// <summary>To be called after each gradient.</summary>

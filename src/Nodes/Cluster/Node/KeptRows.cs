@@ -56,6 +56,9 @@ internal sealed class KeptRows : IEraStart
     /// </summary>
     public bool HasFailed { get; private set; }
 
+    /// <summary>The mean of the estimates that go on, once it <see cref="HasFailed"/>.</summary>
+    public double[] PresentMean => MeanOf(_rows.Method.Estimate);
+
     private bool IsCurrent => _census.Current.Contains(_node);
 
     /// <summary>The nodes whose shares are neither kept nor in their rows.</summary>

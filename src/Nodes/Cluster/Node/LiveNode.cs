@@ -65,7 +65,6 @@ internal sealed class LiveNode(
     private GrowthWatch _growth = new();
     private PoissonSource? _ticks;
     private double _checkedAt;
-    private bool _hasUndoneDrift;
 
     /// <summary>Whether its model has been trained, here or by the nodes that it has it from.</summary>
     private bool _hasLearned;
@@ -503,11 +502,14 @@ internal sealed class LiveNode(
             // A restart would lose the pull of the nodes that are still away.
             if (!Epoch.Away.IsEmpty)
             {
+                TakeModel(kept.PresentMean);
                 Become(NodeState.Waiting);
                 return;
             }
             _start = BeginRestart(_census!);
         }
+        if (_start is Restart restart)
+            TakeModel(restart.PresentMean);
         if (_start?.Advance() == false || Unrated.Any())
             return;
         EraTime = Time;
@@ -515,21 +517,16 @@ internal sealed class LiveNode(
         StartClocks();
         _means.Release();
         Become(HasDualRows && Drift.HasDrifted ? NodeState.Waiting : NodeState.Ticking);
-        if (State == NodeState.Waiting)
-            UndoDrift();
+        // Exports and checkpoints get the model before the absence. The restart after it compares the two.
+        if (State == NodeState.Waiting && Drift.Undo() is { } drifted)
+            _beforeLoss = ([.. Epoch.Members.Concat(Epoch.Away).Order()], drifted);
     }
 
-    /// <summary>
-    /// Goes back to the estimate before the loss, for exports and checkpoints. The restart after the return compares both points.
-    /// </summary>
-    private void UndoDrift()
+    /// <summary>A start may stand still for long. Meanwhile, no old model may count in an export, or in the result of a run that is stopped.</summary>
+    private void TakeModel(ReadOnlySpan<double> mean)
     {
-        if (_hasUndoneDrift || _beforeLoss.Members.Length <= Epoch.Members.Length)
-            return;
-        double[] drifted = Estimate();
-        Rows.Reset(_beforeLoss.Estimate, Rows.Share());
-        _beforeLoss = _beforeLoss with { Estimate = drifted };
-        _hasUndoneDrift = true;
+        if (!mean.IsEmpty && !_census!.Current.Contains(Id))
+            Rows.MoveTo(mean);
     }
 
     /// <summary>Null where every node goes on with its own model.</summary>
@@ -575,7 +572,6 @@ internal sealed class LiveNode(
         if (!HasDualRows)
             return;
         Drift.Begin(hasAllShares ? Epoch.Away : [], census.Radius, census.HasDrifted);
-        _hasUndoneDrift &= Drift.HasDrifted;
         if (start is Restart)
             _growth = new();
         else if (census.Current.Count < Epoch.Members.Length + Epoch.Away.Length)

@@ -143,6 +143,9 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
         Store.Add(Method.Rest!.Deviation, WorkVector.Spare);
     }
 
+    /// <summary>Sets the rows that belong to a point. They keep their share, and lose their momentum.</summary>
+    public void MoveTo(ReadOnlySpan<double> x) => Reset(x, Share());
+
     /// <summary>A copy of the estimate x at a time, of length d.</summary>
     public double[] EstimateAt(double time)
     {

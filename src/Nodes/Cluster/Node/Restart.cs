@@ -30,6 +30,9 @@ internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : 
 {
     private static readonly EraMean[] s_points = [EraMean.Present, EraMean.Saved];
 
+    /// <summary>The mean of the estimates that go on; empty until it is known, and where nobody has learned.</summary>
+    public ReadOnlySpan<double> PresentMean => means[EraMean.Present].IsKnown ? means[EraMean.Present].Mean : [];
+
     /// <summary>The point at which the node is to take a gradient now; empty for none.</summary>
     public ReadOnlySpan<double> AskedPoint => NextPoint is { } point ? means[point].Mean : [];
 
