@@ -8,7 +8,7 @@ name: null                  # the name of the run; default: the file's name with
                             #   an earlier run
 seed: 1                     # the seed of random graphs, splits, minibatches and clocks
 folder: .                   # the base of relative paths in this file, itself relative to this file
-reading: 6                  # the rules by which data and graph files are read, and defaults are chosen: 6 | 5, 4, 3, 2 or 1, those of earlier
+reading: 7                  # the rules by which data and graph files are read, and defaults are chosen: 7 | 6, 5, 4, 3, 2 or 1, those of earlier
                             #   releases, which their stored runs keep (docs/how-to/upgrading.md)
 plugins: null               # files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights
                             #   (docs/how-to/plug-ins.md)
@@ -410,6 +410,7 @@ graph:                      # the communication graph. With online learners, eac
                             #   and destination
   columns: null             # (spec | schedule) the only columns or attributes of links whose numbers count; 'weight' gives an unknown name its
                             #   meaning. Default: all with known names, such as rtt_ms
+  decimal: null             # (spec | schedule) the decimal mark in a table of links; default: as its numbers show: point | comma
   draws: null               # so many draws of a random graph, or of the schedule, take turns; default 1, with link-failure 50
   link-failure: null        # the probability that a link is down for the duration of a draw
 
@@ -533,8 +534,9 @@ links:                      # simulated links; a real cluster accepts them only 
   timing: null              # (gradient-ms) makes nodes wait for messages and gradients as real ones do, and reports simulated_seconds
                             #   (docs/how-to/forecast.md). Its only value: cluster
   ends: null                # (latencies) the two columns of that table that have the ends of its links; default: by their names
-  columns: null             # (latencies) the only columns of that table whose numbers count; an unknown name has round trips. Default: all with known
-                            #   names
+  columns: null             # (latencies) the only columns of that table whose numbers count; a name that tells nothing has round trips. Default: all
+                            #   with known names
+  decimal: null             # (latencies) the decimal mark in that table; default: as its numbers show: point | comma
 
 replay-events:              # replay the events of a file instead of random ones
   file: null                # an events.csv of an earlier run

@@ -9,7 +9,7 @@ namespace Gossip.Core;
 internal static class Editions
 {
     /// <summary>The edition of new runs.</summary>
-    public const int Latest = 6;
+    public const int Latest = 7;
 
     // Tables of data
 
@@ -243,6 +243,38 @@ internal static class Editions
         IsCorrection = true,
     };
 
+    public static readonly EditionRule UnreadNumbers = new(
+        7,
+        "numbers of unknown meaning at links, where times matter",
+        "assumes times without them",
+        "refuses the file until a key settles them"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule SameEnds = new(
+        7,
+        "ends of links that cannot be the same nodes, such as hosts and addresses",
+        "makes two nodes of each",
+        "refuses the table"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule RepeatedPings = new(7, "repeated pings in a table", "takes the fastest", "takes their median")
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule ClearSeparators = new(
+        7,
+        "measurements of links such as `1,234`",
+        "guesses the decimal mark",
+        "needs other numbers or `decimal` to tell it"
+    );
+
     public static readonly EditionRule LinkTimes = new(
         5,
         "round trips, bandwidths and a message's further vectors, in simulated times and plans",
@@ -306,6 +338,8 @@ internal static class Editions
         "keeps an entry and the whole share of every client",
         "takes the share of a silent client, and keeps only the latest updates of a small sample"
     );
+
+    public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");
 
     public static readonly EditionRule StaleAdvice = new(
         5,

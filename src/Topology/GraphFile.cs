@@ -16,6 +16,9 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// <summary>What an edge takes until it is part of a graph.</summary>
     internal const int NumbersEach = 8;
 
+    /// <summary>The comment by which a design says that its times are no measurements.</summary>
+    internal const string AssumedTimes = "# assumed times, not measured ones";
+
     /// <summary>Refuses more links than there is room for.</summary>
     internal static void RequireRoom(long links, string place)
     {
@@ -58,6 +61,12 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// <summary>Whether some link has a latency, a round trip or a bandwidth.</summary>
     internal bool IsMeasured => LinkTimes.MeasuredColumns(this).Length > 0;
 
+    /// <summary>Whether some time of a link is a stand-in: for a blank, or in a design without measurements.</summary>
+    internal bool HasAssumedTimes { get; init; }
+
+    /// <summary>Numbers that may be measurements, and are not used; null for none.</summary>
+    internal UnreadNumbers? Unread { get; init; }
+
     /// <summary>The measurements of these edges from another file; null for none.</summary>
     internal GraphFile? Table { get; init; }
 
@@ -96,6 +105,9 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// the places of its nodes. Null where one is not known.
     /// </summary>
     public ImmutableArray<double>? Milliseconds() => new LinkTimes(this, bytes: 0).OfMessages();
+
+    /// <summary>Refuses <see cref="Unread"/> numbers, for a caller whose result depends on times. An earlier edition gets a warning instead.</summary>
+    internal IEnumerable<string> RequireClearTimes(ReadingKeys keys) => Unread is null ? [] : Unread.AreRefused ? throw Unread.Refusal(keys) : [Unread.Warning];
 
     /// <summary>Another graph, whose edges have the numbers of some of this file's edges.</summary>
     internal GraphFile On(Graph graph, int[] edges)

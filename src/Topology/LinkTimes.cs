@@ -129,6 +129,8 @@ internal sealed class LinkTimes(GraphFile file, long? bytes)
             yield return "its times count as whole exchanges; with --parameters, its latencies and bandwidths are used instead";
         else if (file.Latencies is not null && !used.Contains(LinkWeight.Latency))
             yield return $"the latencies are not used, but {NameOfSource()}";
+        else if (file is { Latencies: not null, HasRoundTrips: false, Weight: null })
+            yield return "its latencies count as one way; if they are round trips, call them rtt";
         if (file.Times is not null && !used.Contains(LinkWeight.Time))
             yield return $"the {(file.HasRoundTrips ? "round trips" : "costs")} are not used as times, but {NameOfSource()}";
         if (Model is null && !file.HasRoundTrips && used.Contains(LinkWeight.Time))

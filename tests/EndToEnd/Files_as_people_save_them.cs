@@ -63,7 +63,7 @@ public sealed class Files_as_people_save_them : IDisposable
     {
         Run(Sites + Server + "clients: { weights: [0.75, 0.25] }");
         Coefficient().ShouldBe(0.75 * 2 + 0.25 * 10, 1e-5);
-        _shell.Write("o/experiment.yaml", _shell.Read("o/experiment.yaml").Replace("reading: 6\n", ""));
+        _shell.Write("o/experiment.yaml", _shell.Read("o/experiment.yaml").Replace("reading: 7\n", ""));
         _shell.Inside("run", "o/experiment.yaml", "--out", "o").Code.ShouldBe(0);
         Coefficient().ShouldBe(0.75 * 10 + 0.25 * 2, 1e-5);
         _shell.Read("o/experiment.yaml").ShouldContain("reading: 1\n");
@@ -79,7 +79,7 @@ public sealed class Files_as_people_save_them : IDisposable
 
         Run(text).Error.ShouldContain("clients.weights goes by position: site-2 gets 0.75, site-10 gets 0.25");
         Run(problem + Server).Error.ShouldContain("in natural order; reading: 1");
-        Run(text + "reading: 6").Error.ShouldNotContain("reading");
+        Run(text + "reading: 7").Error.ShouldNotContain("reading");
         Run(text + "reading: 1").Error.ShouldNotContain("reading");
         Coefficient().ShouldBe(0.75 * 10 + 0.25 * 2, 1e-5);
     }
@@ -95,7 +95,7 @@ public sealed class Files_as_people_save_them : IDisposable
         string method = problem.StartsWith("stream") ? "method: sea-omd\n" : "clients: 1\nmethod: fedavg\nstop: { rounds: 2 }\n";
 
         Run($"problem: {{ {problem} }}\n{method}").Error.ShouldContain($"reading: 1 {difference}");
-        Run($"problem: {{ {problem} }}\n{method}reading: 6").Error.ShouldNotContain("reading:");
+        Run($"problem: {{ {problem} }}\n{method}reading: 7").Error.ShouldNotContain("reading:");
     }
 
     [Fact]
@@ -104,9 +104,9 @@ public sealed class Files_as_people_save_them : IDisposable
         _shell.Write("t.csv", "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k},{k * k}\n")));
         _shell.Write("e.yaml", Sites + "method: newton\ngraph: complete:2\n");
 
-        _shell.Inside("new", "t.csv").Out.ShouldContain("reading: 6");
+        _shell.Inside("new", "t.csv").Out.ShouldContain("reading: 7");
         _shell.Inside("invite", "e.yaml", "--seeds", "127.0.0.1:4053", "--out", "e.gossip").Code.ShouldBe(0);
-        _shell.Read("e.gossip").ShouldContain("reading: 6");
+        _shell.Read("e.gossip").ShouldContain("reading: 7");
     }
 
     [Fact]

@@ -36,7 +36,7 @@ public sealed class Seconds_on_a_measured_network : IDisposable
 
     /// <summary>A round of EXTRA takes a gradient and a message.</summary>
     [Theory]
-    [InlineData("latency_ms", "200", 200, null)]
+    [InlineData("latency_ms", "200", 200, "count as one way")]
     [InlineData("rtt_ms", "400", 200, null)]
     [InlineData("latency_ms,bandwidth_mbps", "200,0.1", 264, "reading: 4 ignores")]
     [InlineData("rtt_ms,bandwidth_kbps", "400,100", 264, null)]

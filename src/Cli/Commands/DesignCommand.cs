@@ -62,11 +62,12 @@ internal static class DesignCommand
         bool isStopped = signals.Token.IsCancellationRequested;
         if (isStopped) view.Note("interrupted: these are the best links so far");
         if (problem.Nodes > LinkDesigner.MostSearched) view.Note($"with more than {LinkDesigner.MostSearched} nodes there is no search: the links are drawn at random, and fast ones are preferred");
-        links?.Write(DesignFiles.Links(design.Plan.AtKappa, problem.Candidates, question.Gradient));
+        string mark = question.HasAssumedTimes ? $"{Topology.GraphFile.AssumedTimes}\n" : "";
+        links?.Write(mark + DesignFiles.Links(design.Plan.AtKappa, problem.Candidates, question.Gradient));
         proof?.Write(PlanFile.ToJson(design.Plan) + "\n");
         drawn?.Write(DesignFiles.Picture(design));
         curve?.Write(smaller!.Svg());
-        sweep?.Write(path => DesignSweep.Write(path, design, problem.Candidates, question.Gradient ?? 1));
+        sweep?.Write(path => DesignSweep.Write(path, design, problem.Candidates, question.Gradient ?? 1, mark));
         DesignFacts facts = DesignFacts.Of(problem, design, options, smaller);
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : DesignText.Of(question, design, facts, named));
         return isStopped ? null : design;

@@ -41,6 +41,7 @@ internal static class GraphCommand
         (GraphFile file, RatedGraph rated, GraphFacts facts, string svg, string places) = ProgressView.Watch("graph", "building the graph", (told, _) =>
         {
             GraphFile made = Options.Resolve(parsed);
+            if (Options.Given(parsed, TimeOptions.All) is not null) made = TimeOptions.WithClearTimes(made);
             if (map is not null && made.Graph.Places.IsEmpty) throw InputException.At("--map", "a graph without places of its nodes", "a file with latitudes and longitudes, or with x and y");
             if (weights is not null && made.Rounds is null) throw InputException.At("--weights", "a graph without rounds", "rounds with given weights, such as base:16,1");
             told("setting the rates");

@@ -80,6 +80,7 @@ internal static class PlanCommand
         {
             GraphFile file = Options.Resolve(parsed);
             ImmutableArray<double> costs = parsed.GetValue(Costs) is { } path ? ValueFile.ReadCosts(path, file.Graph) : file.Costs ?? default;
+            if (isTimed) file = TimeOptions.WithClearTimes(file);
             if (isTimed) (costs, times) = TimeOptions.Of(parsed, file);
             if (objective == RateObjective.Time) timing = PlanTimings.OfEqualNodes(file.Graph.Nodes, isTimed ? TimeOptions.Of(parsed).Gradient ?? file.Gradient : null);
             return (new RateProgram(file.Graph, objective, kappa, costs,

@@ -31,8 +31,12 @@ public sealed record LinkSettings(
     public IReadOnlyList<string>? Ends { get; init; }
 
     /// <summary>The only columns of that table whose numbers count; null for all whose names have a meaning.</summary>
-    [Key("the only columns of that table whose numbers count; an unknown name has round trips. Default: all with known names", Beside = "latencies")]
+    [Key("the only columns of that table whose numbers count; a name that tells nothing has round trips. Default: all with known names", Beside = "latencies")]
     public IReadOnlyList<string>? Columns { get; init; }
+
+    /// <summary>The decimal mark of that table, <c>point</c> or <c>comma</c>; null tells it by the numbers.</summary>
+    [Key("the decimal mark in that table; default: as its numbers show", Words = "point | comma", Beside = "latencies")]
+    public string? Decimal { get; init; }
 
     /// <summary>Whether it says how long messages take.</summary>
     internal bool HasDelays => Latency is not null || Latencies is not null || Bandwidth is not null;

@@ -4,6 +4,7 @@ using Gossip.Experiments.Settings;
 using Gossip.Nodes.Engines.Machines;
 using Gossip.Sdp;
 using Gossip.Topology;
+using Gossip.Topology.Files;
 
 namespace Gossip.Experiments.Running;
 
@@ -32,6 +33,7 @@ internal static class EdgeTimes
     {
         (LinkSettings links, int graphs) = (experiment.Links, experiment.Graph.Specs.Count);
         if (links.Latencies is not null && graphs > 1) throw InputException.At(experiment.Place("links", "latencies"), $"one file for {graphs} graphs", "links.latency, for a time-varying graph");
+        _ = RequireClearTimes(experiment, file);
         IEnumerable<double> own = Enumerable.Repeat(0.0, file.Graph.Edges.Length);
         if (MeasurementsOf(experiment, file) is { } measured)
             own = RuleOf(experiment, measured, dimension).OfMessages()?.Select(time => time / (links.GradientMs ?? measured.Gradient ?? 1))
@@ -58,6 +60,7 @@ internal static class EdgeTimes
     public static IEnumerable<string> Notes(Experiment experiment, GraphFile file, int dimension)
     {
         LinkSettings links = experiment.Links;
+        foreach (string warning in RequireClearTimes(experiment, file)) yield return warning;
         if (KeepsEarlierRule(experiment) || experiment.Runtime.Kind == RuntimeSettings.Cluster) yield break;
         GraphFile? used = MeasurementsOf(experiment, file);
         bool timesExchanges = !(links.HasDelays || links.PredictsSeconds || experiment.Overlaps);
@@ -92,6 +95,16 @@ internal static class EdgeTimes
 
         bool Differs(Func<Experiment, GraphFile, int, ImmutableArray<double>> timesOf) =>
             timesOf(experiment, file, dimension).Zip(timesOf(corrected, file, dimension)).Any(times => Math.Abs(times.First - times.Second) > 1e-9 * times.Second);
+    }
+
+    /// <summary>Refuses unread numbers in a graph's file if the run or its plan takes times from it. An earlier edition gets a warning instead.</summary>
+    private static IEnumerable<string> RequireClearTimes(Experiment experiment, GraphFile file)
+    {
+        LinkSettings links = experiment.Links;
+        bool plansTimes = experiment.Rates.Plan is { Objective: RateObjective.Time, MeasuresCosts: false, Costs: null };
+        bool simulatesTimes = !experiment.Runtime.IsReal && (links.PredictsSeconds || links.HasDelays || experiment is { Overlaps: false, Rates.Plan.Costs: null } or { Overlaps: false, Rates.Plan: null });
+        bool areOfFile = links.Latencies == LinkSettings.OfGraph || !links.HasDelays || links is { PredictsSeconds: true, Latency: null, Latencies: null };
+        return (plansTimes || simulatesTimes) && areOfFile ? file.RequireClearTimes(ReadingKeys.Graph) : [];
     }
 
     /// <summary>The measurements that give messages their times, by the edges of a graph; null for none.</summary>

@@ -2,6 +2,7 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Topology;
+using Gossip.Topology.Files;
 
 namespace Gossip.Experiments.Inputs;
 
@@ -48,8 +49,10 @@ internal static class MeasuredNetwork
                 Edition = edition,
                 Ends = experiment.Links.Ends,
                 Columns = experiment.Links.Columns,
+                Decimal = experiment.Links.Decimal,
             }
         );
+        table = table with { Notes = [.. table.Notes, .. table.RequireClearTimes(ReadingKeys.Links)] };
         (Graph graph, Graph measured) = (file.Graph, table.Graph);
         bool isByName = !graph.Names.IsEmpty && (!measured.Names.IsEmpty || graph.Names.All(name => measured.Find(name) >= 0));
         if (!isByName && measured.Nodes != graph.Nodes)
@@ -100,7 +103,8 @@ internal static class MeasuredNetwork
         try
         {
             GraphFile named = GraphFile.Read(path, reading, isPart: true);
-            if (named.IsMeasured || named.Milliseconds() is not null)
+            // The caller refuses unread columns, and says which keys would read them.
+            if (named.Unread is { AreRefused: true } unread ? !unread.AreUnnamed : named.IsMeasured || named.Milliseconds() is not null)
                 return named;
             string notes = string.Concat(named.Notes.Select(note => $" ({note})"));
             mistake = InputException.At(path, $"no times of links{notes}", "a column rtt_ms or latency_ms with a number for each link");

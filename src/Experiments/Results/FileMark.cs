@@ -22,7 +22,8 @@ internal sealed record FileMark(string Kind, string Pattern)
 
     public static FileMark Weights { get; } = new("table of weights", "round,i,j,w\n");
 
-    public static FileMark Links { get; } = new("design", "(# times in gradients [^\n]*\n)?(source,target,rate,time|# i j rate time)\n");
+    public static FileMark Links { get; } =
+        new("design", "(# assumed times[^\n]*\n)?(# times in gradients [^\n]*\n)?(source,target,rate,time|# i j rate time)\n");
 
     public static FileMark DesignSweep { get; } = new("sweep", "# Designed links ");
 

@@ -36,6 +36,7 @@ internal sealed class BlankCells(GraphDraft draft, int[] links, Action<string> n
         foreach (int link in blank)
             draft.Numbers.Add(link, kind, estimate(link) ?? worst);
         Settled.Add(kind);
+        draft.HasAssumedTimes |= kind is LinkWeight.Time or LinkWeight.Latency && blank.Any(link => estimate(link) is null);
         foreach (IGrouping<bool, int> alike in blank.GroupBy(link => estimate(link) is null))
         {
             string others = alike.Count() > 1 ? $" (like {alike.Count() - 1} more)" : "";

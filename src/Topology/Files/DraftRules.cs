@@ -30,16 +30,17 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         if (links.Loops > 0) Note($"links from a node to itself are ignored ({links.Loops})");
         if (draft.IsDirected && !links.IsTwoWay && !measured.HasDirections) Note("the directions of the links are ignored");
         bool isSum = reading.Parallel == ParallelLinks.Sum;
+        bool hasParallels = links.Parallel > 0 && !isSum && !measured.HasMedians;
         double[]? prices = Every(LinkWeight.Price);
         if (links.Parallel > 0 && prices is not null) Note($"of several offers for the same link, only the cheapest counts ({links.Parallel} fewer)");
-        else if (links.Parallel > 0 && !isSum && !Has(LinkWeight.Rate) && (Has(LinkWeight.Time) || Has(LinkWeight.Latency))) Note($"parallel links count as one edge ({links.Parallel} fewer), with the shortest of their times; of repeated measurements, list only the mean");
-        else if (links.Parallel > 0 && !isSum) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
+        else if (hasParallels && !Has(LinkWeight.Rate) && (Has(LinkWeight.Time) || Has(LinkWeight.Latency))) Note($"parallel links count as one edge ({links.Parallel} fewer), with the shortest of their times");
+        else if (hasParallels) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
         if (reading.Follows(Editions.ZeroTimes)) RaiseZeroTimes();
         double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);
         foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
             if (!measured.KeepsBlanks(weight) && draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
                 Note($"the link {draft.NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}{Unread(weight, lacking)}, so the times of exchanges do not use that column");
-        return new(
+        GraphFile file = new(
             new Graph(position.Length, links.Edges, Path.GetFileName(draft.Name)) { Names = Named(position), Places = Placed(position) },
             isSum && (rates is not null || links.Parallel > 0) ? links.Sum(link => rates?[link] ?? 1) : rates is null ? null : links.Most(rates),
             Costs(links, isSum))
@@ -53,8 +54,10 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             Prices = prices is null ? null : links.Least(prices),
             Weight = reading.Weight,
             Gradient = draft.Gradient,
+            HasAssumedTimes = draft.HasAssumedTimes,
             Notes = _notes,
         };
+        return file with { Unread = draft.Unread ?? UnreadNumbers.InLinks(draft, file) };
     }
 
     /// <summary>Tools round the round trip within a rack to 0 ms. That must not cost the other links their measurements.</summary>

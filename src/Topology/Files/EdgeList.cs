@@ -22,6 +22,9 @@ internal sealed partial class EdgeList : GraphFormat
         bool isOwn = true;
         to.IsDirected = Directed().IsMatch(file.Start);
         if (GraphText.Number(Gradient().Match(file.Start).Groups[1].Value) is > 0 and < double.PositiveInfinity and var gradient) to.Gradient = gradient;
+        to.IsTable = true;
+        to.HasAssumedTimes = file.Start.Contains(GraphFile.AssumedTimes, StringComparison.Ordinal);
+        if (to.HasAssumedTimes) to.Notes.Add("its times were assumed by gossip design, and not measured");
         int? count = NodeCount(file);
         bool? areNumbered = !to.Follows(Editions.LinkTables) ? true : null;
         foreach ((int line, string text) in Rows(file).Skip(count is not null || BeginsWithCounts(file) ? 1 : 0))
@@ -156,7 +159,7 @@ internal sealed partial class EdgeList : GraphFormat
     private static partial Regex Comment();
 
     /// <summary>How <c>gossip design</c> says what its times are measured in.</summary>
-    [GeneratedRegex(@"^#.*times in gradients of (\S+) ms")]
+    [GeneratedRegex(@"^(?:# assumed.*\n)?#.*times in gradients of (\S+) ms")]
     private static partial Regex Gradient();
 
     /// <summary>How SNAP and KONECT say that links lead one way.</summary>

@@ -57,6 +57,15 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>Whether the links come from a table with a header.</summary>
     internal bool HasHeader { get; set; }
 
+    /// <summary>Whether the links are the rows of a table, with or without a header.</summary>
+    internal bool IsTable { get; set; }
+
+    /// <summary>The columns of numbers that the header does not explain; null for none.</summary>
+    internal UnreadNumbers? Unread { get; set; }
+
+    /// <inheritdoc cref="GraphFile.HasAssumedTimes"/>
+    internal bool HasAssumedTimes { get; set; }
+
     /// <summary>Whether the name of the column of bandwidths, or its cells, state a unit.</summary>
     internal bool HasBandwidthUnit { get; set; }
 
@@ -125,6 +134,9 @@ public sealed class GraphDraft(GraphText file)
         if (factor != 1 && GraphText.Number(value) * factor is >= 0 and < double.PositiveInfinity and var scaled) Numbers.Add(link, weight, scaled);
         else Numbers.Add(link, weight, value, Line);
     }
+
+    /// <summary>Whether a link leads from a node to itself.</summary>
+    internal bool IsLoop(int link) => Links[link].From == Links[link].To;
 
     /// <summary>A link by the names of its ends.</summary>
     internal string NameOf(int link) => $"{Names[Links[link].From]} - {Names[Links[link].To]}";

@@ -24,6 +24,10 @@ public sealed record GraphReading(
     [Key("the only columns or attributes of links whose numbers count; 'weight' gives an unknown name its meaning. Default: all with known names, such as rtt_ms", Beside = "spec | schedule")]
     public IReadOnlyList<string>? Columns { get; init; }
 
+    /// <summary>The decimal mark of a table, <c>point</c> or <c>comma</c>; null tells it by the numbers.</summary>
+    [Key("the decimal mark in a table of links; default: as its numbers show", Words = "point | comma", Beside = "spec | schedule")]
+    public string? Decimal { get; init; }
+
     /// <summary>Whether the user has named columns.</summary>
     internal bool NamesColumns => Ends is not null || Columns is not null;
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Gossip.Core;
 
 namespace Gossip.Topology.Files;
 
@@ -36,14 +37,40 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
         string[] plain = [.. words.Where(word => word is not ("min" or "minimum" or "max" or "maximum" or "best" or "worst"))];
         if (Of(name, plain, MeaningInTools) is { Weight: LinkWeight.Time or LinkWeight.Latency } extreme)
             return extreme with { IsExtreme = true };
-        if (reading is not { Columns: not null, Weight: { } weight })
-            return OfBare(name, string.Concat(words));
-        return
-            Enumerable.Range(0, words.Length).Select(k => FactorOf(weight, string.Concat(words[k..]))).FirstOrDefault(each => each > 0)
-                is { } factor
+        if (reading is not { Columns: not null, Weight: not null } && OfBare(name, string.Concat(words)) is { } bare)
+            return bare;
+        return reading.Columns is null ? null : OfChosen(name, words, reading);
+    }
+
+    /// <summary>The measurement that some word or unit in an unknown name suggests; null for none. Only the user can confirm it.</summary>
+    public static LinkWeight? HintOf(string name) =>
+        HintOfWords(name)
+        ?? ((LinkWeight?[])[LinkWeight.Bandwidth, LinkWeight.Time]).FirstOrDefault(kind =>
+            UnitsIn(WordsOf(name), isAnywhere: true).Any(unit => FactorOf(kind!.Value, unit) is not null)
+        );
+
+    /// <summary>The same without the units.</summary>
+    public static LinkWeight? HintOfWords(string name) =>
+        WordsOf(name)
+            .Select(MeaningInTools)
+            .FirstOrDefault(meaning => meaning is LinkWeight.Time or LinkWeight.Latency or LinkWeight.Bandwidth or LinkWeight.Length);
+
+    /// <summary>Reads an unknown name that the user has chosen, such as p50_rtt_ms. A <c>weight</c> makes no time of a bandwidth.</summary>
+    private static LinkColumn? OfChosen(string name, string[] words, GraphReading reading)
+    {
+        bool takesHints = reading.Follows(Editions.UnreadNumbers);
+        LinkWeight? hint = takesHints ? HintOf(name) : null;
+        bool isBesideTimes = hint is LinkWeight.Bandwidth or LinkWeight.Length && reading.Weight is LinkWeight.Time or LinkWeight.Latency;
+        if ((isBesideTimes ? hint : reading.Weight ?? hint) is not { } weight)
+            return null;
+        return UnitsIn(words, takesHints).Select(unit => FactorOf(weight, unit)).FirstOrDefault(each => each > 0) is { } factor
             ? new(weight, factor * BitsIn(weight, name)) { HasUnit = true }
             : new(weight, 1);
     }
+
+    /// <summary>What may be the unit of a name: its last words together, and then each word alone.</summary>
+    private static IEnumerable<string> UnitsIn(string[] words, bool isAnywhere) =>
+        words.Select((_, k) => string.Concat(words[k..])).Concat(isAnywhere ? words : []);
 
     /// <summary>Reads a name such as <c>avg</c>, <c>avg_ms</c> or <c>milliseconds</c>. Whole seconds are rather the length of a test.</summary>
     private static LinkColumn? OfBare(string name, string unit) =>

@@ -73,8 +73,62 @@ internal static class LinkEnds
         throw file.Wrong(line, found, "one pair for the ends of links, such as source and target; rename them, or name them in 'ends'");
     }
 
+    /// <summary>
+    /// Refuses ends that share no node although another pair of columns does, or of which only one has addresses. Each machine would
+    /// become two nodes. Returns the warning of an earlier edition instead; null for none.
+    /// </summary>
+    public static string? RequireSameNodes(GraphText file, int line, string[] names, LinkHeader header, IEnumerable<string[]> rows)
+    {
+        HashSet<string> from = ValuesOf(header.From, rows);
+        HashSet<string> to = ValuesOf(header.To, rows);
+        if (file.Reading.Ends is not null || from.Overlaps(to))
+            return null;
+        (int From, int To)[] others = OtherEnds(names, header, rows);
+        // One machine that pings addresses is a star.
+        bool areUnlike = from.Count > 1 && to.Count > 1 && from.All(IsAddress) != to.All(IsAddress);
+        if (others.Length == 0 && !areUnlike)
+            return null;
+        string found = $"no node that stands both in {names[header.From]} and in {names[header.To]}";
+        if (!file.Reading.Follows(Editions.SameEnds))
+            return $"the table has {found}{Editions.SameEnds.Warning(file.Reading.Edition)}";
+        string cure = others is [var other, ..]
+            ? $"{Option(other.From, other.To)} takes columns that share their nodes"
+            : "call each machine by one name in both";
+        throw file.Wrong(
+            line,
+            found,
+            $"the same nodes at both ends; {cure}, or {Option(header.From, header.To)} confirms two kinds of nodes (the key 'ends')"
+        );
+
+        string Option(int start, int end) => $"--ends {ShellWord.Of($"{names[start]},{names[end]}")}";
+    }
+
+    /// <summary>The further pairs of columns that share values: those that are named as a pair, and else those of texts.</summary>
+    private static (int From, int To)[] OtherEnds(string[] names, LinkHeader header, IEnumerable<string[]> rows)
+    {
+        int[] open =
+        [
+            .. Enumerable
+                .Range(0, names.Length)
+                .Where(k => k != header.From && k != header.To && header.Columns[k] is null && names[k] != "" && !IsOther(names[k])),
+        ];
+        int[] texts = Array.FindAll(open, k => !ValuesOf(k, rows).All(CellUnits.IsMeasurement));
+        IEnumerable<(int From, int To)> named = ByNames([.. names.Select((name, k) => open.Contains(k) ? name : "")]);
+        return
+        [
+            .. named.Concat(ByCells(texts, rows)).Where(pair => ValuesOf(pair.From, rows).Intersect(ValuesOf(pair.To, rows)).Skip(1).Any()),
+        ];
+    }
+
+    private static HashSet<string> ValuesOf(int column, IEnumerable<string[]> rows) =>
+        [.. rows.Select(row => row[column]).Where(cell => cell != "")];
+
+    /// <summary>The parser of addresses would take a plain number for one.</summary>
+    private static bool IsAddress(string cell) =>
+        (cell.Count(letter => letter == '.') == 3 || cell.Contains(':')) && System.Net.IPAddress.TryParse(cell, out _);
+
     /// <summary>Whether a name is like src_port or srcport, and not like airport.</summary>
-    private static bool IsOther(string name) =>
+    public static bool IsOther(string name) =>
         LinkColumn.WordsOf(name).TakeLast(1).Any(s_others.Contains)
         || Stems([name], [.. s_from, .. s_to, "start", "end"]).Any(each => s_others.Contains(each.Stem));
 
@@ -102,7 +156,7 @@ internal static class LinkEnds
     /// <summary>The pairs of columns that share a value, as the ends of most networks do.</summary>
     private static (int From, int To)[] ByCells(int[] columns, IEnumerable<string[]> rows)
     {
-        HashSet<string>[] values = [.. columns.Select(k => rows.Select(row => row[k]).Where(cell => cell != "").ToHashSet())];
+        HashSet<string>[] values = [.. columns.Select(k => ValuesOf(k, rows))];
         return
         [
             .. from second in Enumerable.Range(0, columns.Length)

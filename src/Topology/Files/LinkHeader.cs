@@ -28,6 +28,12 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
             draft.Notes.Add($"the column {names[bare]} is read as round trips; set 'weight' to confirm or change that");
         if (NoteOnEdition(file, draft.Line, names, earlier, header) is { } note)
             draft.Notes.Add(note);
+        if (header is null)
+            return null;
+        IEnumerable<string[]> rows = EdgeList.CellsBelow(file, draft.Line).Where(row => row.Length == names.Length);
+        if (LinkEnds.RequireSameNodes(file, draft.Line, names, header, rows) is { } warning)
+            draft.Notes.Add(warning);
+        draft.Unread = UnreadNumbers.InTable(file, names, header, rows);
         return header;
     }
 

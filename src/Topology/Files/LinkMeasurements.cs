@@ -20,6 +20,9 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
     /// <summary>Whether the file has measured links in both directions.</summary>
     public bool HasDirections { get; private set; }
 
+    /// <summary>Whether the rows between two nodes are <see cref="RepeatedPings"/>, and no parallel links.</summary>
+    public bool HasMedians { get; private set; }
+
     /// <summary>The number that a cell stands for: infinite for no answer, NaN for no measurement; null for any other text.</summary>
     public static double? ValueOf(string cell) =>
         GraphText.Number(cell) is var number && !double.IsNaN(number)
@@ -54,6 +57,7 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
             _down.UnionWith([.. forth, .. back]);
         HasDirections = measured.Length > 0 && pairs.Length > 0 && (draft.IsDirected || AreMost(pairs.Length));
         NoteFailures();
+        HasMedians = RepeatedPings.Settle(draft, Counting(), HasDirections, note);
         if (!HasDirections)
         {
             NoteParallels(pairs, measured);
@@ -67,7 +71,7 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
             Array.ForEach(unused, link => draft.Numbers.Add(link, weight, 1));
         if (reading.Follows(Editions.BlankCells))
         {
-            _blanks = new(draft, [.. Enumerable.Range(0, draft.Links.Count).Where(link => !IsDown(link) && !IsLoop(link))], note);
+            _blanks = new(draft, [.. Counting()], note);
             _blanks.Fill();
         }
         if (Of(LinkWeight.Bandwidth) is { } speeds && Array.FindIndex(speeds, double.IsNaN) is >= 0 and var lacking)
@@ -110,11 +114,14 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
             select pair.Forth[0];
         foreach (int link in draft.IsDirected || AreMost(pairs.Length) ? unlike.Take(1) : [])
             note($"the two directions of {draft.NameOf(link)} differ{Editions.BothDirections.Warning(reading.Edition)}");
+        RepeatedPings.Settle(draft, Counting(), hasDirections: true, note);
     }
 
     private double[]? Of(LinkWeight weight) => draft.Numbers.Of(weight, draft.Links.Count);
 
-    private bool IsLoop(int link) => draft.Links[link].From == draft.Links[link].To;
+    private bool IsLoop(int link) => draft.IsLoop(link);
+
+    private IEnumerable<int> Counting() => Enumerable.Range(0, draft.Links.Count).Where(link => !IsDown(link) && !IsLoop(link));
 
     private int[] Working(int[] links) => Array.FindAll(links, link => !IsDown(link));
 

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Tables;
 
@@ -46,7 +45,7 @@ internal static class LinkTable
                 new() { HasComma = false, Comments = comments }
             );
         }
-        catch (InputException)
+        catch (InputException mistake) when (!DecimalMarks.IsDoubt(mistake))
         {
             // The file's own format reports an empty file or an open quote in its own words.
             return null;
@@ -80,7 +79,7 @@ internal static class LinkTable
             lines.RemoveAt(lines.Count - 1);
         }
         bool isKnown = NamesEnds(file, first) || PlaceTable.IsHeader(first);
-        bool hasOddLines = lines.Exists(line => IsOdd(line.Text, separator));
+        bool hasOddLines = lines.Exists(line => IsOdd(line.Text, separator) || DecimalMarks.MayMislead(file.Reading, line.Text, separator));
         bool isPlain =
             !table.Notes.Any() && !hasOddLines && separator != '|' && !file.Start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase);
         // Between blanks, a line of words may be a link with a mistake, unless a header or numbered nodes say otherwise.
@@ -97,7 +96,7 @@ internal static class LinkTable
         bool isNamed = file.Reading.GoesByNames && LinkHeader.IsNamed(rows[0], file.Reading);
         if (hasHeader && !isKnown && !isNamed && AreNumberedLinks(rows))
             (rows[0][0], rows[0][1]) = ("source", "target");
-        UseDecimalPoints(rows, separator, notes);
+        DecimalMarks.UsePoints(file, rows, separator, hasNames: isKnown || isNamed, notes);
         return file.WithLines([.. lines.Select((line, k) => (line.Number, CsvLines.Join(rows[k], '\t')))], notes);
     }
 
@@ -124,23 +123,5 @@ internal static class LinkTable
     {
         int[] filled = [.. Enumerable.Range(0, rows[0].Length).Where(k => rows.Any(row => row[k] != ""))];
         return filled.Length == rows[0].Length ? rows : [.. rows.Select(row => filled.Select(k => row[k]).ToArray())];
-    }
-
-    /// <summary>Only columns with commas are rewritten: a point elsewhere may be part of a node's name.</summary>
-    private static void UseDecimalPoints(string[][] rows, char separator, List<string> notes)
-    {
-        int[] columns =
-        [
-            .. Enumerable.Range(0, rows[0].Length).Where(k => rows.Any(row => row[k].Contains(',') && TableShape.IsNumber(row[k]))),
-        ];
-        string[] numbers = [.. rows.SelectMany(row => columns.Select(k => CsvLines.Quote(row[k])))];
-        bool hasComma = CsvDialect.Of(numbers, null, [], out string? doubt, separator).HasComma;
-        if (doubt is not null)
-            notes.Add(doubt.Split(';')[0]);
-        foreach (string[] row in rows)
-        {
-            foreach (int k in columns)
-                row[k] = TextNumbers.TryRead(row[k], hasComma, out double number) ? number.ToString(CultureInfo.InvariantCulture) : row[k];
-        }
     }
 }

@@ -26,6 +26,15 @@ internal sealed class LostPings(GraphDraft draft, string[] names, LinkHeader hea
         }
     }
 
+    /// <summary>Whether a column tells how many pings were answered.</summary>
+    public static bool Reads(string name) => LinkColumn.WordsOf(name).Any(word => IsLoss(word) || IsReceipt(word) || IsStatus(word));
+
+    private static bool IsLoss(string word) => word is "loss" or "lost";
+
+    private static bool IsReceipt(string word) => word is "received" or "receive" or "recv" or "rcvd";
+
+    private static bool IsStatus(string word) => word is "status" or "result" or "success" or "succeeded";
+
     private static bool IsNoTime(string cell) => LinkMeasurements.ValueOf(cell) is double.NaN || NumberIn(cell) == 0;
 
     /// <summary>The number before a unit or a percent sign.</summary>
@@ -35,9 +44,9 @@ internal sealed class LostPings(GraphDraft draft, string[] names, LinkHeader hea
     {
         string[] words = LinkColumn.WordsOf(name);
         bool isPercent = $"{name}{cell}".Contains('%') || words.Any(word => word is "pct" or "percent" or "percentage");
-        return words.Any(word => word is "loss" or "lost") ? NumberIn(cell) == 100 || (NumberIn(cell) == 1 && !isPercent)
-            : words.Any(word => word is "received" or "receive" or "recv" or "rcvd") ? NumberIn(cell) == 0
-            : words.Any(word => word is "status" or "result" or "success" or "succeeded")
+        return words.Any(IsLoss) ? NumberIn(cell) == 100 || (NumberIn(cell) == 1 && !isPercent)
+            : words.Any(IsReceipt) ? NumberIn(cell) == 0
+            : words.Any(IsStatus)
                 && (cell.ToLowerInvariant() is "false" or "timedout" || LinkMeasurements.ValueOf(cell) is double.PositiveInfinity);
     }
 

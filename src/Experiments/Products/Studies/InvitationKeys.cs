@@ -55,7 +55,7 @@ internal static class InvitationKeys
         problem.domain: kind ball at-least at-most box ellipsoid radius simplex
         problem.features: gates
         problem.perturbation: kind radius norm steps step-size train
-        graph: every draws link-failure parallel part weight sheet encoding ends columns
+        graph: every draws link-failure parallel part weight sheet encoding ends columns decimal
         edge-rates: total objective gap local-steps
         clients: count distribution sigma lost-updates weights reweighting
         clients.reweighting: kind tau first-tau cooldown
@@ -68,7 +68,7 @@ internal static class InvitationKeys
         nodes: speed speed-correction gradient-times sigma downtime attack overlap timed-gradients
         nodes.downtime: fraction mean-duration
         nodes.attack: kind value nodes factor
-        links: latency gradient-ms bandwidth timing ends columns
+        links: latency gradient-ms bandwidth timing ends columns decimal
         stop: error time rounds
         record: every at events state formats pictures optimum measures average-from predictions one-process curvature
         record.curvature: name damping absolute

@@ -13,8 +13,8 @@ public static class DesignSweep
     /// <summary>Writes the sweep to <paramref name="path"/>, and what it needs to a folder named after it.</summary>
     public static void Write(string path, LinkDesign design, Candidates candidates) => Write(path, design, candidates, gradient: 1);
 
-    /// <summary>The same for a gradient of so many milliseconds.</summary>
-    internal static void Write(string path, LinkDesign design, Candidates candidates, double gradient)
+    /// <summary>The same for a gradient of so many milliseconds. Each file of links begins with <paramref name="mark"/>.</summary>
+    internal static void Write(string path, LinkDesign design, Candidates candidates, double gradient, string mark = "")
     {
         string folder = $"{Path.GetFileNameWithoutExtension(path)}-inputs", above = Path.GetDirectoryName(Path.GetFullPath(path))!;
         StringBuilder text = new($$"""
@@ -32,7 +32,7 @@ public static class DesignSweep
         foreach (Rival one in design.Rivals.Prepend(Rival.Of(design.Plan)))
         {
             string file = $"{one.Name.Replace(' ', '-')}.edges";
-            AtomicFile.Write(Path.Combine(above, folder, file), DesignFiles.Links(one.Rated, candidates, gradient, isNamed: false));
+            AtomicFile.Write(Path.Combine(above, folder, file), mark + DesignFiles.Links(one.Rated, candidates, gradient, isNamed: false));
             text.Append(CultureInfo.InvariantCulture, $"    {one.Name}: {{ graph: {{ spec: {Quoted(file)}, weight: rate }} }}\n");
         }
         AtomicFile.Write(Path.Combine(above, folder, "rows.csv"), Rows(RowsEach * candidates.Nodes));

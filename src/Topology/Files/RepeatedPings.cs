@@ -1,0 +1,65 @@
+using Gossip.Core;
+
+namespace Gossip.Topology.Files;
+
+/// <summary>
+/// Gives the rows of a table that measure the same link again their median. The fastest ping would hide a route that is mostly
+/// congested. Rows with rates or prices are parallel links instead, and so are those of a user who sets <c>parallel</c>.
+/// </summary>
+internal static class RepeatedPings
+{
+    private static readonly LinkWeight[] s_measured = [LinkWeight.Time, LinkWeight.Latency, LinkWeight.Bandwidth];
+
+    /// <summary>Replaces the numbers of repeated rows, or warns an earlier edition that keeps the best of them.</summary>
+    /// <param name="draft">The network.</param>
+    /// <param name="working">Its links that are not down.</param>
+    /// <param name="hasDirections">Whether the two directions of a link are measured apart.</param>
+    /// <param name="note">Tells the user.</param>
+    /// <returns>Whether the rows between two nodes count as one measurement.</returns>
+    public static bool Settle(GraphDraft draft, IEnumerable<int> working, bool hasDirections, Action<string> note)
+    {
+        bool hasPings = Has(LinkWeight.Time) || Has(LinkWeight.Latency);
+        if (!draft.IsTable || !hasPings || draft.Reading.Parallel is not null || Has(LinkWeight.Rate) || Has(LinkWeight.Price))
+            return false;
+        EditionRule rule = Editions.RepeatedPings;
+        bool holds = draft.Follows(rule);
+        int[][] repeats = [.. working.GroupBy(WayOf).Select(same => same.ToArray()).Where(same => same.Length > 1)];
+        int? unlike = null;
+        foreach (LinkWeight weight in s_measured.Where(Has))
+        {
+            double[] numbers = draft.Numbers.Of(weight, draft.Links.Count)!;
+            // An unknown text must stay, since it is refused later.
+            HashSet<int> texts =
+            [
+                .. draft.Numbers.Odd(weight).Where(cell => LinkMeasurements.ValueOf(cell.Text) is null).Select(cell => cell.Link),
+            ];
+            foreach (int[] same in repeats)
+            {
+                double[] sorted = [.. same.Select(link => numbers[link]).Where(double.IsFinite).Order()];
+                if (sorted.Length == 0)
+                    continue;
+                double median = (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
+                if (median != (weight == LinkWeight.Bandwidth ? sorted[^1] : sorted[0]))
+                    unlike ??= same[0];
+                foreach (int link in same.Where(link => holds && !texts.Contains(link)))
+                    draft.Numbers.Add(link, weight, median);
+            }
+        }
+        int? edition = draft.Reading.Edition;
+        if (holds && repeats is [var first, ..])
+        {
+            string contrast = unlike is null ? "" : rule.Contrast(edition);
+            note($"repeated measurements, as of {draft.NameOf(unlike ?? first[0])}, count by their median{contrast}");
+        }
+        else if (unlike is { } link)
+            note($"the link {draft.NameOf(link)} has repeated measurements{rule.Warning(edition)}");
+        return holds;
+
+        bool Has(LinkWeight weight) => draft.Numbers.Of(weight, draft.Links.Count) is not null;
+
+        (int, int) WayOf(int link) =>
+            draft.Links[link] is var (from, to) && (hasDirections || from < to)
+                ? (from, to)
+                : (draft.Links[link].To, draft.Links[link].From);
+    }
+}

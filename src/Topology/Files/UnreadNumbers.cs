@@ -1,0 +1,184 @@
+using System.Text.Json;
+using Gossip.Core;
+
+namespace Gossip.Topology.Files;
+
+/// <summary>Where the user says how a file of links is read.</summary>
+internal enum ReadingKeys
+{
+    /// <summary>The options of a command, such as <c>--columns</c>.</summary>
+    Options,
+
+    /// <summary>The section <c>graph</c> of an experiment.</summary>
+    Graph,
+
+    /// <summary>The section <c>links</c>, which has no <c>weight</c>: an unknown name has round trips there.</summary>
+    Links,
+}
+
+/// <summary>Numbers at a file's links that are not used, and may be measurements. They leave the graph right, but not its times.</summary>
+/// <param name="Source">The file.</param>
+/// <param name="Found">What the numbers are, in words.</param>
+/// <param name="Choices">The keys that would settle them.</param>
+/// <param name="Edition">The edition by which the file is read.</param>
+internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.Choice[] Choices, int? Edition)
+{
+    /// <summary>Every Unix time since 1974 has more seconds.</summary>
+    private const double LeastStamp = 1e8;
+
+    private static readonly Choice s_ignoring = new([], LinkWeight.Ignore, "ignores all numbers");
+
+    /// <summary>Whether they have no name, so that only <c>weight</c> can tell what they are.</summary>
+    public bool AreUnnamed { get; private init; }
+
+    /// <summary>Whether they end a command that needs times. Earlier editions go on, with the <see cref="Warning"/>.</summary>
+    public bool AreRefused => Editions.UnreadNumbers.HoldsIn(Edition);
+
+    public string Warning => $"{Path.GetFileName(Source)} has {Found}{Editions.UnreadNumbers.Warning(Edition)}";
+
+    /// <summary>The columns of numbers that a header does not explain; null for none, and where the user has chosen the columns.</summary>
+    public static UnreadNumbers? InTable(GraphText file, string[] names, LinkHeader header, IEnumerable<string[]> rows)
+    {
+        if (file.Reading is { Columns: not null } or { Weight: LinkWeight.Ignore })
+            return null;
+        int[] used = [.. Enumerable.Range(0, names.Length).Where(k => header.Columns[k] is { Weight: not LinkWeight.Ignore })];
+        HashSet<LinkWeight> known = [.. used.Select(k => KindOf(header.Columns[k]!.Value.Weight))];
+        Column[] unread =
+        [
+            .. from k in Enumerable.Range(0, names.Length)
+            where k != header.From && k != header.To && names[k] != "" && LinkColumn.OfTable(names[k], file.Reading) is null
+            let column = Column.Of(names[k], rows.Select(row => row[k]))
+            where column is not null && !column.IsBookkeeping(known.Contains(LinkWeight.Time))
+            select column,
+        ];
+        if (unread.Length == 0)
+            return null;
+        string[] kept = [.. used.Select(k => names[k])];
+        Choice leaving = kept.Length == 0 ? s_ignoring : new(kept, null, $"leaves {(unread.Length == 1 ? "it" : "them")} out");
+        string found = $"numbers of unknown meaning in {WordList.Of([.. unread.Select(column => column.Name)])}";
+        return new(file.Name, found, [.. Reading(unread, kept, known), leaving], file.Reading.Edition);
+    }
+
+    /// <summary>Numbers without a name, or too few round trips, in a file that gives no other times; else null.</summary>
+    public static UnreadNumbers? InLinks(GraphDraft draft, GraphFile read)
+    {
+        if (read.Weight is not null || (read.Times ?? read.Latencies ?? read.Lengths) is not null || !read.Graph.Places.IsEmpty)
+            return null;
+        if (HasNumbers(LinkWeight.Time))
+            return new(draft.Name, "round trips for at most half of the links", [s_ignoring], draft.Reading.Edition);
+        Choice[] choices =
+        [
+            new([], LinkWeight.Time, "reads them as round trips in ms"),
+            new([], LinkWeight.Latency, "as one way"),
+            s_ignoring,
+        ];
+        return HasNumbers(LinkWeight.Ignore)
+            ? new(draft.Name, "numbers of unknown meaning at the links", choices, draft.Reading.Edition) { AreUnnamed = true }
+            : null;
+
+        bool HasNumbers(LinkWeight weight) =>
+            draft.Numbers.Of(weight, draft.Links.Count)?.Where((_, link) => !draft.IsLoop(link)).Any(number => number > 0) == true;
+    }
+
+    /// <summary>The mistake of a command that needs times, with the keys of each choice.</summary>
+    public InputException Refusal(ReadingKeys keys)
+    {
+        string[] cures =
+        [
+            .. Choices
+                .Where(choice => keys != ReadingKeys.Links || choice.Columns.Length > 0)
+                .Select(choice => $"; {choice.In(keys)} {choice.Effect}"),
+        ];
+        return InputException.At(Source, Found, $"measurements with names such as rtt_ms or bandwidth_mbps{string.Concat(cures)}");
+    }
+
+    /// <summary>A latency and a round trip answer the same question.</summary>
+    private static LinkWeight KindOf(LinkWeight weight) => weight == LinkWeight.Latency ? LinkWeight.Time : weight;
+
+    /// <summary>The choice that adds the likeliest column of each kind of measurement that the table lacks, if there is one.</summary>
+    private static IEnumerable<Choice> Reading(Column[] unread, string[] kept, HashSet<LinkWeight> known)
+    {
+        List<(string Name, LinkWeight Weight)> added =
+        [
+            .. from column in unread
+            where column.Hint is { } hint && !known.Contains(KindOf(hint))
+            group column by KindOf(column.Hint!.Value) into alike
+            let typical = Typical(alike)
+            select (typical.Name, typical.Hint!.Value),
+        ];
+        bool hasTimes = known.Contains(LinkWeight.Time) || added.Exists(column => KindOf(column.Weight) == LinkWeight.Time);
+        Column? nameless = hasTimes ? null : unread.FirstOrDefault(column => column.Hint is null);
+        if (nameless is not null)
+            added.Add((nameless.Name, LinkWeight.Time));
+        if (added.Count == 0)
+            yield break;
+        string effect = string.Join(" and ", added.Select(column => $"{column.Name} as {WordsFor(column.Weight)}"));
+        yield return new([.. added.Select(column => column.Name), .. kept], nameless is null ? null : LinkWeight.Time, $"reads {effect}");
+    }
+
+    /// <summary>A name with a known word goes before one with only a unit. Of several percentiles, the middle one counts.</summary>
+    private static Column Typical(IEnumerable<Column> alike)
+    {
+        IEnumerable<Column> clearest = alike.GroupBy(column => LinkColumn.HintOfWords(column.Name) is null).MinBy(same => same.Key)!;
+        Column[] ascending = [.. clearest.OrderBy(column => column.Mean)];
+        return Array.Find(ascending, column => column.Name.Contains("50", StringComparison.Ordinal))
+            ?? ascending[(ascending.Length - 1) / 2];
+    }
+
+    private static string WordsFor(LinkWeight weight) =>
+        weight switch
+        {
+            LinkWeight.Time => "round trips",
+            LinkWeight.Latency => "one way",
+            LinkWeight.Bandwidth => "bandwidths",
+            _ => "lengths",
+        };
+
+    /// <summary>Values of the keys <c>columns</c> and <c>weight</c>, and what they do.</summary>
+    internal sealed record Choice(string[] Columns, LinkWeight? Weight, string Effect)
+    {
+        /// <summary>The keys as the user would write them.</summary>
+        public string In(ReadingKeys keys)
+        {
+            string section = keys == ReadingKeys.Graph ? "graph" : "links";
+            string? weight = keys == ReadingKeys.Links ? null : Weight?.ToString().ToLowerInvariant();
+            bool areOptions = keys == ReadingKeys.Options;
+            List<string> words = [];
+            if (Columns.Length > 0 && areOptions)
+                words.Add($"--columns {ShellWord.Of(string.Join(',', Columns))}");
+            else if (Columns.Length > 0)
+                words.Add($"{section}.columns: [{string.Join(", ", Columns.Select(InYaml))}]");
+            if (weight is not null)
+                words.Add(areOptions ? $"--weight {weight}" : $"{section}.weight: {weight}");
+            return string.Join(areOptions ? " " : " with ", words);
+        }
+
+        private static string InYaml(string name) =>
+            name.All(letter => char.IsLetterOrDigit(letter) || letter == '_') ? name : JsonSerializer.Serialize(name);
+    }
+
+    /// <summary>A column of numbers whose name has no known meaning.</summary>
+    private sealed record Column(string Name, double Mean)
+    {
+        public LinkWeight? Hint { get; } = LinkColumn.HintOf(Name);
+
+        /// <summary>Null unless most of the filled cells are numbers.</summary>
+        public static Column? Of(string name, IEnumerable<string> cells)
+        {
+            double[] values = [.. cells.Select(ValueOf).OfType<double>()];
+            double[] numbers = Array.FindAll(values, double.IsFinite);
+            return 2 * numbers.Length > values.Length ? new(name, numbers.Average()) : null;
+        }
+
+        /// <summary>Whether it counts packets, or has ports or dates. A name such as p50_time may be the table's only round trip.</summary>
+        public bool IsBookkeeping(bool hasTimes) =>
+            (LinkEnds.IsOther(Name) || LostPings.Reads(Name))
+            && (Hint is null || (Hint == LinkWeight.Time && (hasTimes || Mean >= LeastStamp)));
+
+        /// <summary>NaN for a text, and null for the sign of a missing or failed measurement.</summary>
+        private static double? ValueOf(string cell) =>
+            (LinkMeasurements.ValueOf(cell) ?? CellUnits.ValueOf(cell, null)) is not { } value ? double.NaN
+            : double.IsFinite(value) ? value
+            : null;
+    }
+}
