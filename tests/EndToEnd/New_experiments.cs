@@ -8,6 +8,9 @@ public sealed class New_experiments : IDisposable
 {
     private readonly Shell _shell = new();
 
+    /// <summary>A table whose target thins out from 0 to 5.</summary>
+    private static string Counts => "a,y\n" + string.Concat(Enumerable.Range(1, 200).Select(k => $"{k * 7 % 50}.5,{int.TrailingZeroCount(k | 32)}\n"));
+
     public void Dispose() => _shell.Dispose();
 
     [FullTheory]
@@ -49,6 +52,36 @@ public sealed class New_experiments : IDisposable
         Finished run = _shell.Inside("run", "all.yaml");
         run.Code.ShouldBe(2);
         run.Error.ShouldContain(refusal);
+    }
+
+    [Fact]
+    public void End_with_a_command_for_each_reading_of_whole_numbers()
+    {
+        _shell.Write("rows.csv", Counts);
+
+        Finished asked = _shell.Inside("new", "rows.csv", "--network", "path:2");
+
+        asked.Code.ShouldBe(2);
+        string[] commands = [.. asked.Error.Trim().Split("; ").Skip(1).Select(choice => choice.Split(": gossip ")[1])];
+        commands.Select(command => command.Split('=')[1]).ShouldBe(["softmax", "least-squares", "poisson"]);
+        foreach (string command in commands)
+        {
+            _shell.Inside(command.Split(' ')).Code.ShouldBe(0, command);
+            _shell.Read("rows.yaml").ShouldContain($"loss: {command.Split('=')[1]}");
+            File.Delete(_shell["rows.yaml"]);
+        }
+    }
+
+    [FullFact]
+    public void Ask_on_a_terminal_what_whole_numbers_are()
+    {
+        _shell.Write("rows.csv", Counts);
+        string line = $"echo counts | {Python.With("pty")} -c 'import pty, sys; pty.spawn(sys.argv[1:])' \"$@\"";
+
+        using System.Diagnostics.Process process = _shell.StartIn(line, "new", "rows.csv", "--target", "y", "--network", "path:2", "--time", "9");
+
+        Shell.Wait(process).Out.ShouldContain("classes or amounts or counts?");
+        _shell.Read("rows.yaml").ShouldContain("loss: poisson");
     }
 
     [Fact]

@@ -29,6 +29,9 @@ public sealed partial class One_table_gives_one_model : IDisposable
 
     private readonly Bench _bench = new("");
 
+    /// <summary>Three numbers of which the last is rare might be counts, so the user says that they are classes.</summary>
+    private string[] _answers = [];
+
     /// <summary>The methods of the program, with those of its papers. The network of <c>peers</c> has a test of its own.</summary>
     private static IEnumerable<string> Offered =>
         Catalogue
@@ -335,6 +338,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     private DrawnTable Draw(int seed, int classes)
     {
         DrawnTable table = new(seed, classes);
+        _answers = classes > 2 ? ["problem.loss=softmax"] : [];
         Dice dice = new(-seed);
         double unit = dice.Scale(1e-3, 1e3);
         (classes == 0 ? table.InUnits(unit, unit * dice.Scale(1e2, 1e5)) : table).Write(_bench);
@@ -346,7 +350,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         string data = FirstMethod.Find(method) is LearnerOptions ? "rows.csv" : "sites";
         int time = s_costly.Contains(method) ? 15 : 1000;
-        FirstExperiment first = new(data, "y", FirstMethod.UsualNetwork(method, 4), time) { Method = method };
+        FirstExperiment first = new(data, "y", FirstMethod.UsualNetwork(method, 4), time) { Method = method, Changes = _answers };
         return Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"], changes);
     }
 

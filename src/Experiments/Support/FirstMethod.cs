@@ -88,6 +88,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>Lines with which the data can be read.</summary>
     public static FirstMethod Draft(string network, double time) => HasServer(network) ? WithServer(1, time) : WithClocks(1, "", time);
 
+    /// <summary>The same for keys that only fits have.</summary>
+    public static FirstMethod DraftOfFit(double time) => WithSums(1, "newton", "", time);
+
     public static FirstMethod For(Experiment draft, PreparedTables tables, string network, double time, MethodOptions? asked = null)
     {
         long rows = tables.Nodes.Sum(table => (long)table.Rows);

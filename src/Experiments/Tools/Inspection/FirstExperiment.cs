@@ -1,11 +1,10 @@
-using System.Globalization;
-using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Methods.Peers;
 using Gossip.Objectives;
@@ -22,52 +21,78 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// <summary>What a network with a server begins with.</summary>
     public const string Server = FirstMethod.Server;
 
-    /// <summary>Whole numbers are classes up to so many different ones; beyond that they are amounts.</summary>
-    private const int MostNumberedClasses = 10;
-
     private static readonly JsonSerializerOptions s_plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>The name of a method of any family; null for the one that suits the data and the network.</summary>
     public string? Method { get; init; }
 
+    /// <summary>Keys that the file gets, as for <c>--set</c>: <c>problem.loss=softmax</c>. They also decide how the data are read.</summary>
+    public IReadOnlyList<string> Changes { get; init; } = [];
+
+    private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
+
     /// <summary>The file, which is read and checked as a run does. Its folder is that of <paramref name="path"/>, where it will be written.</summary>
+    /// <exception cref="InputException">The data are wrong, or they allow two readings. The message then has the <see cref="Changes"/> for each.</exception>
     public string Text(string path, ReadOptions reading)
     {
-        DataSource source = DataSource.Find(UserPath.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, Data));
-        ColumnOptions options = new() { Target = Target is null ? null : new(Target), Missing = MissingValues.Mean };
-        FileFacts facts = FileFacts.Of(source, options, reading);
-        string[] unfit = [.. facts.Columns.Where(column => column is { Role: "feature", IsUsable: false }).Select(column => column.Name)];
-        if (unfit.Length == facts.Columns.Count(column => column.Role == "feature")) unfit = [];
-        FileColumn target = facts.Columns.First(column => column.Role == "target");
-        string[] classes = [.. ClassesOf(target)];
-        // the method and l2 follow from the prepared rows, which do not depend on them
-        FirstExperiment onNetwork = Network == "" ? this with { Network = FirstMethod.UsualNetwork(null, source.PerNode ? source.Files.Count : 2) } : this;
-        Experiment draft = Experiment.Parse(onNetwork.Lines(path, source, facts, target, unfit, classes, FirstMethod.Draft(Network, Time)), path);
-        MethodOptions? asked = FirstMethod.Find(Method);
-        string text = Lines(path, source, facts, target, unfit, classes, FirstMethod.For(draft, DataInspection.Read(draft, reading), Network, Time, asked), asked);
-        if (asked is not null) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
-        return text;
+        FirstProblem problem = Describe(path, reading);
+        return problem.Question is { Evident: null } open ? throw open.Refusal(Data, change => change) : Write(problem, path, reading).Text;
     }
 
-    private string Lines(string path, DataSource source, FileFacts facts, FileColumn target, string[] unfit, string[] classes, FirstMethod method, MethodOptions? asked = null)
+    /// <summary>Reads the rows of all sites.</summary>
+    internal FirstProblem Describe(string path, ReadOptions reading) => new(Data, Target, path, Parsed, reading);
+
+    /// <summary>The file for a problem whose question, if it has one, takes the evident answer; and what was decided, a sentence each.</summary>
+    internal (string Text, string[] Decisions) Write(FirstProblem problem, string path, ReadOptions reading)
     {
-        string loss = asked is PeerMethod ? "torch" : classes.Length > 2 ? "softmax" : classes.Length == 2 ? "logistic" : "least-squares";
+        // the lines have these already
+        Change[] changes = [.. Parsed.Where(change => !FirstProblem.IsOfLoss(change) && change.Key != "problem.drop")];
+        Experiment draft = Draft(problem, path, [.. changes.Where(change => FirstProblem.IsOfRows(change) || change.IsWithin("graph") || change.IsWithin("clients.count"))]);
+        MethodOptions? asked = FirstMethod.Find(Method);
+        string loss = asked is PeerMethod ? "torch" : problem.Loss;
+        List<(string, string)> lines = Lines(path, problem, loss, FirstMethod.For(draft, DataInspection.Read(draft, reading), Network, Time, asked), asked);
+        string text = $"# Run it with: gossip run {path}\n{CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes))}";
+        if (asked is not null || Changes.Count > 0) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
+        return (text, [.. problem.Decisions(loss)]);
+    }
+
+    /// <summary>An experiment with which the rows can be prepared. The method and l2 follow from these rows, which do not depend on them.</summary>
+    private Experiment Draft(FirstProblem problem, string path, Change[] changes)
+    {
+        FirstExperiment onNetwork = Network == "" ? this with { Network = FirstMethod.UsualNetwork(null, problem.Source.PerNode ? problem.Source.Files.Count : 2) } : this;
+        try
+        {
+            return With(FirstMethod.Draft(Network, Time));
+        }
+        catch (InputException) when (Changes.Count > 0 && !Network.StartsWith(Server, StringComparison.Ordinal))
+        {
+            // only fits have some losses and keys
+            return With(FirstMethod.DraftOfFit(Time));
+        }
+
+        Experiment With(FirstMethod method) => Experiment.Parse(CommentedLines.Text(onNetwork.Lines(path, problem, problem.Loss, method)), path, changes);
+    }
+
+    private List<(string, string)> Lines(string path, FirstProblem problem, string loss, FirstMethod method, MethodOptions? asked = null)
+    {
+        DataSource source = problem.Source;
         bool isStream = method.Passes is not null;
-        bool hasGaps = facts.Columns.Any(column => column is { Role: "feature" or "target", Gaps: > 0 } && !unfit.Contains(column.Name));
-        IEnumerable<string> flaws = facts.Columns.Where(column => unfit.Contains(column.Name)).Select(column => $"{Quoted(column.Name)} {column.Flaw}");
-        List<(string Line, string Why)> lines =
+        string[] unfit = problem.Dropped;
+        string targets = problem.TargetNames is [var only] ? Quoted(only) : $"[{string.Join(", ", problem.TargetNames.Select(Quoted))}]";
+        IEnumerable<string> flaws = problem.Flaws.Select(each => $"{Quoted(each.Column)} {each.Flaw}");
+        return
         [
             ($"name: {Quoted(Path.GetFileNameWithoutExtension(path))}", "results go to runs/<name>"),
             ($"reading: {ReadingRules.Current}", "later releases will read the data by the same rules"),
             ("problem:", ""),
-            isStream ? ($"  stream: {{ file: {Quoted(Data)}, loss: {loss}, order: random, passes: {method.Passes} }}", "one row in each round") : ($"  data: {Quoted(Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
-            .. Target is null && target.Name == "labels" ? [] : ((string, string)[])[($"  target: {Quoted(target.Name)}", classes.Length > 0 ? $"classes: {WordList.Of(classes, 5)}" : target.Values)],
-            .. isStream ? [] : ((string, string)[])[($"  loss: {loss}", "'gossip list losses' shows the others"), method.L2],
-            DataFile.IsSparse(source.Files[0]) ? ("  # standardise: true", "would give every feature deviation 1, also the rarest") : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
+            isStream ? ($"  stream: {{ file: {Quoted(Data)}, loss: {Quoted(loss)}, order: random, passes: {method.Passes} }}", "one row in each round") : ($"  data: {Quoted(Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
+            .. problem.TargetNames.Count == 0 ? [] : ((string, string)[])[($"  target: {targets}", problem.TargetValues)],
+            .. isStream ? [] : ((string, string)[])[($"  loss: {Quoted(loss)}", "'gossip list losses' shows the others"), method.L2],
+            source.Files.Any(DataFile.IsSparse) ? ("  # standardise: true", "would give every feature deviation 1, also the rarest") : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
             .. asked is PeerMethod ? [] : ((string, string)[])[("  bias: true", "adds an intercept")],
             .. method.OfProblem,
             .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", string.Join("; ", flaws))],
-            .. !hasGaps ? [] : ((string, string)[])[method.IsForInference ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps") : ("  missing: mean", "fills gaps; or median, indicator, drop")],
+            .. !problem.HasGaps ? [] : ((string, string)[])[method.IsForInference ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps") : ("  missing: mean", "fills gaps; or median, indicator, drop")],
             .. source.PerNode || isStream ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
             .. isStream ? [] : ((string, string)[])[(method.IsForInference ? "  # test: 0.2" : "  test: 0.2", "share of rows held out to test the model")],
@@ -77,17 +102,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                 : ($"graph: {Quoted(Network)}", method.OfGraph)],
             .. method.OfRun,
         ];
-        int width = lines.Where(line => line.Line.Length <= 40).Max(line => line.Line.Length) + 2;
-        StringBuilder text = new($"# Run it with: gossip run {path}\n");
-        foreach ((string line, string why) in lines) text.Append(why == "" ? line : $"{line.PadRight(width - 2)}  # {why}").Append('\n');
-        return text.ToString();
     }
 
-    /// <summary>What the target's labels are called; nothing where they are amounts.</summary>
-    private static IEnumerable<string> ClassesOf(FileColumn target) =>
-        target.Labels is { } labels && (target.Kind == "text" || labels.Count is > 1 and <= MostNumberedClasses && labels.All(label => int.TryParse(label, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _))) ? labels : [];
-
     /// <summary>A word as YAML takes it: with quotes where it could be something else.</summary>
-    private static string Quoted(string word) => word.Length > 0 && char.IsLetter(word[0]) && word.All(c => char.IsLetterOrDigit(c) || c is '_' or '-' or '.' or '/' or ':') && !word.EndsWith(':') && word is not ("true" or "false" or "null" or "yes" or "no" or "on" or "off")
+    internal static string Quoted(string word) => word.Length > 0 && char.IsLetter(word[0]) && word.All(c => char.IsLetterOrDigit(c) || c is '_' or '-' or '.' or '/' or ':') && !word.EndsWith(':') && word is not ("true" or "false" or "null" or "yes" or "no" or "on" or "off")
         ? word : JsonSerializer.Serialize(word, s_plain);
 }

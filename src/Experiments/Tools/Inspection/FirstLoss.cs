@@ -1,0 +1,87 @@
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Objectives;
+
+namespace Gossip.Experiments.Inspection;
+
+/// <summary>Two or more readings of the data, of which only the user knows the right one.</summary>
+/// <param name="Found">What the data have, in words.</param>
+/// <param name="Answers">The readings.</param>
+/// <param name="Evident">The one that clear evidence speaks for; null for none.</param>
+internal sealed record DataQuestion(string Found, DataQuestion.Answer[] Answers, DataQuestion.Answer? Evident = null)
+{
+    /// <summary>The mistake of a caller who cannot be asked. <paramref name="spelt"/> says how that caller gives a change.</summary>
+    public InputException Refusal(string data, Func<string, string> spelt) =>
+        InputException.At(data, Found, $"a choice{string.Concat(Answers.Select(each => $"; for {each.Meaning}: {spelt(each.Change)}"))}");
+
+    /// <summary>One reading, and the change that chooses it, as for <c>--set</c>.</summary>
+    internal sealed record Answer(string Meaning, string Change);
+}
+
+/// <summary>The loss that a target suggests, in the rows of all sites together.</summary>
+/// <param name="Loss">The loss, or the likeliest one where a question is open.</param>
+/// <param name="Values">What the target has, in words.</param>
+/// <param name="Question">What only the user knows; null where the target allows one reading.</param>
+internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Question = null)
+{
+    private const string OfAmounts = "least-squares";
+    private const string OfClasses = "softmax";
+
+    /// <summary>Without a name that says so, only so many evenly filled numbers are evidently classes.</summary>
+    private const int FewClasses = 10;
+
+    /// <summary>So many whole numbers with holes between them are amounts.</summary>
+    private const int ManyNumbers = 100;
+
+    private static readonly DataQuestion.Answer s_classes = new("classes", $"problem.loss={OfClasses}");
+    private static readonly DataQuestion.Answer s_amounts = new("amounts", $"problem.loss={OfAmounts}");
+    private static readonly DataQuestion.Answer s_counts = new("counts", "problem.loss=poisson");
+
+    /// <summary>The loss of a target. Files that keep their labels apart give it no name of the user's.</summary>
+    public static FirstLoss Of(PooledColumn target, bool isNamed)
+    {
+        if (target.Texts.Length > 0)
+            return OfTexts(target);
+        string range = string.Create(CultureInfo.InvariantCulture, $"from {target.Least:G6} to {target.Most:G6}");
+        if (target.HasFractions || target.CountNumbers() is not { Count: > 1 } counts)
+            return new(OfAmounts, $"numbers {range}");
+        if (counts.Count == 2)
+            return new("logistic", $"the classes {Key.Text(target.Least)} and {Key.Text(target.Most)}");
+        string values = $"{counts.Count} whole numbers {range}";
+        double span = target.Most - target.Least + 1;
+        bool areCodes = span == counts.Count && target.Least is >= -1 and <= 1 && AreFilled(counts, isNamed && NamesClasses(target.Name));
+        bool areAmounts = target.Numbers < 3L * counts.Count || (counts.Count > ManyNumbers && span > 1.25 * counts.Count);
+        if (areAmounts && !areCodes)
+            return new(OfAmounts, values);
+        DataQuestion.Answer[] answers = target.Least < 0 ? [s_classes, s_amounts] : [s_classes, s_amounts, s_counts];
+        return new(OfClasses, values, new($"{values} in the target {target.Name}", answers, areCodes ? s_classes : null));
+    }
+
+    private static FirstLoss OfTexts(PooledColumn target)
+    {
+        string[] texts = target.Texts;
+        FirstLoss classes = new(texts.Length == 2 ? "logistic" : OfClasses, $"the classes {WordList.Of(texts, 5)}");
+        DataQuestion.Answer asClasses = new("classes", $"problem.loss={classes.Loss}");
+        if (target.HasOtherMark)
+        {
+            DataQuestion.Answer asNumbers = new("numbers", $"problem.decimal={target.OtherMark}");
+            DataQuestion.Answer[] answers = target.Numbers > 0 ? [asNumbers] : [asNumbers, asClasses];
+            return classes with { Question = new($"texts such as '{texts[0]}' in the target {target.Name}", answers) };
+        }
+        if (target.Numbers > 0 || texts.Length <= FewClasses || target.Rows >= 2L * texts.Length)
+            return classes;
+        string found = $"{texts.Length} different texts such as '{texts[0]}' in the {target.Rows} rows of the target {target.Name}";
+        return classes with { Question = new($"{found}, which may be amounts with a unit, or the wrong column", [asClasses]) };
+    }
+
+    /// <summary>Counts thin out towards their ends, and classes do not. Under a name such as label, classes may be more unequal.</summary>
+    private static bool AreFilled(SortedDictionary<double, long> counts, bool isCalledClasses)
+    {
+        long rarest = counts.Values.Min();
+        double share = rarest / counts.Values.Average();
+        return rarest > 1 && (isCalledClasses ? share >= 0.1 : share >= 0.5 && counts.Count <= FewClasses);
+    }
+
+    private static bool NamesClasses(string name) =>
+        name.Contains("class", StringComparison.OrdinalIgnoreCase) || name.Contains("label", StringComparison.OrdinalIgnoreCase);
+}

@@ -1,0 +1,106 @@
+using System.Text.Json;
+using Gossip.Core;
+using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
+using Gossip.Experiments.Yaml;
+using Gossip.Objectives;
+
+namespace Gossip.Experiments.Inspection;
+
+/// <summary>What the rows of all sites together say of a first experiment: its target, its loss, and the columns to drop.</summary>
+internal sealed class FirstProblem
+{
+    private readonly PooledTable _table;
+    private readonly PooledColumn[] _unfit;
+    private readonly FirstLoss _suggested;
+    private readonly ColumnOptions _options;
+
+    /// <summary>Reads the data.</summary>
+    /// <param name="data">The data, as the experiment file names them.</param>
+    /// <param name="target">The column to predict; null for the usual one.</param>
+    /// <param name="path">The experiment file.</param>
+    /// <param name="changes">The user's keys.</param>
+    /// <param name="reading">How files are read.</param>
+    public FirstProblem(string data, string? target, string path, IReadOnlyList<Change> changes, ReadOptions reading)
+    {
+        string named = target is null ? "" : $", target: {JsonSerializer.Serialize(target)}";
+        string text =
+            $"reading: {ReadingRules.Current}\nmethod: newton\n"
+            + $"problem: {{ data: {JsonSerializer.Serialize(data)}{named}, loss: least-squares, missing: mean }}";
+        Change[] ofRows = [.. changes.Where(change => IsOfRows(change) && !IsOfLoss(change))];
+        Document document = Document.Parse(text, path, ofRows);
+        Experiment keys = ExperimentReader.Bind(document, path);
+        _options = keys.Problem.Table;
+        Source = DataSource.Find(keys.Locate(data), _options);
+        _table = PooledColumn.Of(Source, _options, reading);
+        // Whoever lists the columns, or empties the list of dropped ones, has chosen already.
+        bool keepsAll =
+            _options is { Columns: not null } or { Formula: not null }
+            || (document.IsGiven("problem.drop") && _options.Drop is null or { Names: [] });
+        _unfit = keepsAll ? [] : Array.FindAll(_table.Features, column => column.Flaw is not null);
+        if (_unfit.Length == _table.Features.Length)
+            _unfit = [];
+        _suggested = FirstLoss.Of(Target, isNamed: !_table.HasOwnLabels);
+        string? given = changes.Where(IsOfLoss).Select(change => change.Value.Trim()).LastOrDefault()
+            ?? (document.Has("problem.positive") ? "logistic" : null)
+            ?? (document.Has("problem.classes") ? "softmax" : null)
+            ?? (HasSeveralTargets ? "multi-output-least-squares" : null);
+        Loss = given ?? _suggested.Loss;
+        Question = QuestionOfTargets() ?? (given is null ? _suggested.Question : null);
+        if (given is null && _table.Targets.Length == 1 && Target is { Texts: [], Numbers: > 0 } only && only.Least == only.Most)
+            throw InputException.At(data, $"only {Key.Text(only.Least)} in the target {only.Name}", "a column that varies, in --target");
+    }
+
+    public DataSource Source { get; }
+
+    public string Loss { get; }
+
+    /// <summary>What the data leave open; null for nothing.</summary>
+    public DataQuestion? Question { get; }
+
+    /// <summary>The names of the targets; none where the files keep their labels apart.</summary>
+    public IReadOnlyList<string> TargetNames => _table.HasOwnLabels ? [] : _options.Target?.Names ?? [Target.Name];
+
+    /// <summary>What the target has, in words.</summary>
+    public string TargetValues => HasSeveralTargets ? "several numbers" : _suggested.Values;
+
+    /// <summary>The columns that the user drops, and those that say nothing of new rows.</summary>
+    public string[] Dropped => [.. _options.Drop?.Names ?? [], .. _unfit.Select(column => column.Name)];
+
+    /// <summary>The reasons for the latter.</summary>
+    public IEnumerable<(string Column, string Flaw)> Flaws => _unfit.Select(column => (column.Name, column.Flaw!));
+
+    public bool HasGaps => _table.HasSparseGaps || _table.Features.Except(_unfit).Concat(_table.Targets).Any(column => column.Gaps > 0);
+
+    private PooledColumn Target => _table.Targets[0];
+
+    private bool HasSeveralTargets => _options.Target is { Names.Count: > 1 } || (_table.HasOwnLabels && _table.Targets.Length > 1);
+
+    /// <summary>Whether a change decides how the rows are read and given to the nodes.</summary>
+    public static bool IsOfRows(Change change) =>
+        change.IsWithin(ReadingRules.Key) || change.IsWithin("seed") || (change.IsWithin("problem") && !change.IsWithin("problem.stream"));
+
+    /// <summary>Whether a change names the loss, whose key depends on the method.</summary>
+    public static bool IsOfLoss(Change change) => change.Key is "problem.loss" or "problem.stream.loss";
+
+    /// <summary>What was decided, a sentence each.</summary>
+    public IEnumerable<string> Decisions(string loss) =>
+        [
+            .. _table.Notes,
+            $"the target {WordList.Of([.. _table.Targets.Select(column => column.Name)])} has {TargetValues}, "
+                + $"and gets the loss {loss}; --target and --set problem.loss=NAME choose others",
+            .. _unfit.Select(column => $"the column {column.Name} is dropped, since it {column.Flaw} ({column.Example})"),
+        ];
+
+    /// <summary>Sites may export their columns in any order, so their last ones may differ.</summary>
+    private DataQuestion? QuestionOfTargets()
+    {
+        if (_options.Target is not null || _table.HasOwnLabels || _table.Targets.Length == 1)
+            return null;
+        string[] names = [.. _table.Targets.Select(column => column.Name)];
+        return new(
+            $"files that suggest different targets ({WordList.Of(names)})",
+            [.. names.Select(name => new DataQuestion.Answer(name, $"problem.target={FirstExperiment.Quoted(name)}"))]
+        );
+    }
+}

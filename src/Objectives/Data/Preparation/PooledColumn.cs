@@ -1,0 +1,187 @@
+using System.Collections;
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
+
+namespace Gossip.Objectives;
+
+/// <summary>A column in the rows of all files together. Only <see cref="Example"/> depends on the order of the files.</summary>
+internal sealed class PooledColumn
+{
+    /// <summary>So few rows may count up by chance.</summary>
+    private const int FewRows = 5;
+
+    private readonly Part[] _parts;
+    private readonly ColumnOptions _options;
+
+    private PooledColumn(string name, Part[] parts, ColumnOptions options)
+    {
+        Name = name;
+        _parts = parts;
+        _options = options;
+        Rows = parts.Sum(part => (long)part.File.Rows);
+        Texts = [.. parts.SelectMany(part => part.Texts).Distinct().Order(StringComparer.Ordinal)];
+        foreach (Part part in parts)
+        {
+            bool hasWords = part.File.Words.ContainsKey(part.Column);
+            foreach (double cell in part.Cells())
+                Add(cell, hasWords);
+        }
+    }
+
+    public string Name { get; }
+
+    public long Rows { get; }
+
+    /// <summary>The rows without a value.</summary>
+    public long Gaps { get; private set; }
+
+    /// <summary>The rows with a number.</summary>
+    public long Numbers { get; private set; }
+
+    public double Least { get; private set; } = double.PositiveInfinity;
+
+    public double Most { get; private set; } = double.NegativeInfinity;
+
+    public bool HasFractions { get; private set; }
+
+    /// <summary>The different texts, in ordinal order.</summary>
+    public string[] Texts { get; }
+
+    /// <summary>Whether all texts are numbers with the decimal mark that their files do not use.</summary>
+    public bool HasOtherMark => Texts.Length > 0 && _parts.All(part => part.Texts.Length == 0 || part.File.HasOtherMark(part.Column));
+
+    /// <summary>The value of <c>problem.decimal</c> that would read such texts.</summary>
+    public string OtherMark => _parts.Any(part => part.Texts.Length > 0 && part.File.HasComma) ? "point" : "comma";
+
+    /// <summary>Why a feature says nothing of new rows, as words that follow its name; null for a usable one.</summary>
+    public string? Flaw => field ??= FindFlaw();
+
+    /// <summary>Where the first text stands, or else the first cell, as in "rows.csv, line 2: found 'n/a'".</summary>
+    public string Example
+    {
+        get
+        {
+            if (Array.Find(_parts, part => part.Texts.Length > 0 && part.File.Found.ContainsKey(part.Column)) is { } withText)
+                return withText.File.Found[withText.Column];
+            double first = _parts[0].Cells().First();
+            string found = double.IsNaN(first) ? "no value" : $"'{first.ToString(CultureInfo.InvariantCulture)}'";
+            return $"{_parts[0].File.Place(0)}: found {found}";
+        }
+    }
+
+    /// <summary>The columns of some files, which are matched by their names.</summary>
+    public static PooledTable Of(DataSource source, ColumnOptions options, ReadOptions? reading)
+    {
+        List<string> notes = [];
+        RawData[] files = FileGroup.Read(source.Files, options, reading, notes);
+        List<(string Name, Part Part)> targets = [];
+        List<(string Name, Part Part)> features = [];
+        foreach (RawData file in files)
+        {
+            ColumnRoles roles = ColumnRoles.Of(file, options, notes);
+            // Compressed rows have only numbers, and too many columns to look at each.
+            double[]? values = file.Content is SparseRows ? null : file.Values;
+            if (file.Labels is { } labels)
+                targets.AddRange(
+                    Enumerable.Range(0, labels.Width).Select(k => (k == 0 ? "labels" : $"labels {k + 1}", new Part(labels, k, null)))
+                );
+            targets.AddRange(roles.Targets.Select(k => (file.FeatureOf(k), new Part(file, k, values))));
+            features.AddRange(roles.Features.Where(_ => values is not null).Select(k => (file.FeatureOf(k), new Part(file, k, values))));
+            notes.AddRange(file.Notes);
+        }
+        return new(Pool(targets), Pool(features), [.. notes.Distinct()])
+        {
+            HasOwnLabels = files.All(file => file.Labels is not null),
+            HasSparseGaps = files.Any(file => file is { Content: SparseRows, HasGaps: true }),
+        };
+
+        PooledColumn[] Pool(List<(string Name, Part Part)> parts) =>
+            [
+                .. parts
+                    .GroupBy(each => each.Name, each => each.Part)
+                    .OrderBy(same => same.Key, StringComparer.Ordinal)
+                    .Select(same => new PooledColumn(same.Key, [.. same], options)),
+            ];
+    }
+
+    /// <summary>The rows of each number, in ascending order of the numbers; null where there are too many for classes.</summary>
+    public SortedDictionary<double, long>? CountNumbers()
+    {
+        SortedDictionary<double, long> counts = [];
+        foreach (double number in _parts.SelectMany(part => part.Cells()).Where(double.IsFinite))
+        {
+            counts[number] = counts.GetValueOrDefault(number) + 1;
+            if (counts.Count > ClassLabels.MostClasses)
+                return null;
+        }
+        return counts;
+    }
+
+    private void Add(double cell, bool isWord)
+    {
+        if (double.IsNaN(cell))
+            Gaps += Cells.TextOf(cell) is null ? 1 : 0;
+        if (double.IsNaN(cell) || isWord)
+            return;
+        Numbers++;
+        Least = Math.Min(Least, cell);
+        Most = Math.Max(Most, cell);
+        HasFractions |= !double.IsInteger(cell);
+    }
+
+    private string? FindFlaw()
+    {
+        if (Gaps == Rows)
+            return "is empty";
+        if (Texts.Length == 0)
+            return CountsRows() ? "counts the rows" : null;
+        bool areKinds = _options.TextLimit is { } most ? most == 0 || Texts.Length <= most : TextColumn.AreKinds(Texts.Length, Rows);
+        if (Numbers == 0 && areKinds)
+            return null;
+        if (HasOtherMark)
+            return "has another decimal mark: save the file with one mark";
+        return Numbers == 0 ? "has too many different texts" : "has texts among its numbers";
+    }
+
+    /// <summary>Whether it numbers all rows, or those of each file, as an id does. Years are a feature all the same.</summary>
+    private bool CountsRows()
+    {
+        bool areYears = Least >= 1500 && Most < 2200 && !Name.EndsWith("id", StringComparison.OrdinalIgnoreCase);
+        if (Numbers < Rows || HasFractions || areYears || Rows <= FewRows)
+            return false;
+        return (Most - Least + 1 == Rows && AreAllDifferent()) || (Rows > FewRows * _parts.Length && _parts.All(CountsUp));
+
+        static bool CountsUp(Part part) => part.Cells().Zip(part.Cells().Skip(1)).All(two => two.Second == two.First + 1);
+    }
+
+    private bool AreAllDifferent()
+    {
+        BitArray isSeen = new(checked((int)Rows));
+        foreach (double number in _parts.SelectMany(part => part.Cells()))
+            isSeen[(int)(number - Least)] = true;
+        return isSeen.HasAllSet();
+    }
+
+    /// <summary>The column in one file. <paramref name="Values"/> are the file's cells, where these are at hand.</summary>
+    private sealed record Part(RawData File, int Column, double[]? Values)
+    {
+        public string[] Texts => File.Words.GetValueOrDefault(Column) ?? File.Mixed.GetValueOrDefault(Column) ?? [];
+
+        public IEnumerable<double> Cells() =>
+            Values is null ? File.CellsOf(Column) : Enumerable.Range(0, File.Rows).Select(row => Values[row * File.Width + Column]);
+    }
+}
+
+/// <summary>The columns of all files together, each kind in the ordinal order of its names.</summary>
+/// <param name="Targets">The columns that some file takes for its target.</param>
+/// <param name="Features">The features of files that are not sparse.</param>
+/// <param name="Notes">What the reader has assumed, a sentence each.</param>
+internal sealed record PooledTable(PooledColumn[] Targets, PooledColumn[] Features, string[] Notes)
+{
+    /// <summary>Whether the targets stand apart from the columns, and so have no name.</summary>
+    public bool HasOwnLabels { get; init; }
+
+    public bool HasSparseGaps { get; init; }
+}

@@ -1,0 +1,164 @@
+using System.Text.RegularExpressions;
+using Gossip.Core;
+using Gossip.Experiments.Inspection;
+using Gossip.Experiments.Tests.Drawn;
+
+namespace Gossip.Experiments.Tests;
+
+/// <summary>The file of <c>gossip new</c> depends on the pooled rows, and not on how they lie in the files of sites.</summary>
+public sealed class Sites_give_one_file : IDisposable
+{
+    private const int Sites = 4;
+    private const int Rows = 240;
+
+    private static readonly string[] s_columns = ["a", "id", "grade", "dose", "note", "y"];
+
+    private readonly Bench _bench = new("");
+    private int _folders;
+
+    public void Dispose() => _bench.Dispose();
+
+    /// <summary>A null loss stands for a question.</summary>
+    [Theory]
+    [InlineData("amounts", "least-squares"), InlineData("prices", "least-squares"), InlineData("rare", "logistic")]
+    [InlineData("words", "softmax"), InlineData("five codes", "softmax"), InlineData("twelve codes", null), InlineData("counts", null)]
+    public void However_they_share_the_rows_and_whatever_their_order(string target, string? loss)
+    {
+        foreach (int seed in Enumerable.Range(1, Effort.Of(1, 10)))
+        {
+            Dice dice = new(seed);
+            string[][] rows = [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, target))];
+            string[][][] orders =
+            [
+                rows,
+                [.. rows.OrderBy(row => row[^1], StringComparer.Ordinal)],
+                [.. rows.OrderByDescending(row => row[^1], StringComparer.Ordinal)],
+                [.. rows.OrderBy(row => row[3] == "" ? 1 : 0).ThenBy(row => row[4] == "unknown" ? 1 : 0)],
+                [.. rows.OrderBy(_ => dice.Normal())],
+            ];
+            string[] folders = [.. orders.Select(order => WriteSites(dice, order))];
+
+            if (loss is null)
+            {
+                string question = folders.Select(Question).Distinct().ShouldHaveSingleItem();
+                question.ShouldContain("for classes: problem.loss=softmax; for amounts: problem.loss=least-squares; for counts: ");
+            }
+            string[] answer = loss is null ? ["problem.loss=softmax"] : [];
+            string file = folders.Select(folder => New(folder, answer)).Distinct().ShouldHaveSingleItem();
+
+            file.ShouldContain($"loss: {loss ?? "softmax"} ");
+            file.ShouldMatch(@"drop: \[id, note\] +# id counts the rows; note has texts among its numbers");
+            file.ShouldContain("missing: drop");
+        }
+    }
+
+    [Theory]
+    [InlineData("label", 12, true), InlineData("y", 10, true), InlineData("y", 11, false), InlineData("rings", 30, false)]
+    public void Where_a_name_or_few_even_codes_are_evidence_of_classes(string name, int classes, bool isEvident)
+    {
+        _bench.Write("t/rows.csv", $"a,{name}\n" + string.Concat(Enumerable.Range(0, 300).Select(k => $"{k % 7}.5,{k % classes}\n")));
+
+        DataQuestion question = First("rows.csv").Describe(_bench["t/new.yaml"], new()).Question.ShouldNotBeNull();
+
+        (question.Evident?.Meaning).ShouldBe(isEvident ? "classes" : null);
+    }
+
+    [Theory]
+    [InlineData("a,y|1,\"2\u00A0976,46\"|2.5,\"1\u00A0200,5\"|3,\"17,25\"", "a,y|4,\"8,5\"|5.5,\"9,75\"|7.5,\"1,5\"")]
+    [InlineData("a,b|1,2.5|2,3.5|4,1.5", "b,a|2.5,1|3.5,7|0.5,3")]
+    public void And_each_answer_to_a_question_settles_it(string first, string second)
+    {
+        _bench.Write("t/sites/0.csv", first.Replace('|', '\n'));
+        _bench.Write("t/sites/1.csv", second.Replace('|', '\n'));
+
+        DataQuestion? question = First("sites").Describe(_bench["t/new.yaml"], new()).Question;
+
+        foreach (DataQuestion.Answer answer in question?.Answers ?? [])
+            (First("sites", answer.Change).Describe(_bench["t/new.yaml"], new()).Question is { Evident: null }).ShouldBeFalse(
+                answer.Change
+            );
+        if (question is null)
+            First("sites").Describe(_bench["t/new.yaml"], new()).Loss.ShouldBe("least-squares");
+    }
+
+    [Theory]
+    [InlineData(null, "problem.loss=poisson", "problem.missing=median", "problem.test=0.3", "seed=5")]
+    [InlineData(
+        "dadao",
+        "problem.loss=softmax",
+        "method.falling-mu=false",
+        "stop.error=1e-3",
+        "graph.link-failure=0.1",
+        "graph.draws=9",
+        "graph.every=1"
+    )]
+    [InlineData("extra", "problem.loss=least-squares", "method.step-size=0.01", "problem.test=null", "problem.l2=0.5")]
+    [InlineData("sea-omd", "problem.stream.loss=least-squares", "method.domain.ball=7", "problem.stream.passes=2")]
+    public void That_has_the_keys_which_the_user_sets(string? method, params string[] changes)
+    {
+        Dice dice = new(1);
+        string path = _bench[$"{WriteSites(dice, [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, "counts"))])}/new.yaml"];
+
+        string text = (First("sites", changes) with { Method = method }).Text(path, new());
+
+        Experiment.Parse(text, path).Settings().ShouldBe(Experiment.Parse(text, path, changes).Settings());
+        Regex.Count(text, "as you have set it").ShouldBeGreaterThan(1);
+    }
+
+    [Fact]
+    public void And_the_user_learns_of_a_dropped_column_by_its_cell()
+    {
+        Dice dice = new(1);
+        string path = _bench[$"{WriteSites(dice, [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, "rare"))])}/new.yaml"];
+        FirstExperiment first = First("sites", "problem.drop=[grade]");
+
+        (string text, string[] decisions) = first.Write(first.Describe(path, new()), path, new());
+
+        text.ShouldContain("drop: [grade, id, note]");
+        decisions.ShouldContain(line => Regex.IsMatch(line, @"column note is dropped.*\.csv, line \d+: found 'unknown'"));
+    }
+
+    /// <summary>A small site has as many grades as rows, and only few rows have a gap or a text.</summary>
+    private static string[] Row(Dice dice, int row, string target)
+    {
+        string y = target switch
+        {
+            "amounts" => Key.Text(Math.Round(dice.Normal(), 2)),
+            "prices" => $"{dice.Between(1000, 90_000)}",
+            "rare" => row % 20 == 7 ? "1" : "0",
+            "words" => dice.Pick("cat", "dog", "eel"),
+            "five codes" => $"{row % 5}",
+            "twelve codes" => $"{row % 12}",
+            _ => $"{(row % 20 == 0 ? 4 + row / 20 % 3 : dice.Between(0, 3))}",
+        };
+        string dose = row % 50 == 49 ? "" : Key.Text(dice.Scale(1, 9));
+        return [Key.Text(dice.Normal()), $"{1000 + row}", $"g{row % 17}", dose, row == 200 ? "unknown" : Key.Text(dice.Normal()), y];
+    }
+
+    private static FirstExperiment First(string data, params string[] changes) =>
+        new(data, null, $"ring:{Sites}", 100) { Changes = changes };
+
+    /// <summary>Cuts the rows into a small site and three others, and gives each a drawn name and its own order of columns.</summary>
+    private string WriteSites(Dice dice, string[][] rows)
+    {
+        string folder = $"split-{_folders++}";
+        int[] cuts = [0, dice.Between(12, 18), dice.Between(60, 100), dice.Between(140, 200), Rows];
+        int[] names = [.. Enumerable.Range(0, Sites).OrderBy(_ => dice.Normal())];
+        for (int site = 0; site < Sites; site++)
+        {
+            int[] order = [.. Enumerable.Range(0, s_columns.Length).OrderBy(_ => dice.Normal())];
+            IEnumerable<string[]> lines = rows[cuts[site]..cuts[site + 1]].Prepend(s_columns);
+            _bench.Write(
+                $"{folder}/sites/{names[site]}.csv",
+                string.Join('\n', lines.Select(row => string.Join(',', order.Select(k => row[k]))))
+            );
+        }
+        return folder;
+    }
+
+    /// <summary>The file without its first line, which has its path.</summary>
+    private string New(string folder, string[] changes) =>
+        First("sites", changes).Text(_bench[$"{folder}/new.yaml"], new()).Split('\n', 2)[1];
+
+    private string Question(string folder) => Should.Throw<InputException>(() => New(folder, [])).Message;
+}
