@@ -19,8 +19,8 @@ public static class ModelFile
     /// <summary>The key by which a Cox model records <see cref="Editions.NearTimes"/>, with or without a formula. Its <c>reading</c> is about codes.</summary>
     private const string TiesNearTimes = "ties_near_times";
 
-    /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, the hash of the fourth, or the ranges of the fifth.</summary>
-    private const int Plain = 1, Gated = 2, WithFormula = 3, Hashed = 4, WithRanges = 5;
+    /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, the hash of the fourth, the ranges of the fifth, or the composed accents of the sixth.</summary>
+    private const int Plain = 1, Gated = 2, WithFormula = 3, Hashed = 4, WithRanges = 5, WithAccents = 6;
 
     private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
 
@@ -49,8 +49,8 @@ public static class ModelFile
         if (model.Loss is CoxLoss { Time: { } time }) json["time"] = time;
         if (features.Classes.Count > 0) json["classes"] = Texts(features.Classes);
         if (features.HashBits is { } bits) (json["format"], json["hash_bits"]) = (Hashed, bits);
-        if (features.ComposesAccents) json["composes_accents"] = true;
         if (features.Ranges is not null) json["format"] = WithRanges;
+        if (features.ComposesAccents) (json["format"], json["composes_accents"]) = (WithAccents, true);
         json["outputs"] = Outputs(model.Terms);
         if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
         if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
@@ -105,7 +105,7 @@ public static class ModelFile
         try
         {
             JsonObject json = JsonNode.Parse(text)!.AsObject();
-            FileFormat.Require(path, (int?)json["format"], WithRanges);
+            FileFormat.Require(path, (int?)json["format"], WithAccents);
             return read(json);
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or NullReferenceException or FormatException or ArgumentException)

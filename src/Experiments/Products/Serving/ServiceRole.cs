@@ -29,9 +29,10 @@ internal sealed class ServiceRole(ProcessPlan plan, ProcessFiles files, ProcessO
         if (files.Checkpoints is { } checkpoints)
             services.Keep(checkpoints.Folder, plan.Experiment.Cluster.CheckpointEvery);
         bool[] areResumed = [.. parts.Learners.Select(learner => services.Resume(learner, options.Layout?.Share(parts.Graph.Nodes) ?? []))];
-        // A stored service may use few of its slots, and must open.
+        // A service that runs may use few of its slots. It must open, and its further replicas must join.
+        bool isNew = !areResumed.Contains(true) && parts.Learners.Any(learner => learner.Node == 0);
         if (parts.LackOfRoom is { } lack)
-            options.Notice(areResumed.Contains(true) ? $"warning: {lack.Message}" : throw lack);
+            options.Notice(isNew && plan.Experiment.Follows(Core.Editions.RoomOfServices) ? throw lack : $"warning: {lack.Message}");
         MemberSetup shown = new(setup.Model!, [], ledger: null)
         {
             Study = member?.Id ?? MemberDigest.Short(Convert.ToHexString(parts.Digest)),

@@ -8,7 +8,8 @@ namespace Gossip.Nodes.Federated.Live;
 /// <summary>The server's state as a process keeps it, and what it has promised, on disk: for its next life, and for the day on which all processes that keep the state die together.</summary>
 internal static class ServerCheckpoint
 {
-    private const string Mark = "gossip server 2", MarkWithoutPromise = "gossip server 1";
+    /// <summary>Version 3 may have the shares of latest models in its state, which some readers of version 2 do not know.</summary>
+    private const string Mark = "gossip server 3", MarkWithPromise = "gossip server 2", MarkWithoutPromise = "gossip server 1";
 
     /// <summary>Numbers that are written at once. The stream that hashes them copies each part.</summary>
     private const int Part = 1 << 16;
@@ -22,7 +23,7 @@ internal static class ServerCheckpoint
             return File.Exists(there) ? throw InputException.At(there, "a damaged checkpoint", "an intact one; remove it to use those of other processes") : false;
         using BinaryReader from = ChecksummedFile.Open(path);
         string mark = from.ReadString();
-        if (mark is not (Mark or MarkWithoutPromise)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
+        if (mark is not (Mark or MarkWithPromise or MarkWithoutPromise)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
         int length = EarlierDigests.Match(from.ReadBytes(digest.Length), digest) ? from.ReadInt32() : -1;
         // earlier releases kept no counts of staleness at the end of the state; these then begin at zero
         if (length != replica.State.Length && length != replica.State.Length - tallySize)
@@ -31,7 +32,7 @@ internal static class ServerCheckpoint
         double[] state = new double[replica.State.Length];
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(state.AsSpan(0, length)));
         replica.Keep(term, version, state);
-        if (mark == Mark) replica.Recall(from.ReadUInt64(), from.ReadInt32());
+        if (mark != MarkWithoutPromise) replica.Recall(from.ReadUInt64(), from.ReadInt32());
         return term > 0;
     }
 
