@@ -43,6 +43,7 @@ public sealed partial class The_editions : IDisposable
     [InlineData(nameof(Editions.FailedLinks), "net.csv", "source,target,latency\n0,1,5\n1,2,5\n0,2,-1\n", "graph=net.csv")]
     [InlineData(nameof(Editions.NamedColumns), "net.csv", "day,from,dst,rtt\nmon,0,1,5\nmon,1,2,5\nmon,0,2,5\n", "graph=net.csv")]
     [InlineData(nameof(Editions.LostPings), "net.csv", "source,target,loss,rtt\n0,1,0,5\n1,2,0,5\n0,2,100,0\n", "graph=net.csv")]
+    [InlineData(nameof(Editions.RepeatedPings), "net.csv", "source,target,rtt\n0,1,5\n0,1,9\n0,1,9\n1,2,5\n", "graph=net.csv")]
     [InlineData(nameof(Editions.LinkTimes), "net.csv", "source,target,rtt,length\n0,1,300,9\n1,2,300,9\n", Timed)]
     [InlineData(nameof(Editions.LinkTimes), "net.csv", "", "method=gradient-tracking;links={ bandwidth: 0.1, gradient-ms: 20 }")]
     public void Warn_exactly_while_a_wrong_rule_holds(string name, string file, string text, string keys)
@@ -80,18 +81,34 @@ public sealed partial class The_editions : IDisposable
     }
 
     [Fact]
-    public void Tell_a_cluster_that_goes_on_with_a_later_one()
+    public void Stay_with_a_stored_run_unless_the_file_names_a_later_one()
     {
-        using Setup setup = Setup.Of(_bench.Read());
-        RunIdentity now = setup.Identity;
-        RunIdentity then = new([.. now.Parts.Select(part => part.Key == "reading" ? part with { Value = "5" } : part)]);
+        using Setup open = Setup.Of(_bench.Read());
+        RunIdentity then = new([.. open.Identity.Parts.Select(part => part.Key == "reading" ? part with { Value = "5" } : part)]);
+        int? edition = StoredEdition.Of(new([new("member", then, RunPhase.Training)], null, null, HasEnded: false), results: null);
         List<string> notes = [];
 
-        foreach (RunIdentity stored in (RunIdentity[])[now, then])
-            StoredEdition.Note(new([new("member", stored, RunPhase.Training)], null, null, HasEnded: false), now, notes.Add);
+        using Setup kept = Setup.Of(StoredEdition.Keep(_bench.Read(), edition, notes.Add)!);
+        using Setup named = Setup.Of(_bench.Read($"reading={Editions.Latest}"));
 
-        now.DifferenceFrom(then).ShouldBeNull();
-        notes.ShouldHaveSingleItem().ShouldContain($"began with reading: 5, and goes on with reading: {Editions.Latest}");
+        kept.Experiment.Reading.ShouldBe(5);
+        kept.Identity.DifferenceFrom(then).ShouldBeNull();
+        notes.ShouldHaveSingleItem().ShouldContain("keeps its reading: 5");
+        StoredEdition.Keep(named.Experiment, edition, notes.Add).ShouldBeNull();
+        named.Identity.DifferenceFrom(then).ShouldNotBeNull().Part.Key.ShouldBe("reading");
+    }
+
+    [Fact]
+    public void Refuse_unread_numbers_where_times_matter_and_earlier_ones_warn()
+    {
+        _bench.Write("net.csv", "source,target,p50_rtt_ms,bandwidth_mbps\n0,1,30,9\n1,2,40,9\n0,2,50,9\n");
+        string[] timed = ["graph=net.csv", "method=dadao", "nodes.overlap=false"];
+
+        Notes(["graph=net.csv"]).ShouldContain("ignored: p50_rtt_ms");
+        Should.Throw<InputException>(() => Notes(timed)).Message.ShouldContain("graph.columns: [p50_rtt_ms, bandwidth_mbps] reads");
+        Should.Throw<InputException>(() => Notes(["links.latencies=net.csv"])).Message.ShouldContain("links.columns: [p50_rtt_ms, b");
+        foreach (int edition in Enumerable.Range(1, Editions.UnreadNumbers.Since - 1))
+            Notes([.. timed, $"reading={edition}"]).ShouldContain($"reading: {edition} {Editions.UnreadNumbers.Before}, which gives wrong");
     }
 
     private string Notes(string[] changes)

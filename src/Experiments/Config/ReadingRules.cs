@@ -33,15 +33,20 @@ public static class ReadingRules
     ];
 
     /// <summary>The changes, as for <c>--set</c>, with which another file continues the run or the sweep in a folder by its rules of reading.</summary>
-    public static IEnumerable<string> ToContinue(string folder)
+    public static IEnumerable<string> ToContinue(string folder) => EditionIn(folder) is { } edition ? [$"{Key}={edition}"] : [];
+
+    /// <summary>The edition of the run or the sweep in a folder; null where it has none.</summary>
+    internal static int? EditionIn(string folder)
     {
         string? stored = Array.Find([Path.Combine(folder, RunFolder.Experiment), Path.Combine(folder, RunFolder.Sweep)], File.Exists);
         if (stored is null)
-            return [];
+            return null;
         HashSet<string> lines = [.. DiskFile.ReadLines(stored).Select(line => line.Trim())];
-        int edition = Enumerable.Range(First, Current).LastOrDefault(each => lines.Contains($"{Key}: {each}"), First);
-        return [$"{Key}={edition}"];
+        return Enumerable.Range(First, Current).LastOrDefault(each => lines.Contains($"{Key}: {each}"), First);
     }
+
+    /// <summary>Whether an experiment file names its edition, which a stored run must then have too.</summary>
+    internal static bool IsNamedIn(string file) => Document.Parse(Experiment.TextOf(file, "an experiment file"), file).IsGiven(Key);
 
     /// <summary>Whether a document is the record that an earlier release left among the results of a run or a sweep.</summary>
     internal static bool IsStoredByEarlierRelease(Document document, string path) =>

@@ -149,8 +149,10 @@ internal static class IdentityParts
         {
             KeyScope scope = isPlanned && path is "stop.time" or "stop.rounds" or "stop.epsilon" ? KeyScope.Shared : keys.ScopeOf(path);
             PartKind kind = scope == KeyScope.End ? PartKind.End : PartKind.Setting;
+            // Each release has another default edition, so a named one always counts by its value.
+            bool isDefault = keys.IsDefault(path, value) && !(path == ReadingRules.Key && experiment.Source.IsGiven(path));
             if (scopes.Contains(scope))
-                parts.Add(new(kind, keys.ShortForm(path), value, IsDefault: keys.IsDefault(path, value)));
+                parts.Add(new(kind, keys.ShortForm(path), value, IsDefault: isDefault));
         }
         return parts.OrderBy(part => part.Key, StringComparer.Ordinal);
     }

@@ -12,7 +12,15 @@ namespace Gossip.Experiments.Running;
 internal static class RunOutput
 {
     /// <summary>Begins the folder of a run with the experiment, and tells what should be known before the numbers are.</summary>
-    public static void Prepare(Setup setup, RunFolder folder, RunOptions options, bool isNew, bool keepsNodes = false)
+    /// <remarks>A result that <paramref name="isStored"/> keeps the experiment that it was trained with.</remarks>
+    public static void Prepare(
+        Setup setup,
+        RunFolder folder,
+        RunOptions options,
+        bool isNew,
+        bool keepsNodes = false,
+        bool isStored = false
+    )
     {
         Check(setup.Experiment, folder, isNew, atSite: setup.Study is not null);
         if (setup.SavesTorchState)
@@ -22,7 +30,8 @@ internal static class RunOutput
         ListFiles(setup, folder, isNew);
         string stamp = setup.Study is { } study ? RunFiles.Stamp(study) : "";
         string resolved = setup.Experiment.ResolvedFor(folder.Path) + setup.Experiment.Source.Derived.Text();
-        folder.Write(RunFolder.Experiment, text => text.Write(stamp + resolved));
+        if (isNew || !isStored || !File.Exists(folder[RunFolder.Experiment]))
+            folder.Write(RunFolder.Experiment, text => text.Write(stamp + resolved));
         (setup.Folder, setup.Notice) = (folder, options.Notice);
         // A site has given its warnings before it waited for the others.
         foreach (string note in setup.Study is null ? setup.Warnings : [])

@@ -26,6 +26,7 @@ public static class Runner
     /// <summary>The same for a caller whose requests find the learner of a service in <paramref name="services"/>.</summary>
     internal static RunResult Run(Experiment experiment, RunOptions options, ServedNodes? services)
     {
+        experiment = Cluster.Members.StoredEdition.ToContinue(experiment, options);
         if (experiment.EachModel.Count > 0) return RunEach(experiment, options);
         SupportTable.Require(experiment, SupportTable.PlaceOf(experiment), isNew: !options.Resume && (!experiment.Runtime.IsReal || (options.Cluster?.Checkpoint ?? experiment.Cluster.Checkpoint) is null));
         RunExports.Check(experiment);

@@ -57,6 +57,9 @@ internal sealed class ProcessStages(
     private bool _isAnnounced;
     private bool _isIntroduced;
 
+    /// <summary>The plan of a run that replaces the stored one, where that has an earlier edition; else null.</summary>
+    public ProcessPlan? OfNewRun { get; init; }
+
     public async Task<ProcessEnd> Run()
     {
         bool hasFolder = _asked.Folder is not null || (_asked.WithParent && files.Checkpoints is not null);
@@ -74,7 +77,11 @@ internal sealed class ProcessStages(
             Log = observer.IsVerbose ? observer.Tell : null,
             Traces = observer.Traces,
         };
-        Restart start = new(options, Verdict.Keep);
+        return await RunFrom(new(options, Verdict.Keep));
+    }
+
+    private async Task<ProcessEnd> RunFrom(Restart start)
+    {
         while (true)
         {
             if (start.Options.Layout is { } layout && layout.Replica >= layout.Replicas && role.Trains)
@@ -82,9 +89,14 @@ internal sealed class ProcessStages(
             (ProcessEnd end, Restart? next) = await Live(start.Options, start.Verdict);
             if (next is null)
                 return end;
+            if (next.Verdict.WhyAnew is not null && OfNewRun is { } anew)
+                return await StagesOf(anew).RunFrom(next);
             start = next;
         }
     }
+
+    private ProcessStages StagesOf(ProcessPlan other) =>
+        new(other, files, observer, health, new TrainingRole(other, files), stop) { _isAnnounced = _isAnnounced };
 
     /// <summary>Goes through the stages once. Returns the next start, where the process goes on with other nodes or by a verdict.</summary>
     private async Task<(ProcessEnd End, Restart? Next)> Live(HostOptions options, Verdict earlier)

@@ -43,7 +43,6 @@ internal static class ClusterRunner
         IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, setup.Columns) : [];
         RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
         verdict.CarryOut(stored, launch.Told);
-        if (options.Resume || kept is not null) StoredEdition.Note(stored.Read(), identity, launch.Told);
         foreach (string note in RealTimeNotes.Of(experiment)) options.Notice?.Invoke(note);
         if (options.Resume && experiment.Record.Events) options.Notice?.Invoke($"{RunFolder.Events} has only the events after the interruption");
         if (kept is null && !options.Resume) NodeCheckpoints.Remove(checkpoints);

@@ -50,6 +50,8 @@ internal sealed class EarlierRun(Experiment experiment, MemberRequest request, I
             return "the settings have changed";
         if (!study.HasResult)
             return null;
+        if (!_checkpoints.IsInvited && request.Out is { } results && Settings.ReadingRules.EditionIn(results) < experiment.Reading)
+            return "reading has changed";
         if (request.Out is { } folder && FileMark.Head(Path.Combine(folder, RunFolder.Summary)).Contains("\"stop_reason\": \"diverged\""))
             return "it has diverged";
         return request.Ends && end.All(hash => hash == EarlierClusterDigests.OfEnd(experiment)) ? null : "stop or record has changed";

@@ -89,7 +89,6 @@ internal sealed class MemberHistory
         if (_beginsAnew)
             return Verdict.Keep;
         Verdict verdict = _start.Decide(_identity, isBuilt: true);
-        StoredEdition.Note(Found, _identity, _request.Notice);
         Reopens = verdict.Reopens;
         return Reopens && MustAskOthers(setup.Nodes) ? Verdict.Keep : verdict;
     }

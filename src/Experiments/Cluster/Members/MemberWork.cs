@@ -80,7 +80,7 @@ internal sealed class MemberWork : IMemberContext
         _hasOutput = true;
         _member.History?.Store(RunPhase.Training);
         if (Folder is not null && !_request.WithParent)
-            RunOutput.Prepare(Setup, Folder, Output(), isNew: !Continues, keepsNodes: true);
+            RunOutput.Prepare(Setup, Folder, Output(), isNew: !Continues, keepsNodes: true, isStored: _member.WasOver);
     }
 
     public async Task Write(byte[] result)

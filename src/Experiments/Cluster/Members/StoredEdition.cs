@@ -1,25 +1,49 @@
+using Gossip.Core;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Cluster.Members;
 
 /// <summary>
-/// An experiment without <c>reading</c> has the latest edition, also where it continues checkpoints of an earlier release. It only does
-/// so while its data are prepared alike, so the objective stays.
+/// A stored run keeps its edition, since that decides its start, its errors and the times of its links. An experiment without
+/// <c>reading</c> takes that edition over. One that names another edition describes another run.
 /// </summary>
 internal static class StoredEdition
 {
-    /// <summary>Tells a run that goes on with another edition than it began with.</summary>
-    public static void Note(StoredRun stored, RunIdentity now, Action<string> notice)
+    /// <summary>The edition of a stored run; null where there is none, or it does not tell.</summary>
+    /// <param name="stored">Its checkpoints.</param>
+    /// <param name="results">Its folder of results, which tells for a finished run of a release that stored no identity.</param>
+    public static int? Of(StoredRun stored, string? results) =>
+        (stored.Own ?? stored.Members.FirstOrDefault()) is { } member ? Of(member.Identity)
+        : stored.HasEnded && results is not null ? ReadingRules.EditionIn(results)
+        : null;
+
+    /// <summary>The experiment by the rules of a stored run, with a note; null where it names an edition, or has that one anyway.</summary>
+    public static Experiment? Keep(Experiment experiment, int? edition, Action<string>? notice)
     {
-        string? then = stored.Members.Select(member => Of(member.Identity)).FirstOrDefault(edition => edition != Of(now));
-        if (then is null || stored.HasEnded)
-            return;
-        notice(
-            $"note: the stored run began with reading: {then}, and goes on with reading: {Of(now)} on the same objective; "
-                + "docs/how-to/upgrading.md lists the rules that differ"
-        );
+        if (edition is null || edition >= experiment.Reading || experiment.Source.IsGiven(ReadingRules.Key))
+            return null;
+        notice?.Invoke($"the stored run keeps its reading: {edition}; with reading: {Editions.Latest}, the experiment is another run");
+        return experiment.With(new Change(ReadingRules.Key, $"{edition}", "the stored run"));
     }
 
-    private static string? Of(RunIdentity identity) => identity.Parts.FirstOrDefault(part => part.Key == ReadingRules.Key)?.Value;
+    /// <summary>The experiment of a simulation or of a launcher, by the rules of the run that it continues.</summary>
+    public static Experiment ToContinue(Experiment experiment, RunOptions options)
+    {
+        // A copy with other values cannot be read again from its keys.
+        if (!ReferenceEquals(experiment, experiment.Source.AsRead))
+            return experiment;
+        if (options.Resume)
+            return Keep(experiment, ReadingRules.EditionIn(options.Folder), options.Notice) ?? experiment;
+        string? folder = options.Cluster?.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
+        if (!experiment.Runtime.IsReal || !Directory.Exists(folder))
+            return experiment;
+        StoredRun stored = new MemberCheckpoints(Path.GetFullPath(folder), NodeCheckpoints.Launcher).Read();
+        return Keep(experiment, Of(stored, results: null), options.Notice) ?? experiment;
+    }
+
+    private static int? Of(RunIdentity identity) =>
+        int.TryParse(identity.Parts.FirstOrDefault(part => part.Key == ReadingRules.Key)?.Value, out int edition) ? edition : null;
 }

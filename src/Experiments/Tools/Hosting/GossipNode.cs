@@ -185,10 +185,13 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
             ProcessEnd end;
             using (ProcessFiles files = new(Plan, checkpoints, stop))
             {
-                IProcessRole role = Plan.Experiment.Serves
-                    ? new ServiceRole(Plan, files, observer, Services)
-                    : new TrainingRole(Plan, files);
-                end = await Guarded(Withheld, new ProcessStages(Plan, files, observer, health, role, stop).Run);
+                ProcessPlan? kept = InStoredEdition(checkpoints, observer);
+                ProcessPlan plan = kept ?? Plan;
+                IProcessRole role = plan.Experiment.Serves
+                    ? new ServiceRole(plan, files, observer, Services)
+                    : new TrainingRole(plan, files);
+                ProcessStages stages = new(plan, files, observer, health, role, stop) { OfNewRun = kept is null ? null : Plan };
+                end = await Guarded(Withheld, stages.Run);
             }
             if (end.Failure is { Code: ProcessEnd.BadInput })
                 Undo();
@@ -205,6 +208,16 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
             checkpoints?.DiscardUnused(isShared: Plan.KeptCheckpoints is not null);
             Remove(Unpacked);
         }
+    }
+
+    /// <summary>The plan in the earlier edition of a stored run; null where it has none, or the experiment names one.</summary>
+    private ProcessPlan? InStoredEdition(MemberCheckpoints? checkpoints, ProcessObserver observer)
+    {
+        if (checkpoints is null || Plan.Experiment.Serves || Plan.Experiment.Source.IsGiven(Settings.ReadingRules.Key))
+            return null;
+        int? edition = StoredEdition.Of(checkpoints.Read(), Plan.Options.Folder);
+        Experiment? kept = StoredEdition.Keep(Plan.Experiment, edition, note => observer.Tell($"note: {note}"));
+        return kept is null ? null : Plan with { Experiment = OwnParts.Into(kept, Plan.Options) };
     }
 
     private LearnerService ServiceOf(LiveRow row) =>

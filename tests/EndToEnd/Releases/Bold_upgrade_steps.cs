@@ -1,0 +1,104 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+
+namespace Gossip.EndToEnd.Tests;
+
+/// <summary>Follows the bold steps of docs/how-to/upgrading.md in the folders that the release before them has left.</summary>
+[Collection(nameof(InsideThisProcess))]
+public sealed class Bold_upgrade_steps : IDisposable
+{
+    private readonly Shell _shell = new();
+
+    public Bold_upgrade_steps() => _shell.CopyAll(Repository.Data("upgrades"));
+
+    public void Dispose() => _shell.Dispose();
+
+    /// <summary>Release 0.4.0 has stopped this job at an R² of −54. Least squares on its rows gives 0.90.</summary>
+    [FullFact]
+    public void Train_again_gives_the_right_model_and_no_step_keeps_the_stored_one_with_a_warning()
+    {
+        string experiment = _shell.Read("far-target/out/experiment.yaml");
+        string model = _shell.Read("far-target/out/model.json");
+
+        string kept = Job();
+
+        kept.ShouldContain("stored result");
+        kept.ShouldContain("reading: 5 starts from 0, which gives wrong results");
+        _shell.Read("far-target/out/experiment.yaml").ShouldBe(experiment);
+
+        Job("--set", "reading=6").ShouldContain("reading has changed");
+
+        Number("far-target/out/summary.json", "r2").ShouldBe(0.90, 0.02);
+        Intercept(_shell.Read("far-target/out/earlier/model.json")).ShouldBe(Intercept(model), 1e-6);
+
+        static double Intercept(string json) => (double)JsonNode.Parse(json)!["outputs"]![0]!["intercept"]!;
+    }
+
+    [FullFact]
+    public void A_job_that_trains_anew_for_another_reason_gets_the_latest_edition()
+    {
+        Job("--set", "stop.error=0.002");
+
+        Number("far-target/out/summary.json", "r2").ShouldBe(0.90, 0.02);
+        _shell.Read("far-target/out/experiment.yaml").ShouldContain("reading: 7");
+    }
+
+    /// <summary>Release 0.5.0 has simulated this run with the fastest pings, which take a tenth of the median ones.</summary>
+    [Fact]
+    public void Plan_and_simulate_again_gives_the_seconds_of_the_medians()
+    {
+        double stored = Number("pings/out/summary.json", "simulated_seconds");
+
+        Succeeds("run", "pings/run.yaml", "--out", "kept").ShouldContain("takes the fastest, which gives wrong results");
+        Succeeds("run", "pings/run.yaml", "--set", "reading=7", "--out", "pings/out");
+        Succeeds("run", "pings/run.yaml", "--set", "graph=medians.csv", "--out", "medians");
+
+        Number("kept/summary.json", "simulated_seconds").ShouldBe(stored, 0.25 * stored);
+        Number("pings/out/summary.json", "simulated_seconds").ShouldBe(Number("medians/summary.json", "simulated_seconds"));
+        Number("pings/out/summary.json", "simulated_seconds").ShouldBeGreaterThan(3 * stored);
+    }
+
+    /// <summary>Release 0.5.0 has written least squares for these sites, since the first one has no positive case.</summary>
+    [Fact]
+    public void Write_the_file_again_gives_the_classifier()
+    {
+        _shell.Read("clinics/sites.yaml").ShouldContain("loss: least-squares");
+
+        Succeeds("new", "clinics/sites", "--out", "clinics/again.yaml").ShouldContain("gets the loss logistic");
+        Succeeds("run", "clinics/again.yaml", "--out", "out");
+
+        JsonNode.Parse(_shell.Read("out/model.json"))!["loss"]!.ToString().ShouldBe("logistic");
+    }
+
+    [Fact]
+    public void An_interrupted_run_keeps_its_edition_and_refuses_a_later_one()
+    {
+        _shell.CopyAll(Repository.Data("releases", Runs_of_the_seventh_release.Commit));
+        const string Run = "stored/late-interrupted";
+        string stored = _shell.Read($"{Run}/experiment.yaml");
+        string open = _shell.Write("stored/own/open.yaml", stored.Replace("reading: 6\n", ""));
+        string later = _shell.Write("stored/own/later.yaml", stored.Replace("reading: 6", "reading: 7"));
+
+        _shell.ShouldRefuse("reading: found '7', expected '6'", _shell.Inside, "run", later, "--resume", Run);
+        Succeeds("run", open, "--resume", Run);
+
+        _shell.Read($"{Run}/experiment.yaml").ShouldContain("reading: 6");
+    }
+
+    private string Job(params string[] options)
+    {
+        string[] command = ["node", "far-target/run.yaml", "--nodes", "0-2", "--port", "0", "--out", "far-target/out"];
+        using Process process = _shell.Start([.. command, "--set", "cluster.min-time-scale=0.02", .. options]);
+        return Said(Shell.Wait(process));
+    }
+
+    private string Succeeds(params string[] arguments) => Said(_shell.Inside(arguments));
+
+    private static string Said(Finished finished)
+    {
+        finished.Code.ShouldBe(0, finished.Error);
+        return finished.Out + finished.Error;
+    }
+
+    private double Number(string file, string key) => (double)JsonNode.Parse(_shell.Read(file))![key]!;
+}
