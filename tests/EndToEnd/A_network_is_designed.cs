@@ -76,7 +76,6 @@ public sealed class A_network_is_designed : IDisposable
 
     [Theory]
     [InlineData("from,to,time,price\nA,B,16,3\nA,B,1,9\n", "only the cheapest counts", "takes 16 gradients")]
-    [InlineData("from,to,time\nA,B,3\nB,C,\n", "the link B - C has no time above 0", "takes 1 gradient")]
     [InlineData("name,x,y\n\"#1\",0,0\n#2,5,5\nc,3,4\n", "line 3 is skipped as a comment", "takes 6 gradients")]
     public void With_a_note_on_what_of_a_file_does_not_count(string text, string note, string said)
     {

@@ -16,7 +16,7 @@ internal static class StoredEdition
     /// <param name="stored">Its checkpoints.</param>
     /// <param name="results">Its folder of results, which tells for a finished run of a release that stored no identity.</param>
     public static int? Of(StoredRun stored, string? results) =>
-        (stored.Own ?? stored.Members.FirstOrDefault()) is { } member ? Of(member.Identity)
+        stored.Members is [var first, ..] ? Of((stored.Own ?? first).Identity)
         : stored.HasEnded && results is not null ? ReadingRules.EditionIn(results)
         : null;
 
