@@ -27,8 +27,8 @@ sweep:
     - margulis:8
     - regular:64,4
     - designed:64,4
-    - equidyn:64
-    - de-bruijn:2^6
-    - one-peer-exponential:64
-    - base:64,3
+    - wheel:64
+    - kleinberg:8x8
+    - random-tree:64
+    - erdos-renyi:64,0.1
 seeds: 3

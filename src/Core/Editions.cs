@@ -9,7 +9,7 @@ namespace Gossip.Core;
 internal static class Editions
 {
     /// <summary>The edition of new runs.</summary>
-    public const int Latest = 6;
+    public const int Latest = 7;
 
     // Tables of data
 
@@ -274,6 +274,20 @@ internal static class Editions
         "the search for the optimum of a small problem",
         "keeps a Hessian for longer",
         "renews it while the optimum is far"
+    );
+
+    public static readonly EditionRule OwnDSgd = new(
+        7,
+        "the name `d-sgd`",
+        "takes it for dgd",
+        "runs D-SGD, which steps before it averages"
+    );
+
+    public static readonly EditionRule BoundsByWork = new(
+        7,
+        "χ₁ and χ₂ of up to 20,000 nodes",
+        "computes them exactly",
+        "takes bounds where that would be slow"
     );
 
     public static readonly EditionRule LazyWeights = new(

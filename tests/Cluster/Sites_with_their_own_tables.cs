@@ -138,7 +138,7 @@ public class Sites_with_their_own_tables
 
             StatusText
                 .Of(await visit.Status(), verbose: false)
-                .ShouldMatch("(?m)^the common model at time .*: loss 0\\.[0-9]+, mean node accuracy 0\\.[0-9]+, gradient norm");
+                .ShouldMatch("(?m)^the common model at time .*: loss 0\\.[0-9]+, node-weighted accuracy 0\\.[0-9]+, gradient norm");
             await visit.Export("now", mustBeWhole: true);
             (await visit.Stop()).ShouldBeEmpty();
             await world.ShouldAllEndWell(nodes);

@@ -41,15 +41,15 @@ public sealed class Measures_that_end_a_run : IDisposable
 
     /// <summary>Any positive slope gets 4 of 5, 3 of 4 and 3 of 4 rows right: 10 of 13 together, and 0.76667 in the mean.</summary>
     [Theory]
-    [InlineData("0.7", "reached mean node accuracy 0.76667")]
-    [InlineData("1", "mean node accuracy is 0.76667")]
+    [InlineData("0.7", "reached node-weighted accuracy 0.76667")]
+    [InlineData("1", "node-weighted accuracy is 0.76667")]
     public void Leave_the_name_accuracy_to_the_pooled_rows_in_a_report(string goal, string headline)
     {
         Run($"method: dgd\nstart: away.csv\nstop: {{ accuracy: {goal}, time: 100 }}");
         string report = File.ReadAllText(_temp["out/report.html"]);
         report.ShouldContain(headline);
         report.ShouldContain("<dt>accuracy</dt><dd>0.769</dd>");
-        report.ShouldContain(">mean node accuracy</th>");
+        report.ShouldContain(">node-weighted accuracy</th>");
         report.ShouldNotContain(">accuracy</text>");
     }
 

@@ -10,15 +10,23 @@ public class Bounds_on_the_spectrum
     public void Lie_a_little_above_the_exact_values(string spec)
     {
         RatedGraph rated = RatedGraph.Uniform(Check.Graph(spec));
-        (Spectrum exact, Spectrum bounds) = (Spectrum.Of(rated), SpectrumBounds.Of(rated, new(rated))!);
+        (Spectrum exact, Spectrum bounds) = (Spectrum.Of(rated), SpectrumBounds.Of(rated, new(rated), prefersExact: false)!);
         (bounds.Chi1 / exact.Chi1).ShouldBeInRange(1 - 1e-12, 1.04);
         (bounds.Chi2 / exact.Chi2).ShouldBeInRange(1 - 1e-12, 1.5);
     }
 
     [Theory]
-    [InlineData("regular:600,d=4"), InlineData("ring:30000"), InlineData("grid:150x150")]
+    [InlineData("regular:600,d=4"), InlineData("regular:2500,d=4"), InlineData("ring:30000"), InlineData("grid:150x150")]
     public void Are_not_taken_where_the_exact_values_are_cheap(string spec) =>
         UniformRates.ByBounds([Check.Graph(spec)], 0.5).ShouldBeNull();
+
+    [Fact]
+    public void Are_taken_wherever_a_factorisation_would_be_slow() =>
+        UniformRates.ByBounds([Check.Graph("regular:10000,d=4")], 0.5).ShouldNotBeNull();
+
+    /// <summary>On this graph, they would more than double the rates.</summary>
+    [Fact]
+    public void Are_not_taken_where_they_are_loose() => UniformRates.ByBounds([Check.Graph("blocks:4x320")], 0.5).ShouldBeNull();
 
     /// <summary>A hypercube of dimension k at rate r has λ₂ = 2r, and the resistance (n − 1)/(mr) on each of its m edges.</summary>
     [Fact]

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Sweeps;
@@ -79,6 +80,7 @@ internal static class SweepCommand
     {
         foreach (IGrouping<string, SweepSummary.Failure> failure in summary.Failed.GroupBy(f => f.Reason))
             Console.Error.WriteLine($"error: {failure.Count()} {(failure.Count() == 1 ? "cell" : "cells")} ({Cell(failure.First())}{(failure.Count() == 1 ? "" : ", …")}) could not run: {failure.Key}");
+        PrintNotes(summary);
         if (json)
         {
             Console.Out.WriteLine(summary.ToJson());
@@ -93,6 +95,17 @@ internal static class SweepCommand
         if (summary.Verdict() is { } verdict) Console.Out.WriteLine($"best: {verdict}");
     }
 
+    private static void PrintNotes(SweepSummary summary)
+    {
+        const int MostLines = 20;
+        foreach (IGrouping<string, SweepSummary.Note> kind in summary.Notes.GroupBy(note => note.Kind))
+        {
+            foreach (SweepSummary.Note note in kind.Take(MostLines)) Console.Error.WriteLine($"{kind.Key}: {note}");
+            if (kind.Count() > MostLines)
+                Console.Error.WriteLine($"{kind.Key}: {kind.Count() - MostLines} more are in {RunFolder.Summary}");
+        }
+    }
+
     private static void PrintRanking(SweepSummary summary)
     {
         const int MostLines = 24;
@@ -100,11 +113,15 @@ internal static class SweepCommand
         SweepSummary.Rank[] shown = [.. summary.Ranking.Take(MostLines)];
         string[] keys = [.. first.Values.Keys];
         int[] widths = [.. keys.Select(key => shown.Max(rank => Math.Max(key.Length, rank.Values[key].Length)))];
-        Console.Out.WriteLine($"  rank  {Cells(keys)}  {summary.RankedBy}");
+        const string Load = "busiest node";
+        bool hasLoads = shown.Any(rank => rank.BusiestNode is not null);
+        Console.Out.WriteLine($"  rank  {Cells(keys)}{LoadCell(Load)}  {summary.RankedBy}");
         // leaders share the first place
         foreach ((int k, SweepSummary.Rank rank) in shown.GroupBy(summary.ProblemOf).SelectMany(Enumerable.Index))
-            Console.Out.WriteLine($"  {(rank.Leads ? 1 : k + 1),4}  {Cells(keys.Select(key => rank.Values[key]))}  {PagePlan.Read(rank.Estimate)}");
+            Console.Out.WriteLine($"  {(rank.Leads ? 1 : k + 1),4}  {Cells(keys.Select(key => rank.Values[key]))}{LoadCell(Display.Number(rank.BusiestNode ?? double.NaN))}  {PagePlan.Read(rank.Estimate)}");
         if (summary.Ranking.Count > MostLines) Console.Out.WriteLine($"        and {summary.Ranking.Count - MostLines} more in {RunFolder.Summary}");
+
+        string LoadCell(string text) => hasLoads ? $"  {text.PadLeft(Load.Length)}" : "";
 
         string Cells(IEnumerable<string> texts) => string.Join("  ", texts.Zip(widths, (text, width) => text.PadRight(width)));
     }

@@ -318,7 +318,9 @@ public sealed record Experiment
     };
 
     /// <summary>Whether a run takes a measure: for its file, its method, its end or its privacy.</summary>
-    internal bool Records(string measure) =>
+    internal bool Records(string measure) => NodeScore.Together(measure).Any(Names);
+
+    private bool Names(string measure) =>
         Record.Measures.Contains(measure) || Method.Measures.Contains(measure) || Stop.Asks(measure.Replace('-', '_')) || measure == "epsilon" && Privacy is not null;
 
     /// <summary>How the columns of files are understood, with what only fits admit.</summary>

@@ -8,6 +8,9 @@ namespace Gossip.Experiments.Report;
 /// </summary>
 public static class ConvergencePlot
 {
+    /// <summary>The name of the axis of time.</summary>
+    internal const string Time = "time, in expected gradients per node";
+
     /// <summary>Plots as one picture that carries its own style, light and dark. Same points, same bytes.</summary>
     internal static string Svg(IReadOnlyList<PlotPanel> panels, string title) =>
         new Sheet(title, [.. panels.Select(panel => new Panel(PlotPanel.Width, PlotPanel.Height, panel.Description, panel.Draw()))], 2).Svg();
@@ -36,7 +39,6 @@ public static class ConvergencePlot
     /// <summary>The two plots of a run that is measured against its optimum.</summary>
     internal static PlotPanel[] Panels(IReadOnlyList<Row> points, double? expectedRate = null)
     {
-        const string Time = "time, in expected gradients per node";
         double[] time = points.Of("time"), wall = points.Of("simulated_time");
         Curve error = new("measured", "error", points.Of("relative_squared_distance"));
         Curve bound = new("proven bound", "bound", points.Of("bound"));

@@ -25,7 +25,7 @@ internal static class LossPlot
 
     private static PlotPanel[] Panels(IReadOnlyList<Row> points)
     {
-        const string Time = "time, in expected gradients per node";
+        const string Time = ConvergencePlot.Time;
         double[] time = points.Of("time");
         Curve[] loss = [new("loss", "error", points.Of("loss")), new("on the test set", "test", points.Of("test_loss"))], mistakes = Mistakes(points, "error");
         Curve consensus = new("consensus", "consensus", ConvergencePlot.FromFirstMove(points.Of("consensus_distance")));

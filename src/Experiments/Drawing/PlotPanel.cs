@@ -17,6 +17,9 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
 
     private readonly LinearAxis _x = LinearAxis.Covering(X);
 
+    /// <summary>Curves between which the plot is shaded, from the lowest to the highest at each x.</summary>
+    public IReadOnlyList<Curve> Band { get; init; } = [];
+
     /// <summary>Whether there is anything to draw.</summary>
     public bool HasPoints => Curves.Any(curve => curve.Values.Any(double.IsFinite));
 
@@ -41,6 +44,7 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
         AxisAcross(svg, _x, XName);
         // an svg of its own cuts off what leaves the frame
         svg.Add($"<svg x=\"{Left - 2}\" y=\"{Top - 2}\" width=\"{Right - Left + 4}\" height=\"{Bottom - Top + 4}\" viewBox=\"{Left - 2} {Top - 2} {Right - Left + 4} {Bottom - Top + 4}\">");
+        if (Outline() is [_, ..] outline) svg.Add($"<path class=\"band c0\" d=\"{outline}\"/>");
         foreach (Curve curve in Curves.Reverse())
         {
             string path = Path(curve);
@@ -113,6 +117,19 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
         return path.ToString();
 
         int Column(int k) => (int)(2 * Across(X[k]));
+    }
+
+    /// <summary>The closed path around the <see cref="Band"/>, with one point per unit of width; empty without one.</summary>
+    private string Outline()
+    {
+        if (Band.Count == 0) return "";
+        int[] points = [.. Enumerable.Range(0, X.Count).Where(k => Band.All(curve => double.IsFinite(curve.Values[k])))
+            .DistinctBy(k => (int)Across(X[k]))];
+        IEnumerable<string> upper = points.Select(k => Corner(k, Band.Max(curve => curve.Values[k])));
+        IEnumerable<string> lower = points.Reverse().Select(k => Corner(k, Band.Min(curve => curve.Values[k])));
+        return points.Length < 2 ? "" : $"M{string.Join('L', upper.Concat(lower))}Z";
+
+        string Corner(int k, double value) => FormattableString.Invariant($"{Across(X[k]):0.#} {Up(value):0.#}");
     }
 
     private void Probe(Markup svg)

@@ -34,10 +34,14 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
             .. measures.Select(Column.Of).Concat([Column.Of("test_loss"), Column.Of("test_accuracy")])
                 .Where(column => Table.All(there => there.Column != column.Name) && Points.Any(point => double.IsFinite(point[column.Name]))),
         ];
+        IGrouping<string, NodeScore>[] bands =
+            [.. measures.OfType<NodeScore>().Where(each => more.Contains(Column.Of(each))).GroupBy(each => each.Score)];
         return more.Length == 0 ? this : this with
         {
+            Explanation = Explanation + (bands.Length == 0 ? ""
+                : " Each node's own model is scored on the test set if there is one, otherwise on the rows of all nodes."),
             Tiles = [.. Tiles, .. more.Where(column => Tiles.All(tile => tile.Label != column.Title)).Select(column => new ReportEntry(column.Title, Display.Number(Points[^1][column.Name])))],
-            Panels = [.. Panels, .. more.Select(Plot)],
+            Panels = [.. Panels, .. bands.Select(Plot), .. more.Except(bands.SelectMany(band => band).Select(Column.Of)).Select(Plot)],
             Table = [.. Table, .. more.Select(column => (column.Title, column.Name))],
         };
     }
@@ -57,6 +61,17 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
             Title = (usual with { Title = title }).Heading,
             Curves = [.. panel.Curves.Select(curve => curve.Name == usual.Title ? curve with { Name = title } : curve)],
         };
+    }
+
+    /// <summary>The statistics of one score of the nodes' models, with the band between them.</summary>
+    private PlotPanel Plot(IGrouping<string, NodeScore> band)
+    {
+        string[] styles = ["error", "suboptimality", "consensus"];
+        Curve[] curves = [.. band.OrderBy(each => each.Statistic, StringComparer.Ordinal)
+            .Zip(styles, (each, style) => new Curve(each.Statistic, style, Points.Of(Column.Of(each).Name)))];
+        IEnumerable<double> values = curves.SelectMany(curve => curve.Values);
+        IAxis y = band.First().Kind == MeasureKind.Quality ? ValueAxis.Covering(values) : IAxis.Covering(values, []);
+        return new($"{Column.Of(band.Key).Heading} of the nodes' own models", Panels[0].XName, Panels[0].X, curves, y) { Band = curves };
     }
 
     private PlotPanel Plot(Column column)

@@ -69,10 +69,15 @@ internal static class Networks
     public static IEnumerable<string> Notes(TimeVaryingGraph schedule) => schedule.IsBounded
         ? ["chi1 and chi2 are upper bounds, since their exact values would take long on this graph: the rates are on the safe side"] : [];
 
-    /// <summary>Equal rates. Simulated clocks on a large graph take them from bounds, unless only the exact values admit a given total.</summary>
+    /// <summary>
+    /// Equal rates. A simulation on a large graph takes them from bounds, unless only the exact values admit a given total.
+    /// </summary>
     private static RatedGraph[] Uniform(Experiment experiment, Graph[] graphs, double kappa)
     {
-        bool mayBound = experiment is { Profile: { IsOnGraph: true, IsInRounds: false }, Runtime.IsReal: false, NeedsExactChi: false };
+        // with Metropolis weights, a method in rounds only reports χ₁ and χ₂
+        bool suits = experiment.Follows(Editions.BoundsByWork) ? !experiment.Profile.IsInRounds || !experiment.Profile.UsesRates
+            : !experiment.Profile.IsInRounds && graphs[0].Nodes > 20_000;
+        bool mayBound = suits && experiment is { Profile.IsOnGraph: true, Runtime.IsReal: false, NeedsExactChi: false };
         RatedGraph[]? bounded = mayBound ? UniformRates.ByBounds(graphs, kappa) : null;
         bool isTooLow = double.IsFinite(experiment.LargestChiProduct) && experiment.Rates.TotalFor(graphs[0].Nodes) < bounded?[0].TotalRate;
         return bounded is null || isTooLow ? UniformRates.Smallest(graphs, kappa) : bounded;

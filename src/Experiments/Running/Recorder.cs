@@ -54,7 +54,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
         }
         distance = knowsOptimum && IsOfMean ? SquaredDistance(_mean, optimum) : distance / models;
         setup.Snap(problem, _mean);
-        Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean)) { StepSize = setup.StepSize, State = name => FirstNumber(name, 0), MeanState = name => Enumerable.Range(0, models).Average(node => FirstNumber(name, node)) };
+        Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean)) { ScoreNodes = () => _scorer.OfEach(models, model, stop), StepSize = setup.StepSize, State = name => FirstNumber(name, 0), MeanState = name => Enumerable.Range(0, models).Average(node => FirstNumber(name, node)) };
         (string, double)[] measures = [.. setup.Measures.Select(measure => (Column.Of(measure).Name, measure.Of(now)))];
         ModelMetrics score = _score = IsScored || !knowsOptimum || now.IsScored ? now.Score : _scorer.Of(_mean, onTraining: false, stop);
         if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(setup.Experiment.Start.IsModel ? setup.UsualStarts.Average(start => SquaredDistance(Padding.Copy(start), problem.Optimum.Point)) : distance);
@@ -76,6 +76,14 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
     /// <summary>How good the mean of the models is as a model, as of the last measurement; on the nodes' rows too, where there are any.</summary>
     public ModelMetrics Score(CancellationToken stop) =>
         (double.IsNaN(_score.Loss) && _scorer.IsOfRows ? _scorer.Of(_mean, onTraining: true, stop) : _score) with { R2 = _scorer.R2(_mean), Confusion = _scorer.Confusion(_mean, stop) };
+
+    /// <summary>The statistics of the accuracy of the honest nodes' own models, by column.</summary>
+    public IEnumerable<(string Column, double Value)> NodeAccuracies(ModelOf model, CancellationToken stop)
+    {
+        (double, double)[] scores = _scorer.OfEach(setup.Honest.Length, (k, x) => model(setup.Honest[k], x), stop);
+        return Gossip.Objectives.Measures.Measure.All.OfType<NodeScore>().Where(measure => measure.Kind == MeasureKind.Quality)
+            .Select(measure => (Column.Of(measure).Name, measure.Of(scores)));
+    }
 
     /// <summary>|xᵢ − x*|² of every node, or its distance to x̄ of the last measurement where x* is not known.</summary>
     public double[] NodeDistances(int nodes, ModelOf estimate)

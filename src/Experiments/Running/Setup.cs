@@ -91,6 +91,9 @@ public abstract class Setup : IDisposable
     /// <summary>The graph with the rates it runs at; null where there is none to draw.</summary>
     internal virtual RatedGraph? Drawn => null;
 
+    /// <summary>The time that the busiest node of a run spends on exchanges in a unit of time; null where that is not known.</summary>
+    internal virtual double? BusiestLoad(Summary run) => null;
+
     /// <summary>Time between two measurements.</summary>
     internal virtual double Every => Experiment.Record.Every;
 

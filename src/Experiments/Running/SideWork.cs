@@ -1,7 +1,9 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Measures;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
+using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Running;
 
@@ -41,14 +43,32 @@ internal static class SideWork
             experiment = WithoutOptimum(experiment);
         // A network has no optimum to find, so its measurements get both shares.
         double share = experiment.Problem.Network is null ? Share : 2 * Share;
-        double every = Rounded(work.Measurement / Math.Max(Allowance / 2 / time, share * training));
-        bool isCostly = work.Measurement > SmallMeasurement && every > experiment.Record.Every;
+        double measurement = work.Measurement + (NamesNodeScores(experiment) ? work.NodeScores : 0);
+        double every = Rounded(measurement / Math.Max(Allowance / 2 / time, share * training));
+        bool isCostly = measurement > SmallMeasurement && every > experiment.Record.Every;
         return isCostly && IsEveryOpen(experiment) ? Measuring(experiment, every) : experiment;
     }
 
     /// <summary>Whether a run is so short that training once more, with so many gradients in all, is allowed for a comparison.</summary>
     public static bool AffordsTraining(Setup setup, long gradients) =>
         WorkCount.Of(setup.Experiment, setup.Data!) is not { } work || gradients * work.Gradients / setup.Data!.Nodes <= Allowance;
+
+    /// <summary>Whether each node's model may be scored once, unasked, after a run with so many gradients in all.</summary>
+    public static bool AffordsNodeScores(Setup setup, long gradients) =>
+        WorkCount.Of(setup.Experiment, setup.Data!.Scored) is { } work
+        && work.NodeScores <= Math.Max(Allowance / 2, Share * gradients * work.Gradients / setup.Nodes);
+
+    /// <summary>
+    /// Only the file counts. A sweep's own measure must not move the measurements, or its cells would end elsewhere than their runs.
+    /// </summary>
+    private static bool NamesNodeScores(Experiment experiment)
+    {
+        string named = experiment.Source.Values().GetValueOrDefault("record.measures") ?? "";
+        return experiment.Graph.Specs.Count > 0
+            && Measure
+                .All.OfType<NodeScore>()
+                .Any(score => named.Contains(score.Name, StringComparison.Ordinal) || experiment.Stop.Asks(Column.Of(score).Name));
+    }
 
     private static bool IsEveryOpen(Experiment experiment) =>
         experiment.Defaults.Any(usual => usual.Path == "record.every")

@@ -97,8 +97,13 @@ internal static class Summaries
         Graph = setup.Drawn,
         NodeErrors = RelativeNodeErrors(summary),
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
-        Warnings = [.. summary.Advice is { } advice ? [advice] : (string[])[], .. Warnings(setup, run, summary).Where(warning => warning != summary.Advice)],
+        Warnings = [.. Cautions(setup, run, summary)],
     };
+
+    /// <summary>The run's advice, and then its other <see cref="Warnings"/>.</summary>
+    public static IEnumerable<string> Cautions(Setup setup, Outcome run, Summary summary) =>
+        summary.Advice is { } advice ? Warnings(setup, run, summary).Where(warning => warning != advice).Prepend(advice)
+        : Warnings(setup, run, summary);
 
     /// <summary>What the reader should know before trusting the numbers, a sentence each.</summary>
     public static IEnumerable<string> Warnings(Setup setup, Outcome run, Summary summary) =>
@@ -107,10 +112,10 @@ internal static class Summaries
     /// <summary>Loss and accuracy, where they were measured.</summary>
     public static IEnumerable<ReportEntry> OfModel(Summary summary, string whose)
     {
-        if (summary.TestAccuracy is { } testAccuracy) yield return new("test accuracy", Display.Number(testAccuracy), "on rows held out from training");
+        if (summary.TestAccuracy is { } testAccuracy) yield return new("test accuracy", Display.Number(testAccuracy), $"{whose}, on rows held out from training");
         if (summary.Accuracy is { } accuracy)
             yield return PooledAccuracy(summary) is { } pooled
-                ? new("accuracy", Display.Number(pooled), $"on all nodes' rows together; the mean node accuracy, with the weights of the objectives, is {Display.Number(accuracy)}")
+                ? new("accuracy", Display.Number(pooled), $"on all nodes' rows together; averaged over the nodes, with the weights of their objectives, it is {Display.Number(accuracy)}")
                 : new("accuracy", Display.Number(accuracy), "on the nodes' own rows, averaged with the weights of the objectives");
         if (summary.R2 is { } r2) yield return new("R²", Display.Number(r2), "on the nodes' own rows: 1 is perfect, 0 equals predicting the mean");
         if (summary.OneProcess is { } alone) yield return new("one process", alone.Beside(summary), "with all rows, in as many gradients");
@@ -131,7 +136,7 @@ internal static class Summaries
     /// says so where the two differ.
     /// </summary>
     public static string TitleOf(Column column, Summary summary) =>
-        column.Name == "accuracy" && PooledAccuracy(summary) - summary.Accuracy is > 1e-9 or < -1e-9 ? "mean node accuracy" : column.Title;
+        column.Name == "accuracy" && PooledAccuracy(summary) - summary.Accuracy is > 1e-9 or < -1e-9 ? "node-weighted accuracy" : column.Title;
 
     /// <summary>A model's test accuracy, test loss, accuracy and loss, the most telling first; null where one was not measured.</summary>
     public static double?[] Scores(Summary run) => [run.TestAccuracy, run.TestLoss, run.Accuracy, run.Loss];

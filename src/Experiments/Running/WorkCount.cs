@@ -29,6 +29,9 @@ internal sealed class WorkCount
     /// <summary>One row of metrics.csv.</summary>
     public double Measurement => _nodes.Concat(_test).Sum(OfMeasurement);
 
+    /// <summary>The scores of all nodes' own models, each on the test rows, or else on all rows.</summary>
+    public double NodeScores => _nodes.Length * (_test.Length > 0 ? _test : _nodes).Sum(OfMeasurement);
+
     /// <summary>Newton's method takes Hessians and products with them, or 400 products alone. A product reads the rows three times.</summary>
     public double Optimum
     {

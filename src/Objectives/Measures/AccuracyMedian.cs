@@ -3,11 +3,11 @@ using Gossip.Core;
 namespace Gossip.Objectives.Measures;
 
 /// <summary>The median over nodes of the share of its own rows that a node's model classifies rightly.</summary>
-[Choice("accuracy-median", "accuracy of the median node: each node's model, or the server's, on its own rows")]
+[Choice("accuracy-median", "median accuracy of a node's model, or the server's, on that node's own rows; node-accuracy-median compares graphs")]
 public sealed record AccuracyMedian : Measure
 {
     /// <inheritdoc/>
-    public override string Title => "accuracy of the median node";
+    public override string Title => "median accuracy on own rows";
 
     /// <inheritdoc/>
     public override MeasureKind Kind => MeasureKind.Quality;

@@ -24,6 +24,31 @@ public sealed class ModelEvaluator(Problem problem)
     }
 
     /// <summary>
+    /// Loss and accuracy of each of some models, on the test rows.
+    /// Without these, the loss is F, and the accuracy that on the pooled rows of all nodes.
+    /// </summary>
+    internal (double Loss, double Accuracy)[] OfEach(int models, ModelOf model, CancellationToken stop)
+    {
+        double[] x = new double[Core.Padding.Of(problem.Dimension)];
+        var scores = new (double, double)[models];
+        for (int k = 0; k < models; k++)
+        {
+            stop.ThrowIfCancellationRequested();
+            model(k, x);
+            scores[k] = problem.Test is { } test ? Of(test, x) : OnAllRows(x, stop);
+        }
+        return scores;
+    }
+
+    private (double Loss, double Accuracy) OnAllRows(ReadOnlySpan<double> x, CancellationToken stop)
+    {
+        Dictionary<string, double> named = [];
+        (double loss, double accuracy) = OnTraining(x, named, stop, isPooled: IsOfRows);
+        accuracy = named.GetValueOrDefault("accuracy", accuracy);
+        return (named.GetValueOrDefault("test_loss", loss), named.GetValueOrDefault("test_accuracy", accuracy));
+    }
+
+    /// <summary>
     /// R² of x as a regression: 1 less the squared error over that of the targets' mean, the nodes' rows weighted alike in both. Of several targets it
     /// is the mean of theirs, but for those that are the same in all rows. NaN where there is none.
     /// </summary>
@@ -49,16 +74,17 @@ public sealed class ModelEvaluator(Problem problem)
         return counts;
     }
 
-    private (double Loss, double Accuracy) OnTraining(ReadOnlySpan<double> x, Dictionary<string, double> named, CancellationToken stop)
+    private (double Loss, double Accuracy) OnTraining(ReadOnlySpan<double> x, Dictionary<string, double> named, CancellationToken stop, bool isPooled = false)
     {
         double loss = problem.Term?.Value(x) ?? 0, accuracy = 0;
+        double rows = isPooled ? _objectives.Sum(each => (double)((IFiniteSum)each.Plain).Rows) : 0;
         for (int i = 0; i < _objectives.Length; i++)
         {
             stop.ThrowIfCancellationRequested();
             (IObjective f, double weight) = _objectives[i];
             (double value, double right) = f is IMeasured measured ? (Add(measured, x, weight, named), double.NaN) : Of(f, x);
             loss += weight * (value - FreeIntercepts.Of(problem.Objectives[i]).Penalty(x));
-            accuracy += weight * right;
+            accuracy += (isPooled ? ((IFiniteSum)f).Rows / rows : weight) * right;
         }
         return (loss, accuracy);
     }

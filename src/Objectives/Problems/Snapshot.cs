@@ -50,6 +50,12 @@ public sealed class Snapshot
     /// <summary>R² of the mean, see <see cref="ModelEvaluator.R2"/>.</summary>
     public double R2 => _r2();
 
+    /// <summary>Works out <see cref="NodeScores"/>.</summary>
+    internal Func<(double Loss, double Accuracy)[]> ScoreNodes { get; init; } = () => [(double.NaN, double.NaN)];
+
+    /// <summary>The scores of each node's model, see <see cref="ModelEvaluator.OfEach"/>.</summary>
+    internal IReadOnlyList<(double Loss, double Accuracy)> NodeScores => field ??= ScoreNodes();
+
     /// <summary>The share of each node's own rows that its model, or the server's, classifies rightly; NaN where it does not classify.</summary>
     public IReadOnlyList<double> Accuracies => _accuracies.Value;
 }

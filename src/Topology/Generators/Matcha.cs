@@ -29,8 +29,20 @@ internal sealed class Matcha : GraphGenerator
         for (double α = Weight(graph, colours, p); ; α *= 0.9)
         {
             MixingRounds rounds = new(graph.Nodes, Enumerable.Range(0, Cycle).Select(t => graph.Edges.Where((_, e) => isActive[colours[e]][t]).SelectMany(e => Share.Both(e.I, e.J, α))), given.Place);
-            if (rounds.Left <= 1) return (file with { Graph = new(graph.Nodes, graph.Edges, given.Text) { Names = graph.Names, Places = graph.Places } }).With(rounds);
+            if (rounds.Left <= 1) return (file with { Graph = new(graph.Nodes, graph.Edges, given.Text) { Names = graph.Names, Places = graph.Places }, Notes = [.. file.Notes, Spent(given.Text, isActive, colours)] }).With(rounds);
         }
+    }
+
+    /// <summary>
+    /// The budget that a cycle spends. Whole rounds, and at least one for each matching, make it differ from the budget that was asked
+    /// for.
+    /// </summary>
+    private static string Spent(string name, bool[][] isActive, int[] colours)
+    {
+        double[] shares = [.. isActive.Select(turns => (double)turns.Count(active => active) / Cycle)];
+        double budget = shares.Average(), sent = 100 * colours.Average(colour => shares[colour]);
+        return FormattableString.Invariant(
+            $"{name} spends a budget of {budget:0.###} in its cycle of {Cycle} rounds, and sends {sent:0.#} % of the graph's exchanges");
     }
 
     /// <summary>By projected supergradients, with steps that shrink.</summary>

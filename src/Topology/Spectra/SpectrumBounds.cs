@@ -3,18 +3,22 @@ using Gossip.Core;
 namespace Gossip.Topology.Spectra;
 
 /// <summary>
-/// Upper bounds on χ₁ and χ₂, for large graphs whose exact values would take minutes. They are on the safe side of χ₁χ₂ ≤ κ, and DADAO's
+/// Upper bounds on χ₁ and χ₂, for large graphs whose exact values would take many seconds. They are on the safe side of χ₁χ₂ ≤ κ, and DADAO's
 /// proof holds with them.
 /// </summary>
 internal static class SpectrumBounds
 {
-    /// <summary>Graphs up to so many nodes always get exact values.</summary>
-    private const int Large = 20_000;
+    /// <summary>Multiplications that a factorisation may always take, and those that it may take for each node.</summary>
+    private const double LeastFactorWork = 5e8,
+        FactorWorkEach = 1e5;
 
     /// <summary>Multiplications that may go into a factorisation, into the bound on λ₂, and into the bounds on resistances.</summary>
     private const double FactorWork = 2e9,
         Lambda2Work = 3e9,
         ResistanceWork = 5e7;
+
+    /// <summary>Bounds are loose if χ₁χ₂ may be lower by more than this factor.</summary>
+    private const double MostExcess = 2;
 
     /// <summary>Lanczos steps between two looks at the bound, and those after which a factorisation is considered.</summary>
     private const int Stride = 25,
@@ -23,13 +27,15 @@ internal static class SpectrumBounds
     /// <summary>The bounds; null where the exact values are cheap, or where no useful bound is found.</summary>
     public static Spectrum? Of(RatedGraph rated)
     {
-        if (rated.Graph.Nodes <= Large || rated.Components().Length > 1 || Translations.Of(rated) is not null)
+        if (DenseWork(rated.Graph.Nodes) <= LeastFactorWork || rated.Components().Length > 1 || Translations.Of(rated) is not null)
             return null;
         return Of(rated, new Laplacian(rated));
     }
 
-    /// <summary>The same for a connected graph of any size.</summary>
-    internal static Spectrum? Of(RatedGraph rated, Laplacian laplacian)
+    /// <summary>
+    /// The same for a connected graph of any size. Without <paramref name="prefersExact"/>, the exact values are not considered.
+    /// </summary>
+    internal static Spectrum? Of(RatedGraph rated, Laplacian laplacian, bool prefersExact = true)
     {
         Lambda2Interval lambda2 = new(laplacian);
         double mostSteps = Math.Max(FirstSteps, Lambda2Work / (laplacian.Entries + 6.0 * laplacian.Nodes));
@@ -37,7 +43,10 @@ internal static class SpectrumBounds
         // Trees and meshes factorise cheaply. To try that would take longer than the bounds in a graph that mixes well, or has a huge hub.
         bool hasHub = Enumerable.Range(0, laplacian.Nodes).Sum(i => Math.Pow(laplacian.Columns(i).Length, 2)) > FactorWork;
         bool mixesWell = lambda2.Lower > 0.01 * rated.TotalRate / laplacian.Nodes && rated.Graph.Edges.Length >= 1.4 * laplacian.Nodes;
-        if (!mixesWell && !hasHub && Elimination.Of(laplacian, mostFill: 50_000_000, FactorWork) is not null)
+        double mostWork = Math.Clamp(FactorWorkEach * laplacian.Nodes, LeastFactorWork, FactorWork);
+        // Of a graph that mixes well, a tenth of the nodes or more end in one dense block.
+        bool isHopeless = hasHub || (mixesWell && DenseWork(laplacian.Nodes / 10.0) > mostWork);
+        if (prefersExact && !isHopeless && Elimination.Of(laplacian, mostFill: 50_000_000, mostWork) is not null)
             return null;
         Narrow(mostSteps, share: 0.9);
         // The exact values would take longer still, so a bound that is too loose gets more steps.
@@ -45,6 +54,10 @@ internal static class SpectrumBounds
         if (!(lambda2.Lower > lambda2.Upper / 4))
             return null;
         double chi2 = LargestResistance(rated, laplacian, lambda2.Lower) / 2;
+        // Loose bounds raise the rates, which would misplace the graph in a ranking. They are taken only where nothing else ends in time.
+        bool isLoose = lambda2.Upper / lambda2.Lower * chi2 / LeastChi2(rated, laplacian) > MostExcess;
+        if (prefersExact && isLoose && DenseWork(laplacian.Nodes / 10.0) <= FactorWork)
+            return null;
         return new(lambda2.Lower, lambda2.Upper / lambda2.Lower - 1, default, chi2, Chi2IsExact: false);
 
         void Narrow(double steps, double share)
@@ -52,6 +65,18 @@ internal static class SpectrumBounds
             while (lambda2.Steps < steps && lambda2.Lower < share * lambda2.Upper)
                 lambda2.Advance(Stride);
         }
+    }
+
+    /// <summary>The multiplications that factorise a dense block of so many nodes.</summary>
+    private static double DenseWork(double nodes) => nodes * nodes * nodes / 3;
+
+    /// <summary>
+    /// The largest R_e is at least the mean of Foster's theorem, and at least that of all edges of one node side by side.
+    /// </summary>
+    private static double LeastChi2(RatedGraph rated, Laplacian laplacian)
+    {
+        double leastDegree = Enumerable.Range(0, laplacian.Nodes).Min(i => laplacian.Degrees[i]);
+        return Math.Max((laplacian.Nodes - 1) / rated.TotalRate, 1 / leastDegree) / 2;
     }
 
     /// <summary>R_e is at most 1/λ_e, which is the edge alone, at most 2/λ₂, and at most what the edge's neighbourhood shows.</summary>

@@ -24,9 +24,14 @@ internal static class OnGraphs
 
     public static void DrawRounds(Draft draft, params string[] losses)
     {
-        string name = losses.Length > 0 ? draft.Dice.Pick("dgd", "gradient-tracking", "allreduce-gd") : draft.Dice.Pick("dgd", "extra", "gradient-tracking", "allreduce-gd", "allreduce-nesterov", "msda", "adom-plus", "chebyshev-gossip", "lead", "choco", "nids");
+        string name = losses.Length > 0 ? draft.Dice.Pick("dgd", "d-sgd", "gradient-tracking", "allreduce-gd") : draft.Dice.Pick("dgd", "d-sgd", "extra", "gradient-tracking", "allreduce-gd", "allreduce-nesterov", "msda", "adom-plus", "chebyshev-gossip", "lead", "choco", "nids");
         if (name is "lead" or "choco") draft.Maybe(draft.Text, "exchange", 0.8, new JsonObject { ["bits"] = draft.Dice.Pick(2, 4, 8) });
         Draw(draft, name, losses.Length > 0 ? losses : name == "msda" ? Conjugate : All);
+        if (name == "d-sgd")
+        {
+            draft.Maybe(draft.Text["method"]!.AsObject(), "momentum", 0.5, 0.5, 0.9);
+            draft.Maybe(draft.Text["method"]!.AsObject(), "local-steps", 0.5, 2, 5);
+        }
         if (name == "adom-plus") draft.Maybe(draft.Text["method"]!.AsObject(), "multi-consensus", 0.4, true, false);
     }
 
@@ -51,7 +56,7 @@ internal static class OnGraphs
             draft.Maybe(problem, "domain", 0.08, "nonnegative", "simplex", "ball");
         }
         JsonObject method = new() { ["name"] = name };
-        if (name is "a2cid2" or "ad-psgd" or "dgd" or "extra" or "gradient-tracking" or "allreduce-gd")
+        if (name is "a2cid2" or "ad-psgd" or "dgd" or "d-sgd" or "extra" or "gradient-tracking" or "allreduce-gd")
         {
             draft.Maybe(method, "rate", losses is ["torch"] ? 0.8 : 0.2, dice.Scale(1e-4, 0.01));
             draft.Maybe(method, "decay", 0.2, 0.25, 1);

@@ -60,13 +60,19 @@ internal sealed class Trial(Draft draft)
         Refusal(() => Run(Path.Combine(whole, RunFolder.Experiment), temp["resolved"])) is { } refusal
             ? $"its resolved file is refused: {refusal}" : Difference(whole, temp["resolved"], "from the resolved file");
 
-    /// <summary>As the only cell of a sweep.</summary>
-    private string? Swept(string whole, TempFolder temp)
+    private string? Swept(string whole, TempFolder temp) => draft.Dice.Chance(0.2) ? InSweep(whole, temp) : null;
+
+    /// <summary>
+    /// How the run in the folder "whole" differs as the only cell of a sweep: when it fills the cache, and when it comes from there.
+    /// </summary>
+    public static string? InSweep(string whole, TempFolder temp) => InSweep(whole, temp, "sweep") ?? InSweep(whole, temp, "cached");
+
+    private static string? InSweep(string whole, TempFolder temp, string name)
     {
-        if (!draft.Dice.Chance(0.2)) return null;
         Sweep sweep = Sweep.Parse($"experiment: whole/{RunFolder.Experiment}\nseeds: 1", temp["sweep.yaml"]);
-        SweepRunner.Run(sweep, new() { Folder = temp["sweep"], Threads = 1 });
-        SweepFolder cells = new(temp["sweep"]);
+        using CancellationTokenSource deadline = new(TimeSpan.FromMinutes(5));
+        SweepRunner.Run(sweep, new() { Folder = temp[name], Threads = 1, Cache = temp["cache"], Stop = deadline.Token });
+        SweepFolder cells = new(temp[name]);
         return cells.Kept(sweep.AllCells().Single()) is not { Summary: var now } ? $"no cell of a sweep: {File.ReadAllText(cells[SweepFolder.Results])}"
             : Lasting(now) == Lasting(whole) ? null : $"in a sweep: another summary\n{Lasting(whole)}\n{Lasting(now)}";
     }

@@ -26,7 +26,8 @@ public sealed class Cells_that_were_run_before : IDisposable
     [InlineData("graph=path:3", false)]
     [InlineData("method.step-size=0.01", false)]
     [InlineData("seed=2", false)]
-    // no short trial shows these
+    [InlineData("reading=5", false)]
+    [InlineData("record.measures=[gradient-norm]", false)]
     [InlineData("method.decay=0.1", false)]
     [InlineData("stop.time=21", false)]
     public void Are_found_by_what_they_compute(string change, bool isSame)
@@ -44,6 +45,18 @@ public sealed class Cells_that_were_run_before : IDisposable
         Run().Taken.ShouldBeFalse();
         Run().Taken.ShouldBeTrue();
         Run(cache: "q.csv").Taken.ShouldBeFalse();
+    }
+
+    [Fact]
+    public void Run_again_where_only_the_test_rows_have_changed()
+    {
+        File.WriteAllText(_temp["rows.csv"], "a,y\n1,2\n2,3\n3,5\n");
+        string problem = $"problem={{ loss: least-squares, data: rows.csv, test: '{_temp["test.csv"]}' }}";
+        File.WriteAllText(_temp["test.csv"], "a,y\n1,1\n");
+        Run(problem).Taken.ShouldBeFalse();
+        Run(problem).Taken.ShouldBeTrue();
+        File.WriteAllText(_temp["test.csv"], "a,y\n1,7\n");
+        Run(problem).Taken.ShouldBeFalse();
     }
 
     public void Dispose() => _temp.Dispose();

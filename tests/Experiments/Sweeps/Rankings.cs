@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Gossip.Experiments.Sweeps;
+using Gossip.Experiments.Tools.Sweeps;
 
 namespace Gossip.Experiments.Tests.Sweeps;
 
@@ -70,6 +71,36 @@ public sealed class Rankings : IDisposable
         apart.Ranking.Select(rank => rank.Values["problem.l2"]).ShouldBe(["10", "0.1"]);
         apart.Verdict().ShouldBe("none, since each value of problem.l2 is another problem");
         measured.Best!.Values["problem.l2"].ShouldBe("0.1");
+    }
+
+    [Theory]
+    [InlineData("test-accuracy", "problem.loss: [logistic, squared-hinge]", true)]
+    [InlineData("test-accuracy", "problem.split: [iid, sorted]", true)]
+    [InlineData("test-accuracy", "problem.l2: [0.1, 1]", true)]
+    [InlineData("test-accuracy", "problem.test: [0.2, 0.5]", false)]
+    [InlineData("test-accuracy", "problem.data: [a.csv, b.csv]", false)]
+    [InlineData("test-accuracy", "problem.data: [a.csv, b.csv], problem.test: [c.csv]", true)]
+    [InlineData("test-accuracy", "problem: [{ data: a.csv, loss: logistic, test: 0.2 }, { data: a.csv, loss: softmax, test: 0.2 }]", true)]
+    [InlineData(
+        "test-accuracy",
+        "problem: [{ data: a.csv, loss: logistic, test: 0.2 }, { data: b.csv, loss: logistic, test: 0.2 }]",
+        false
+    )]
+    [InlineData("test-loss", "problem.loss: [logistic, squared-hinge]", false)]
+    [InlineData("test-loss", "problem.split: [iid, sorted]", true)]
+    [InlineData("node-accuracy-worst", "problem.split: [iid, sorted]", true)]
+    [InlineData("accuracy-least", "problem.split: [iid, sorted]", false)]
+    [InlineData("accuracy", "problem.loss: [logistic, squared-hinge]", true)]
+    [InlineData("loss", "problem.l2: [0.1, 1]", false)]
+    [InlineData("auto", "problem.loss: [logistic, squared-hinge]", false)]
+    [InlineData("auto", "method.step-size: [0, 0.1]", false)]
+    [InlineData("consensus", "method.step-size: [0, 0.1]", true)]
+    public void Are_one_where_the_measure_has_the_same_rows_and_meaning(string measure, string keys, bool isOne)
+    {
+        const string Run = "{ problem: { data: a.csv, loss: logistic, test: 0.2 }, graph: ring:4, method: d-sgd }";
+        Sweep sweep = SomeSweep.Of($"experiment: {Run}\nsweep: {{ {keys} }}\nmeasure: {measure}");
+
+        Comparability.AxesOfProblem(sweep).ShouldBe(isOne ? [] : [0]);
     }
 
     [Fact]

@@ -31,7 +31,7 @@ internal static class Binder
     {
         IReadOnlyList<Entry> choices = key.Choices;
         string[] names = [.. key.Options!];
-        if (key.Type == typeof(Methods.MethodOptions)) section.Respell(word, MethodNames.Usual);
+        if (key.Type == typeof(Methods.MethodOptions)) section.Respell(word, name => MethodNames.InFile(name, section.Document));
         // a set may be named by its own key: { ball: 2 }
         string? usual = section.Has(word) ? key.Usual : names.FirstOrDefault(section.Has) ?? key.Usual;
         string? misplaced = section.Word(word) is { } given && !names.Contains(given) ? Elsewhere(given) : null;

@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Experiments.Settings;
+using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 
 namespace Gossip.Experiments.Config.Yaml;
@@ -9,7 +11,6 @@ internal static class MethodNames
     /// <summary>Other names, in small letters and without hyphens.</summary>
     private static readonly Dictionary<string, string> s_synonyms = new()
     {
-        ["dsgd"] = "dgd",
         ["dpsgd"] = "dgd",
         ["asynchronousfedavg"] = "async-fedavg",
         ["sea"] = "sea-omd",
@@ -22,6 +23,14 @@ internal static class MethodNames
         if (names.Contains(word))
             return word;
         return Array.Find(names, name => Plain(name) == Plain(word)) ?? s_synonyms.GetValueOrDefault(Plain(word), word);
+    }
+
+    /// <summary>The same in a file, whose edition may be from before D-SGD was a method of its own.</summary>
+    public static string InFile(string word, Document file)
+    {
+        string usual = Usual(word);
+        bool isEarlier = int.TryParse(file.Root.Word(ReadingRules.Key), out int edition) && !Editions.OwnDSgd.HoldsIn(edition);
+        return usual == "d-sgd" && isEarlier ? "dgd" : usual;
     }
 
     private static string Plain(string name) =>

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Gossip.Experiments.Measures;
 using Gossip.Nodes;
 using Gossip.Nodes.Simulated;
@@ -81,8 +82,26 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override void Leave(RunFolder folder) => setup.Leave(folder, State);
 
-    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
-        setup.Add(summary, run, _recorder.Score(stop), _recorder.NodeDistances(State.Nodes, State.Estimate), State);
+    public override Summary Add(Summary summary, Outcome run, CancellationToken stop)
+    {
+        summary = setup.Add(summary, run, _recorder.Score(stop), _recorder.NodeDistances(State.Nodes, State.Estimate), State);
+        return WithNodeAccuracies(summary, stop);
+    }
+
+    /// <summary>
+    /// No node holds the model whose accuracy a summary gives, so the nodes' own models are scored at the end, where that is cheap.
+    /// </summary>
+    private Summary WithNodeAccuracies(Summary summary, CancellationToken stop)
+    {
+        bool isWanted = summary is { Accuracy: not null, StopReason: not StopReason.Diverged }
+            && setup.Experiment is { Privacy: null, Profile.IsOfPeers: false };
+        if (!isWanted || setup.Experiment.Records("node-accuracy-mean") || !SideWork.AffordsNodeScores(setup, summary.Gradients))
+            return summary;
+        Dictionary<string, JsonElement> measures = new(summary.Measures ?? []);
+        foreach ((string column, double value) in _recorder.NodeAccuracies(State.Estimate, stop))
+            measures[column] = JsonSerializer.SerializeToElement(value, Results.SummaryJson.Writing);
+        return summary with { Measures = measures };
+    }
 
     public override void Dispose()
     {

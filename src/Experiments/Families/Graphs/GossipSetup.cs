@@ -72,6 +72,15 @@ public sealed class GossipSetup : Setup
     /// <summary>The busiest node of these machines; null where the method runs in rounds or takes no gradients.</summary>
     public BusiestNode? Busiest => _definition is { Method.TakesGradients: true } ? BusiestNode.Of(Machines.Loads(Schedule)) : null;
 
+    /// <inheritdoc/>
+    internal override double? BusiestLoad(Summary run)
+    {
+        if (Rounds is null) return Machines.Loads(Schedule).Max();
+        int steps = Rounds.Method.Rounds[^1].Count(step => step.Kind == StepKind.Gossip);
+        return steps == 0 ? null
+            : Load.BusiestInStep(Rounds.Weights, _ => steps, edge => Machines.ExchangeTimes.IsDefault ? 1 : Machines.ExchangeTimes[edge]);
+    }
+
     /// <summary>The time that it would take there, from the start on.</summary>
     public TimingModel Wall() => _pace is not null ? new ClusterTimingModel(TimingOf(_pace), Experiment.Links.GradientSeconds)
         : Rounds is null ? new EventTimingModel(Definition, Machines) : new RoundTimingModel(Rounds, Machines);

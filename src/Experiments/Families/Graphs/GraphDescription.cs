@@ -28,8 +28,21 @@ internal sealed class GraphDescription(GossipSetup setup) : RunDescription
 
     public override IEnumerable<ReportEntry> Facts(Outcome run, Summary summary) => GossipReport.Facts(setup, summary);
 
-    public override RunFigures Figures(Outcome run, Summary summary) =>
-        ConvergencePlot.Figures(run.Shown, summary.Dispatch?.Facts() ?? Summaries.Quality(summary), summary.ForecastRate);
+    public override RunFigures Figures(Outcome run, Summary summary)
+    {
+        RunFigures figures = ConvergencePlot.Figures(
+            run.Shown,
+            summary.Dispatch?.Facts() ?? Summaries.Quality(summary),
+            summary.ForecastRate
+        );
+        if (Experiment.Profile is { IsInRounds: false } or { LocalSteps: 1, TakesGradients: true })
+            return figures;
+        // A unit of time is not one gradient here.
+        return figures with
+        {
+            Panels = [.. figures.Panels.Select(panel => panel.XName == ConvergencePlot.Time ? panel with { XName = "rounds" } : panel)],
+        };
+    }
 
     public override IEnumerable<string> Doubts(Outcome run, Summary summary) =>
         setup.Forecast is { Rates.Regime: PredictionAccuracy.Unknown, Notes: var notes } ? notes : [];

@@ -106,7 +106,7 @@ internal sealed class GraphParts
         try
         {
             if (mine is null && !options.OnlyPredicts)
-                experiment = SideWork.Limited(experiment, problem);
+                experiment = SideWork.Limited(experiment, problem, experiment.Profile.LocalSteps);
             return new(experiment, options, graphs, problem, mine) { RowsByNode = part?.RowsByNode };
         }
         catch

@@ -104,6 +104,11 @@ internal sealed class OnlineSetup : Setup
     public override Fingerprint Fingerprint => FingerprintOf();
 
     /// <inheritdoc/>
+    internal override double? BusiestLoad(Summary run) => Graph is null ? null
+        : Experiment.Profile.MixesInStep ? Topology.Load.BusiestInStep(Graph.Schedule, each => run.Communications / run.Time / each, _ => 1)
+        : Graph.Schedule.Graphs.Max(rated => Topology.Load.Busiest(rated));
+
+    /// <inheritdoc/>
     internal override double[] FirstGradient { get; }
 
     /// <inheritdoc/>

@@ -32,7 +32,7 @@ internal sealed class Protection(Experiment experiment, PrivacyAccount account, 
     public IObjective OnGraph(IObjective f, int node)
     {
         double t = experiment.Stop.Time ?? double.NaN, z = -Normal.InvCDF(0, 1, Overrun / account.Nodes);
-        double events = Math.Ceiling(experiment.Profile.IsInRounds ? t : t + z * Math.Sqrt(t) + z * z / 6);
+        double events = experiment.Profile.LocalSteps * Math.Ceiling(experiment.Profile.IsInRounds ? t : t + z * Math.Sqrt(t) + z * z / 6);
         return Private(f, node, events + OfEvents(experiment, 0), draw => OfEvents(experiment, draw + 1));
     }
 

@@ -63,6 +63,9 @@ internal sealed record MethodProfile
     /// <summary>Whether nodes take gradients between their exchanges.</summary>
     public bool TakesGradients { get; private init; } = true;
 
+    /// <summary>The gradients of a node on a graph in a unit of time.</summary>
+    public int LocalSteps { get; private init; } = 1;
+
     /// <summary>Whether a node that takes more gradients counts for more in the model, unless that is corrected.</summary>
     public bool CountsGradients { get; private init; }
 
@@ -98,6 +101,7 @@ internal sealed record MethodProfile
                 UsesRates = graph is not RoundOptions { Weights: GossipWeights.Metropolis },
                 Traits = graph.Traits,
                 TakesGradients = graph.TakesGradients,
+                LocalSteps = (graph as DecentralizedSgd)?.LocalSteps ?? 1,
                 CountsGradients = graph is Methods.Linear.EventOptions && graph.Is(Traits.Biased),
                 KeepsPullOfAbsent = graph is Methods.Linear.EventOptions { TakesGradients: true } && !graph.Is(Traits.Biased),
                 LargestChiProduct = graph.LargestChiProduct,

@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Sweeps;
 
@@ -30,6 +31,18 @@ internal sealed record CellResult
 
     /// <summary>What is kept of all of them.</summary>
     public required IReadOnlyList<CurvePoint> Curve { get; init; }
+
+    /// <summary>What its setup has noted, a sentence each.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>What its report would warn of beside these.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The load of its busiest node; null where it has no graph.</summary>
+    public double? BusiestNode { get; init; }
+
+    /// <summary>The curves of the <see cref="NodeScore"/> measures that it has recorded, by column.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<CurvePoint>>? NodeCurves { get; init; }
 
     /// <summary>On a <see cref="PenaltyPath"/>: its model.</summary>
     public Constraints.Coefficient[]? Coefficients { get; init; }

@@ -3,6 +3,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Support.Contracts;
+using Gossip.Experiments.Tools.Sweeps;
 
 namespace Gossip.Experiments.Sweeps;
 
@@ -18,7 +19,9 @@ internal static class CellRun
         Experiment experiment = sweep.Experiment(cell);
         SupportTable.Require(experiment, RunsOn.OneProcess);
         using Setup setup = Setup.Of(experiment, new() { Problems = shared, Predicts = false, Stop = stop });
-        return known?.Of(sweep, setup, () => Run(sweep, setup, before, stop), stop) ?? Run(sweep, setup, before, stop);
+        CellResult result = known?.Of(sweep, setup, () => Run(sweep, setup, before, stop)) ?? Run(sweep, setup, before, stop);
+        // these name the cell's own files and graphs, so they do not come from the cache
+        return result with { Notes = setup.Warnings };
     }
 
     private static CellResult Run(Sweep sweep, Setup setup, CellResult? before, CancellationToken stop)
@@ -28,11 +31,18 @@ internal static class CellRun
         if (before?.Rows is { } rows) session.Runnable.StartFrom(rows);
         StopReason reason = session.Run(stop);
         if (reason == StopReason.Interrupted) throw new OperationCanceledException();
-        Summary summary = Summaries.Of(setup, session.Outcome(reason, stop), "", stop);
+        Outcome outcome = session.Outcome(reason, stop);
+        Summary summary = Summaries.Of(setup, outcome, "", stop);
         Column measure = sweep.Measure ?? Column.Of(Usual.First(name => session.Points.Any(p => double.IsFinite(p[name]))));
         if (!session.Points.Any(p => double.IsFinite(p[measure.Name])))
             throw InputException.At("measure", $"'{measure.Key}', which this run does not have", $"another of {string.Join(", ", Sweep.Measures.Where(m => m != measure).Select(m => m.Key))}");
         CellResult result = CellResult.Of(summary, measure, sweep.Target ?? (measure.Name == "relative_squared_distance" ? experiment.Stop.Error : experiment.Stop.GoalOf(measure)), [.. session.Points.Select(p => CurvePoint.Of(p, measure))]);
+        result = result with
+        {
+            Warnings = [.. Summaries.Cautions(setup, outcome, summary).Except(setup.Warnings)],
+            BusiestNode = summary.BusiestNode ?? setup.BusiestLoad(summary),
+            NodeCurves = NodeBand.CurvesOf(session.Points),
+        };
         return sweep.Penalties?.Add(result, setup, session.Runnable) ?? result;
     }
 }

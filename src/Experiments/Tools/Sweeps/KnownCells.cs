@@ -10,8 +10,8 @@ namespace Gossip.Experiments.Sweeps;
 
 /// <summary>
 /// Cells that any sweep has run, a file each, named after what they compute (after Gillard et al., "Unified functional hashing", 2023).
-/// The hash is of a short trial, and of all that could show later: settings with their defaults, contents of files, edges, and the program.
-/// Names, paths and spellings are not in it.
+/// The hash is of the settings with their defaults, the edition, the contents of files, the edges, and the program.
+/// Names, paths and spellings are not in it. Nothing is run for it, since that would advance the cell's streams.
 /// </summary>
 /// <param name="folder">Where they are kept; one that cannot be used is passed over.</param>
 /// <param name="inputs">Hashes of the files that the sweep reads, see <see cref="SweepInputs"/>.</param>
@@ -27,11 +27,11 @@ internal sealed class KnownCells(string folder, IReadOnlyDictionary<string, stri
     public int Taken => _taken;
 
     /// <summary>What a cell came to before, or else what <paramref name="run"/> gives.</summary>
-    public CellResult Of(Sweep sweep, Setup setup, Func<CellResult> run, CancellationToken stop)
+    public CellResult Of(Sweep sweep, Setup setup, Func<CellResult> run)
     {
         // another program may answer differently today, and private results are not for a cache
         if (setup.Experiment is not { Problem: { Program: null, Stream: null or { Input: null, Program: null } }, Privacy: null } || sweep.Penalties is not null) return run();
-        string path = Path.Combine(folder, "cells", $"{HashOf(sweep, setup, stop)}.json");
+        string path = Path.Combine(folder, "cells", $"{HashOf(sweep, setup)}.json");
         if (reads && File.Exists(path) && CellResult.TryRead(path) is { } known)
         {
             Interlocked.Increment(ref _taken);
@@ -50,17 +50,23 @@ internal sealed class KnownCells(string folder, IReadOnlyDictionary<string, stri
         return result;
     }
 
-    private string HashOf(Sweep sweep, Setup setup, CancellationToken stop)
+    private string HashOf(Sweep sweep, Setup setup)
     {
         Experiment experiment = setup.Experiment;
-        using Session trial = new(setup, end: Math.Min(1, experiment.Stop.Time ?? 1));
-        if (trial.Run(stop) == StopReason.Interrupted) throw new OperationCanceledException(stop);
-        List<object?> facts = [s_program.Value, sweep.Measure?.Key, sweep.Target, setup.Fingerprint, trial.Runnable.Digest, trial.Points[^1]];
+        List<object?> facts = [s_program.Value, sweep.Measure?.Key, sweep.Target, setup.Fingerprint, experiment.Reading];
         // the fingerprint has the edges and their rates
         GraphFile? graph = experiment.Profile.IsOnGraph && experiment.Graph.Specs.Count == 1 ? Networks.Graphs(experiment)[0] : null;
         if (graph is not null) facts.AddRange([.. graph.Graph.Names, Convert.ToHexString(SHA256.HashData(MemoryMarshal.AsBytes(EdgeTimes.OfExchanges(experiment, graph, setup.Dimension).AsSpan())))]);
-        foreach ((string key, string value) in experiment.Settings().Where(each => graph is null || each.Key is not ("graph" or "graph.spec")))
-            facts.AddRange([key, inputs.GetValueOrDefault($"{key}: {value}") ?? value, .. SweepInputs.PathsIn(key, value).Select(file => inputs.GetValueOrDefault($"{key}: {file}"))]);
+        // keys that a resumed run may change, such as further measures, still change what a cell reports
+        IEnumerable<KeyValuePair<string, string>> settings = experiment.Settings().UnionBy(experiment.Source.Values(), each => each.Key);
+        foreach ((string key, string value) in settings.Where(each => each.Key is not ("name" or "folder")))
+        {
+            bool isHashedByEdges = graph is not null && key is "graph" or "graph.spec";
+            facts.AddRange([key, isHashedByEdges ? null : ContentOf(key, value) ?? value]);
+            facts.AddRange(SweepInputs.PathsIn(key, value).Select(file => ContentOf(key, file)).OfType<string>());
+        }
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', facts.Select(fact => FormattableString.Invariant($"{fact}"))))));
+
+        string? ContentOf(string key, string path) => inputs.GetValueOrDefault(SweepInputs.NameOf(experiment, key, path));
     }
 }

@@ -34,7 +34,7 @@ internal sealed class PagePlan
         HasTarget = runs.Any(r => !double.IsNaN(r.Target));
         string[] dual = [.. Catalogue.Of<GossipOptions>().Where(entry => MethodProfile.Of((MethodOptions)entry.Make(_ => null)).Is(Traits.Dual)).Select(entry => entry.Name)];
         DualMethods = [.. runs.Select(r => r.Summary.Method).Distinct().Where(dual.Contains)];
-        bool hasExchanges = runs.Any(r => r.Last.Communications > 0), hasOwnWall = runs.Any(r => !double.IsNaN(r.Last.SimulatedTime) && r.Last.SimulatedTime != r.Last.Time);
+        bool hasExchanges = runs.Any(r => r.Last.Communications > 0), hasOwnWall = runs.Any(HasOwnWall);
         bool hasSeconds = runs.Length > 0 && runs.All(r => !double.IsNaN(r.Last.Seconds));
         Quantities = [.. Quantity.All.Where(q => q.Name switch
         {
@@ -48,20 +48,28 @@ internal sealed class PagePlan
         bool differsInBytes = Pictures.Any(picture => picture.Groups.Select(g => sweep.Experiments[g.Rows[0].Cell.Group]).OfType<Experiment>().DistinctBy(e => (e.Exchange, e.Messages)).Count() > 1);
         // default rates give all graphs about the same gradients, so networks differ in their exchanges
         int[] varied = [.. Enumerable.Range(0, axes.Count).Where(a => axes[a].Values.Count > 1)];
-        int[] rivals = [.. varied.Except(Ranking.AxesOfProblem(sweep))];
+        int[] rivals = [.. varied.Except(Comparability.AxesOfProblem(sweep))];
         ComparesNetworks = hasExchanges && rivals.Length > 0 && rivals.All(a => IsOfNetwork(axes[a]));
         SharesAxes = varied.Intersect(Others).All(a => IsOfNetwork(axes[a]));
+        CountsRounds = sweep.Experiments.All(e => e is null or { Profile.IsInRounds: true });
+        // rounds are the usual axis of methods that have them, and averaging takes no gradients
+        string work = runs.All(r => r.Last.Gradients == 0) ? "time" : "gradients", progress = CountsRounds ? "time" : work;
         Against = Measure.Name.EndsWith("regret", StringComparison.Ordinal) ? [Of("time")]
             : hasSeconds ? [Of("simulated_seconds"), Of(differsInBytes ? "bytes" : "exchanges")]
-            : ComparesNetworks ? [Of("exchanges"), Of(hasOwnWall ? "simulated_time" : "gradients")] : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
-            : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")] : hasExchanges ? [Of("gradients"), Of("exchanges")] : [Of("gradients")];
+            : ComparesNetworks ? [Of("exchanges"), Of(hasOwnWall ? "simulated_time" : progress)] : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
+            : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")] : hasExchanges ? [Of(work), Of("exchanges")] : [Of("gradients")];
         Ranking = Ranking.Of(sweep, groups, Effort);
         IReadOnlyList<SweepGroup> bestFirst = Ranking?.Order ?? groups;
         _drawn = [.. Curves.Intersect(bestFirst.Select(NameOf).Distinct().Take(MostDrawn))];
         HashSet<string> shown = [.. bestFirst.Select(g => g.NameBy(axes, Others)).Distinct().Take(MostPictures)];
         ShownPictures = [.. Pictures.Where(picture => shown.Contains(picture.Name))];
 
-        static bool IsOfNetwork(Axis axis) => axis.Values.SelectMany(value => value.Changes).All(change => change.IsWithin("graph") || change.IsWithin("edge-rates"));
+        static bool IsOfNetwork(Axis axis) => axis.Values.SelectMany(value => value.Changes).All(Sweep.IsOfNetwork);
+
+        // without slow machines or links, a run lasts as long as its time, or as the gradients of a node
+        static bool HasOwnWall(CellResult run) =>
+            !double.IsNaN(run.Last.SimulatedTime) && run.Last.SimulatedTime != run.Last.Time
+                && run.Last.SimulatedTime != run.Last.Gradients / run.Summary.Nodes;
 
         static Quantity Of(string name) => Quantity.All.First(q => q.Name == name);
     }
@@ -83,6 +91,9 @@ internal sealed class PagePlan
 
     /// <summary>Whether only graphs or rates are swept, on each problem.</summary>
     public bool ComparesNetworks { get; }
+
+    /// <summary>Whether a unit of time is a round in all cells.</summary>
+    public bool CountsRounds { get; }
 
     /// <summary>Whether the pictures differ only in graphs or rates, and so have the same axes.</summary>
     public bool SharesAxes { get; }

@@ -11,12 +11,6 @@ namespace Gossip.Experiments.Tools.Sweeps;
 /// </summary>
 internal sealed class Ranking
 {
-    /// <summary>The keys that say what is to be learned.</summary>
-    private static readonly string[] s_keysOfData = ["problem.data", "problem.target", "problem.loss", "problem.split", "problem.stream"];
-
-    /// <summary>The keys that move the optimum. Only a named measure that does not refer to it, such as a test loss, can compare their values.</summary>
-    private static readonly string[] s_keysOfPenalty = ["problem.l2", "problem.regulariser", "problem.domain"];
-
     private readonly Column _measure;
     private readonly Quantity? _effort;
     private readonly double _confidence;
@@ -27,8 +21,8 @@ internal sealed class Ranking
         (_measure, _confidence) = (measure, sweep.Confidence);
         _effort = groups.Any(group => group.Reached > 0) ? effort : null;
         _caveat = _effort is null && effort.Name == "exchanges" ? UnequalExchanges(groups) : "";
-        double sign = _effort is null && measure.Kind == MeasureKind.Quality ? -1 : 1;
-        int[] ofProblem = AxesOfProblem(sweep);
+        double sign = measure.Kind == MeasureKind.Quality ? -1 : 1;
+        int[] ofProblem = Comparability.AxesOfProblem(sweep);
         Within = [.. ofProblem.Select(axis => sweep.Axes[axis].Name)];
         SweepGroup[][] orders = [.. groups.GroupBy(group => group.NameBy(sweep.Axes, ofProblem)).Select(BestFirst)];
         Order = [.. orders.SelectMany(order => order)];
@@ -38,8 +32,11 @@ internal sealed class Ranking
             [
                 .. comparable
                     .OrderByDescending(ShareReached)
-                    .ThenBy(group => double.IsFinite(ValueOf(group).Center) ? sign * ValueOf(group).Center : double.PositiveInfinity),
+                    .ThenBy(group => _effort is null ? 0 : Finite(ValueOf(group).Center))
+                    .ThenBy(group => Finite(sign * group.Final.Center)),
             ];
+
+        static double Finite(double value) => double.IsFinite(value) ? value : double.PositiveInfinity;
     }
 
     /// <summary>The axes that change the problem. Only combinations with the same values there are compared.</summary>
@@ -73,22 +70,6 @@ internal sealed class Ranking
             return $"{_measure.Title} {value} at the end{_caveat}";
         string share = group.Reached < group.Rows.Count ? $", reached by {group.Reached} of {group.Rows.Count} runs" : "";
         return $"{value} {_effort.Title} to {_measure.Title} {Display.Number(group.Target)}{share}";
-    }
-
-    /// <summary>The axes whose values are different problems.</summary>
-    public static int[] AxesOfProblem(Sweep sweep)
-    {
-        string[] keys = sweep.Measure is null or { Kind: MeasureKind.Distance } ? [.. s_keysOfData, .. s_keysOfPenalty] : s_keysOfData;
-        return [.. sweep.Axes.Index().Where(axis => axis.Item.Values.DistinctBy(ProblemOf).Count() > 1).Select(axis => axis.Index)];
-
-        string ProblemOf(AxisValue value) =>
-            string.Join(
-                '\n',
-                from change in value.Changes
-                where change.Key == "problem" || keys.Any(change.IsWithin)
-                orderby change.Key
-                select $"{change.Key}: {change.Value}"
-            );
     }
 
     /// <summary>Default rates give a poor graph more exchanges in the same time, so last values alone can favour it.</summary>

@@ -43,6 +43,9 @@ internal static class ResultColumns
     private static readonly IReadOnlyList<TableColumn<SweepRow>> s_seconds =
         [Number("simulated_seconds_to_target", r => r.Reached?.Seconds), Number("simulated_seconds", r => r.Summary.SimulatedSeconds)];
 
+    private static readonly IReadOnlyList<TableColumn<SweepRow>> s_later =
+        [Number("busiest_node", r => r.BusiestNode), Text("notes", r => string.Join(" | ", r.Notes.Concat(r.Warnings)))];
+
     /// <summary>The names that nothing swept can have.</summary>
     public static IReadOnlyCollection<string> Names { get; } = [.. TableColumn<SweepRow>.Twice(s_own).Select(c => c.Name)];
 
@@ -52,7 +55,10 @@ internal static class ResultColumns
         // seeds that no signed number can be are texts
         TableColumn<SweepRow> seed = sweep.Seeds.All(s => s <= long.MaxValue) ? s_own[0] : TableColumn<SweepRow>.Text("seed", r => r.Cell.Seed.ToString(CultureInfo.InvariantCulture));
         IEnumerable<Column> asked = Column.Asked.Where(column => sweep.Experiments.Any(e => e is not null && e.Records(column.Key)));
-        return [.. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values), seed, .. s_own.Skip(1), .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name))), .. HasSeconds(sweep) ? s_seconds : []];
+        // an axis of an earlier release may have the name of a later column
+        IEnumerable<TableColumn<SweepRow>> later = s_later.Skip(sweep.VariesNetwork ? 0 : 1)
+            .ExceptBy(sweep.Axes.Select(axis => axis.Name), column => column.Name);
+        return [.. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values), seed, .. s_own.Skip(1), .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name))), .. HasSeconds(sweep) ? s_seconds : [], .. later];
     }
 
     /// <summary>Whether some runs predict the seconds of a cluster.</summary>

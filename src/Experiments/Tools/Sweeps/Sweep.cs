@@ -75,6 +75,12 @@ public sealed class Sweep
     /// <summary>The swept weight of a regulariser; null where there is none.</summary>
     internal PenaltyPath? Penalties { get; private init; }
 
+    /// <summary>Whether some axis changes the graph or its rates.</summary>
+    internal bool VariesNetwork => Axes.Any(axis => axis.Values.SelectMany(value => value.Changes).Any(IsOfNetwork));
+
+    /// <summary>Whether a change is of the graph or its rates.</summary>
+    internal static bool IsOfNetwork(Change change) => change.IsWithin("graph") || change.IsWithin("edge-rates");
+
     /// <summary>How many runs it is.</summary>
     public int Cells => Combinations.Count * Seeds.Count;
 
@@ -141,6 +147,10 @@ public sealed class Sweep
     /// <summary>All cells in the order of results.csv.</summary>
     internal IEnumerable<SweepCell> AllCells() => Combinations.SelectMany((values, group) =>
         Seeds.Select((seed, k) => new SweepCell(group * Seeds.Count + k, group, values, seed)));
+
+    /// <summary>The labels of a combination's values, by the names of their axes.</summary>
+    internal Dictionary<string, string> ByAxis(IReadOnlyList<AxisValue> values) =>
+        Axes.Zip(values).ToDictionary(p => p.First.Name, p => p.Second.Label);
 
     /// <summary>The experiment of a combination.</summary>
     internal Experiment Experiment(IReadOnlyList<AxisValue> values) => Source.Read(values.SelectMany(v => v.Changes));

@@ -13,6 +13,7 @@ internal static class SweepFigures
         SweepPanels panels = new(report, plan);
         WriteOne(SweepFolder.CurvePlot, panels.Curves(), 2, panels.Legend());
         WriteOne(SweepFolder.AccuracyPlot, panels.Accuracies(), 2, panels.Legend());
+        WriteOne(SweepFolder.NodePlot, panels.NodeScores(), 2, panels.Legend());
         WriteOne(SweepFolder.BarPlot, panels.Bars(), 2, []);
         WriteOne(SweepFolder.MapPlot, panels.Maps(), 1, []);
         WriteOne(SweepFolder.PathPlot, PathPanel.Of(report), 1, []);

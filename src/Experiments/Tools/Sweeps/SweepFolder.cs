@@ -32,6 +32,9 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
     /// <summary>How accurate models became.</summary>
     public const string AccuracyPlot = "accuracy.svg";
 
+    /// <summary>How the nodes' own models scored.</summary>
+    public const string NodePlot = "node-models.svg";
+
     /// <summary>What combinations took to the target, or where they ended.</summary>
     public const string BarPlot = "comparison.svg";
 
@@ -45,7 +48,7 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
     public const string TradeOffPlot = "trade-off.svg";
 
     private const string Cells = "cells";
-    private static readonly string[] s_files = [Sweep, Inputs, Results, ResultsParquet, Curves, Paired, CurvePlot, AccuracyPlot, BarPlot, MapPlot, PathPlot, TradeOffPlot, RunFolder.Coefficients, RunFolder.Summary, RunFolder.Report];
+    private static readonly string[] s_files = [Sweep, Inputs, Results, ResultsParquet, Curves, Paired, CurvePlot, AccuracyPlot, NodePlot, BarPlot, MapPlot, PathPlot, TradeOffPlot, RunFolder.Coefficients, RunFolder.Summary, RunFolder.Report];
     private readonly RunFolder _folder = new(path, stop);
 
     /// <summary>The folder.</summary>

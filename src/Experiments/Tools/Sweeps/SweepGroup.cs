@@ -1,4 +1,5 @@
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Tools.Sweeps;
 
 namespace Gossip.Experiments.Sweeps;
 
@@ -17,7 +18,16 @@ internal sealed class SweepGroup
         Accuracies = Runs.Count == 0 || !Runs.All(r => r.Curve.Any(p => double.IsFinite(p.Accuracy))) ? [] : QuantileBand.Of([.. Runs.Select(r => r.Curve.Select(p => p with { Value = p.Accuracy }).ToArray())], values => estimate(values, false));
         Needed = Quantity.All.ToDictionary(q => q.Name, q => Runs.Count == 0 ? Estimate.None : estimate(Runs.Select(q.Needed), false));
         Final = Runs.Count == 0 ? Estimate.None : estimate(Runs.Select(r => r.Last.Value), Measure!.IsLog);
+        double[] loads = [.. Runs.Select(r => r.BusiestNode).OfType<double>()];
+        BusiestNode = sweep.VariesNetwork && loads.Length > 0 ? estimate(loads, false).Center : null;
+        NodeBands = NodeBand.Of(Runs, values => estimate(values, false));
     }
+
+    /// <summary>The load of their busiest node; null unless graphs or rates are swept.</summary>
+    public double? BusiestNode { get; }
+
+    /// <summary>How the nodes' own models scored, for each score that was recorded.</summary>
+    public IReadOnlyList<NodeBand> NodeBands { get; }
 
     /// <summary>One row a seed.</summary>
     public IReadOnlyList<SweepRow> Rows { get; }

@@ -26,10 +26,13 @@ internal static class SweepInputs
             {
                 if (value.Length == 0 || !seen.Add((key, value))) continue;
                 string[] files = [.. FilesOf(experiment.Locate(value)), .. key == After ? Behind(experiment.Locate(value), []) : []];
-                if (files.Length > 0) hashes[$"{key}: {PortablePaths.Store(value, experiment.Folder)}"] = Hash(files);
+                if (files.Length > 0) hashes[NameOf(experiment, key, value)] = Hash(files);
             }
         return hashes;
     }
+
+    /// <summary>The name under which the hash of a key's file is kept.</summary>
+    public static string NameOf(Experiment experiment, string key, string path) => $"{key}: {PortablePaths.Store(path, experiment.Folder)}";
 
     /// <summary>The file's text.</summary>
     public static string ToJson(SortedDictionary<string, string> hashes) => JsonSerializer.Serialize(hashes, Running.Summary.Options);

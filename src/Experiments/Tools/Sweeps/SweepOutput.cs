@@ -50,20 +50,21 @@ internal static class SweepOutput
             Outcome = $"{(failed.Length == 0 ? $"all {rows.Count}" : $"{rows.Count - failed.Length} of {rows.Count}")} cells done{(failed.Length == 0 ? "" : $", {failed.Length} could not run")}{(diverged == 0 ? "" : $", {diverged} diverged")}{(early == 0 ? "" : $", {early} ended before stop.error was reached")}{mixed}",
             Cells = rows.Count,
             Done = rows.Count - failed.Length,
-            Failed = [.. failed.Select(r => new SweepSummary.Failure(ByAxis(r.Cell.Values), r.Cell.Seed, r.Failure))],
+            Failed = [.. failed.Select(r => new SweepSummary.Failure(sweep.ByAxis(r.Cell.Values), r.Cell.Seed, r.Failure))],
+            Notes = CellNotes.Of(sweep, rows),
             Seeds = sweep.Seeds,
             Band = sweep.IsOfMeans ? $"means with {NumberFormat.Number(100 * sweep.Confidence)} % t-intervals" : $"medians with the middle {NumberFormat.Number(100 * Sweep.MiddleShare)} % of the runs",
             Groups = [.. groups.Select(g => new SweepSummary.Combination(
-                ByAxis(g.Values), g.Runs.Count, g.Rows.Count(IsDiverged), g.Measure?.Key, double.IsNaN(g.Target) ? null : g.Target, g.Reached, g.Needed, g.Final))],
+                sweep.ByAxis(g.Values), g.Runs.Count, g.Rows.Count(IsDiverged), g.Measure?.Key,
+                    double.IsNaN(g.Target) ? null : g.Target, g.Reached, g.Needed, g.Final) { BusiestNode = g.BusiestNode })],
             Paired = [.. paired.Select(p => new SweepSummary.Comparison(
-                ByAxis(p.Group.Values), p.Baseline.Values[sweep.Pair!.Value.Axis].Label, p.What, p.IsRatio ? "ratio" : "difference", p.Pairs, p.Difference, p.Verdict))],
+                sweep.ByAxis(p.Group.Values), p.Baseline.Values[sweep.Pair!.Value.Axis].Label, p.What,
+                    p.IsRatio ? "ratio" : "difference", p.Pairs, p.Difference, p.Verdict))],
             Threads = threads,
             Seconds = seconds,
             Version = typeof(SweepOutput).Assembly.GetName().Version!.ToString(3),
             Folder = folder.Path,
         };
-
-        Dictionary<string, string> ByAxis(IReadOnlyList<AxisValue> values) => sweep.Axes.Zip(values).ToDictionary(p => p.First.Name, p => p.Second.Label);
     }
 
     private static SweepSummary Ranked(SweepSummary summary, SweepGroup[] groups, Ranking ranking)
@@ -74,7 +75,7 @@ internal static class SweepOutput
             Best = ranking.Leaders is [var best] ? new(values[best], ranking.Why(best)) : null,
             RankedBy = ranking.Criterion,
             RankedWithin = ranking.Within,
-            Ranking = [.. ranking.Order.Select(group => new SweepSummary.Rank(values[group], ranking.ValueOf(group), ranking.Leaders.Contains(group)))],
+            Ranking = [.. ranking.Order.Select(group => new SweepSummary.Rank(values[group], ranking.ValueOf(group), ranking.Leaders.Contains(group)) { BusiestNode = group.BusiestNode })],
         };
     }
 

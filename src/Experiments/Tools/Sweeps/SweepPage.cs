@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Sweeps.Page;
 /// <summary>The report of a sweep as one file, in the manner of <see cref="ReportPage"/>: no script, no network, everything escaped.</summary>
 internal static class SweepPage
 {
-    private const int MostFailures = 12, MostTableRows = 400, FewPictures = 6;
+    private const int MostFailures = 12, MostNotes = 50, MostTableRows = 400, FewPictures = 6;
 
     /// <summary>Writes the page; it is there as a whole or not at all.</summary>
     public static void Write(string path, SweepReport report) => AtomicFile.Write(path, Html(report));
@@ -23,6 +23,7 @@ internal static class SweepPage
         Header(page, report, plan);
         page.Add($"<main>");
         Failures(page, report);
+        Notes(page, report.Summary.Notes);
         Paths(page, report);
         if (plan.ComparesNetworks) Counts(page, report, plan, panels);
         BytesAndTime(page, new(report, plan));
@@ -70,6 +71,32 @@ internal static class SweepPage
         }
     }
 
+    private static void Notes(Markup page, IReadOnlyList<SweepSummary.Note> notes)
+    {
+        SweepSummary.Note[] shown = [.. notes.GroupBy(note => note.Kind).SelectMany(kind => kind.Take(MostNotes))];
+        string[] rest = shown.Length < notes.Count ? [$"{notes.Count - shown.Length} more are in {RunFolder.Summary}"] : [];
+        ReportPage.Warnings(page, [.. shown.Select(note => note.ToString()), .. rest]);
+    }
+
+    private static void NodeScores(Markup page, SweepReport report, SweepPanels panels)
+    {
+        if (panels.NodeScores().ToArray() is not [_, ..] drawings) return;
+        page.Add($"<section aria-labelledby=\"nodes\"><h2 id=\"nodes\">The nodes' own models</h2>");
+        page.Add($"<p>Each node's model is scored on the test set if there is one, otherwise on the rows of all nodes. ");
+        page.Add($"A line is the mean over the nodes, and its band reaches to the median node and to the worst.</p>");
+        Legend(page, panels.Legend());
+        page.Add($"<figure class=\"plots\">");
+        Draw(page, drawings);
+        page.Add($"</figure><details open=\"open\"><summary>At the end, as a table</summary>");
+        IEnumerable<string[]> rows =
+            from each in report.Groups.Take(MostTableRows)
+            from band in each.NodeBands
+            let ends = new[] { band.Mean, band.Median, band.Worst }.Select(curve => PagePlan.CenterOf(curve[^1].Value))
+            select (string[])[.. each.Values.Select(value => value.Label), band.Score, .. ends];
+        PageFrame.Table(page, [.. report.Sweep.Axes.Select(axis => axis.Name), "score", "mean", "median", "worst"], rows);
+        page.Add($"</details></section>");
+    }
+
     private static void Paths(Markup page, SweepReport report)
     {
         if (PathPanel.Of(report).ToArray() is not [_, ..] paths) return;
@@ -100,9 +127,10 @@ internal static class SweepPage
         page.Add($"</figure>");
         CurveTable.Write(page, report, group => group.Bands);
         page.Add($"</section>");
+        NodeScores(page, report, panels);
         Panel[] accuracies = [.. panels.Accuracies()];
         if (accuracies.Length == 0) return;
-        page.Add($"<section aria-labelledby=\"accuracy\"><h2 id=\"accuracy\">Accuracy over time</h2><p>The share of correctly classified rows: of the test set if there is one, otherwise of the nodes' rows.</p>");
+        page.Add($"<section aria-labelledby=\"accuracy\"><h2 id=\"accuracy\">Accuracy over time</h2><p>The share of rows that the common model classifies correctly: of the test set if there is one, otherwise of the nodes' rows. On a graph, that model is the mean of the nodes' models, which no node holds.</p>");
         Legend(page, panels.Legend());
         page.Add($"<figure class=\"plots\">");
         Draw(page, accuracies);
@@ -135,7 +163,10 @@ internal static class SweepPage
             page.Add($"<th scope=\"col\">reached</th>");
             foreach (Quantity quantity in plan.Quantities) page.Add($"<th scope=\"col\">{quantity.Title}</th>");
         }
-        page.Add($"<th scope=\"col\">last {plan.Measure.Title}</th></tr></thead><tbody>");
+        page.Add($"<th scope=\"col\">last {plan.Measure.Title}</th>");
+        bool hasLoads = report.Groups.Any(group => group.BusiestNode is not null);
+        if (hasLoads) page.Add($"<th scope=\"col\">busiest node</th>");
+        page.Add($"</tr></thead><tbody>");
         foreach (SweepGroup group in (plan is { ComparesNetworks: true, Ranking: { } ranking } ? ranking.Order : report.Groups).Take(MostTableRows))
         {
             page.Add($"<tr>");
@@ -146,9 +177,12 @@ internal static class SweepPage
                 foreach (Quantity quantity in plan.Quantities) PagePlan.Cell(page, group.Needed[quantity.Name]);
             }
             PagePlan.Cell(page, group.Final, plan.IsApart(group) ? $"its {group.Measure!.Title}: " : "");
+            if (hasLoads) page.Add($"<td>{Display.Number(group.BusiestNode ?? double.NaN)}</td>");
             page.Add($"</tr>");
         }
         page.Add($"</tbody></table></div></details>");
+        const string Load = "The load of the busiest node is the time of its exchanges in a unit of time.";
+        if (hasLoads) page.Add($"<p>{Load} An exchange takes the time 1, unless the links have their own.</p>");
         if (report.Groups.Count > MostTableRows) page.Add($"<p>The first {MostTableRows} of {report.Groups.Count} combinations; all are in summary.json.</p>");
     }
 

@@ -13,13 +13,21 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
         from picture in plan.ShownPictures
         from against in plan.Against
         let shared = plan.SharesAxes ? plan.ShownPictures : [picture]
-        select Drawn(new(Heading(picture, plan.Measure.Title), XName(against), plan.Measure.IsLog, [.. Series(picture, against, g => g.Bands)],
+        select Drawn(new(Heading(picture, plan.Measure.Title), AxisName(against), plan.Measure.IsLog, [.. Series(picture, against, g => g.Bands)],
             EndOf([.. shared.SelectMany(Drawable)], against), [.. shared.SelectMany(each => Series(each, against, g => g.Bands))]));
 
     /// <summary>How accurate the models of each combination became over time; nothing where that was not measured.</summary>
     public IEnumerable<Panel> Accuracies() => !report.Groups.Any(g => g.Accuracies.Count > 0) ? [] :
         from picture in plan.ShownPictures
-        select Drawn(new(Heading(picture, "accuracy"), "time", false, [.. Series(picture, Quantity.All.First(q => q.Name == "time"), g => g.Accuracies)]));
+        select Drawn(new(Heading(picture, "accuracy of the common model"), AxisName(Time), false, [.. Series(picture, Time, g => g.Accuracies)]));
+
+    /// <summary>How the nodes' own models scored over time: their mean, in a band to the median and the worst.</summary>
+    public IEnumerable<Panel> NodeScores() =>
+        from score in report.Groups.SelectMany(g => g.NodeBands).Select(band => band.Score).Distinct()
+        from picture in plan.ShownPictures
+        let title = picture.Name.Length > 0 ? Picture.Short($"{score}: {picture.Name}") : $"{score} of the nodes' own models"
+        let series = Series(picture, Time, g => g.NodeBands.FirstOrDefault(band => band.Score == score)?.Spread ?? [])
+        select Drawn(new(title, AxisName(Time), false, [.. series]));
 
     /// <summary>What each combination took to the target, or where it ended. Networks stand in one picture.</summary>
     public IEnumerable<Panel> Bars()
@@ -28,7 +36,7 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
         return
             from picture in pictures
             from quantity in plan.Counted
-            let panel = new BarPanel(Heading(picture, quantity?.Title ?? plan.Measure.Title), quantity is null ? plan.Measure.Title : XName(quantity), [.. BarsOf(picture, quantity)])
+            let panel = new BarPanel(Heading(picture, quantity?.Title ?? plan.Measure.Title), quantity is null ? plan.Measure.Title : AxisName(quantity), [.. BarsOf(picture, quantity)])
             {
                 Beside = plan.SharesAxes ? [.. pictures.SelectMany(each => BarsOf(each, quantity))] : [],
             }
@@ -69,6 +77,10 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
     /// <summary>Where an axis should end so that runs that never reach their target do not squeeze those that do.</summary>
     public static double EndOf(IReadOnlyList<SweepGroup> groups, Quantity against) =>
         AxisEnd.Of([.. groups.Where(g => g.Bands.Count > 0).Select(g => (against.Of(g.Bands[^1].Point), 2 * g.Reached > g.Rows.Count))]);
+
+    private static Quantity Time => Quantity.All.First(q => q.Name == "time");
+
+    private string AxisName(Quantity quantity) => quantity == Time && plan.CountsRounds ? "rounds" : XName(quantity);
 
     private static Panel Drawn(BandPanel panel) => new(panel.Width, PlotPanel.Height, panel.Description, panel.Draw());
 

@@ -22,6 +22,9 @@ public sealed record SweepSummary
     /// <summary>Those that could not run, with the reason.</summary>
     public required IReadOnlyList<Failure> Failed { get; init; }
 
+    /// <summary>The notes and warnings of the cells, each once.</summary>
+    public IReadOnlyList<Note> Notes { get; init; } = [];
+
     /// <summary>The seeds of every combination.</summary>
     public required IReadOnlyList<ulong> Seeds { get; init; }
 
@@ -41,8 +44,7 @@ public sealed record SweepSummary
     public IReadOnlyList<Rank> Ranking { get; init; } = [];
 
     /// <summary>The axes that change the problem. <see cref="Ranking"/> begins anew for each of their values.</summary>
-    [System.Text.Json.Serialization.JsonInclude]
-    internal IReadOnlyList<string> RankedWithin { get; init; } = [];
+    public IReadOnlyList<string> RankedWithin { get; init; } = [];
 
     /// <summary>Comparisons seed by seed.</summary>
     public required IReadOnlyList<Comparison> Paired { get; init; }
@@ -81,7 +83,32 @@ public sealed record SweepSummary
     /// <param name="Values">The combination.</param>
     /// <param name="Estimate">The number that ranks it, with its band.</param>
     /// <param name="Leads">Whether it is the first, or differs from the first by no more than the seeds' noise.</param>
-    public sealed record Rank(IReadOnlyDictionary<string, string> Values, Estimate Estimate, bool Leads);
+    public sealed record Rank(IReadOnlyDictionary<string, string> Values, Estimate Estimate, bool Leads)
+    {
+        /// <summary>See <see cref="Combination.BusiestNode"/>.</summary>
+        internal double? BusiestNode { get; init; }
+    }
+
+    /// <summary>What the reader should know before trusting the numbers of some cells.</summary>
+    public sealed record Note
+    {
+        internal const string OfSetup = "note", OfRun = "warning";
+
+        /// <summary><c>note</c> for what was known before the cells ran, and <c>warning</c> for what their runs have shown.</summary>
+        public required string Kind { get; init; }
+
+        /// <summary>The sentence, as a single run gives it.</summary>
+        public required string Text { get; init; }
+
+        /// <summary>The cells that it concerns, in words.</summary>
+        public required string Concerns { get; init; }
+
+        /// <summary>The combinations of these cells.</summary>
+        public required IReadOnlyList<IReadOnlyDictionary<string, string>> Values { get; init; }
+
+        /// <inheritdoc/>
+        public override string ToString() => $"{Text} [{Concerns}]";
+    }
 
     /// <summary>A combination, and why it is chosen.</summary>
     public sealed record Choice(IReadOnlyDictionary<string, string> Values, string Why)
@@ -103,7 +130,14 @@ public sealed record SweepSummary
     /// <param name="ToTarget">What that took, by quantity.</param>
     /// <param name="Final">Where they ended.</param>
     public sealed record Combination(
-        IReadOnlyDictionary<string, string> Values, int Runs, int Diverged, string? Measure, double? Target, int Reached, IReadOnlyDictionary<string, Estimate> ToTarget, Estimate Final);
+        IReadOnlyDictionary<string, string> Values, int Runs, int Diverged, string? Measure, double? Target, int Reached, IReadOnlyDictionary<string, Estimate> ToTarget, Estimate Final)
+    {
+        /// <summary>
+        /// Where graphs are swept: the time that the busiest node spends on exchanges in a unit of time, as the median or mean of the runs.
+        /// An exchange takes the time 1, unless the links have their own.
+        /// </summary>
+        public double? BusiestNode { get; init; }
+    }
 
     /// <summary>A comparison with the baseline, seed by seed.</summary>
     /// <param name="Values">The combination that is compared.</param>

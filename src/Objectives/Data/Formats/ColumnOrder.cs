@@ -7,7 +7,8 @@ namespace Gossip.Objectives.Data.Formats;
 internal static class ColumnOrder
 {
     /// <summary>The roles of each file's columns. Features follow <see cref="ColumnOptions.Order"/>, or else the first file.</summary>
-    public static ColumnRoles[] RolesOf(IReadOnlyList<RawData> files, ColumnOptions options, List<string> notes)
+    /// <remarks>The last <paramref name="tests"/> files have test rows. These belong to no client, so they need no client column.</remarks>
+    public static ColumnRoles[] RolesOf(IReadOnlyList<RawData> files, ColumnOptions options, List<string> notes, int tests)
     {
         var roles = new ColumnRoles[files.Count];
         IReadOnlyList<string>? order = options.Order;
@@ -15,14 +16,15 @@ internal static class ColumnOrder
         string[] targets = [];
         foreach ((int k, RawData file) in files.Index())
         {
-            roles[k] = ColumnRoles.Of(file, options, notes);
+            ColumnOptions own = k >= files.Count - tests && LacksClients(file, options) ? options with { ClientColumn = null } : options;
+            roles[k] = ColumnRoles.Of(file, own, notes);
             if (file.Names is null)
                 continue;
             if (order is not null)
             {
                 roles[k] = Arrange(
                     file,
-                    options.Follows(Editions.MatchedFiles) ? WithTargets(file, roles[k], options, order, targets) : roles[k],
+                    options.Follows(Editions.MatchedFiles) ? WithTargets(file, roles[k], own, order, targets) : roles[k],
                     order,
                     origin
                 );
@@ -37,6 +39,9 @@ internal static class ColumnOrder
         }
         return roles;
     }
+
+    private static bool LacksClients(RawData file, ColumnOptions options) =>
+        options.ClientColumn is { } column && file.Names is not null && file.Find(column) < 0 && file.Number(column) is null;
 
     /// <summary>A target that was chosen by its position, such as the last column, is found by its name in the other files.</summary>
     private static ColumnRoles WithTargets(

@@ -44,7 +44,7 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
         Formulas.ModelFormula? formula = ModelFrame.WithTruths(options.Formula, files);
         if (formula is { Truths: [_, ..] truths } && options.IsEditionOpen)
             notes.Add($"true and false are the levels of a factor in {WordList.Of(truths)}{options.Contrast(Editions.TruthsAsFactor)}");
-        TableMaker maker = new(files, options, notes);
+        TableMaker maker = new(files, options, notes, tests: files.Length - count);
         IReadOnlyList<Table>[] made = [.. files.Select(maker.MakeInPlace)];
         int width = made.Take(count).Max(tables => tables[0].Width);
         for (int k = 0; k < files.Length; k++)

@@ -1,0 +1,86 @@
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Sweeps;
+using Gossip.Experiments.Yaml;
+using Gossip.Methods;
+using Gossip.Objectives.Measures;
+
+namespace Gossip.Experiments.Tools.Sweeps;
+
+/// <summary>
+/// Which combinations of a sweep may be ranked together: those whose measure is taken on the same rows, and is defined without the swept key.
+/// A test accuracy thus compares losses, penalties and splits, and the distance to the optimum compares none of them.
+/// </summary>
+internal static class Comparability
+{
+    /// <summary>The axes whose values are different problems for the sweep's measure.</summary>
+    public static int[] AxesOfProblem(Sweep sweep)
+    {
+        Experiment[] experiments = [.. sweep.Experiments.OfType<Experiment>()];
+        Column measure = sweep.Measure ?? Column.Of("relative_squared_distance");
+        Func<string, bool> matters = DependsOn(measure, experiments);
+        return [.. Enumerable.Range(0, sweep.Axes.Count).Where(axis => ChangesKeys(axis) || ChangesAim(axis))];
+
+        bool ChangesKeys(int axis) => sweep.Axes[axis].Values.Select(value => ProblemOf(axis, value)).Distinct().Count() > 1;
+
+        // The error of plain averaging is the distance to the mean of the starts, and not to the optimum.
+        bool ChangesAim(int axis) =>
+            measure is { Kind: MeasureKind.Distance, Key: not "consensus" }
+            && sweep
+                .Combinations.Zip(sweep.Experiments)
+                .Where(each => each.Second is not null)
+                .GroupBy(each => string.Join('\n', each.First.Where((_, other) => other != axis).Select(value => value.Label)))
+                .Any(line => line.DistinctBy(each => each.Second!.Profile.Is(Traits.Averages)).Count() > 1);
+
+        string ProblemOf(int axis, AxisValue value) =>
+            string.Join(
+                '\n',
+                value
+                    .Changes.SelectMany(change => SettingsOf(axis, value, change))
+                    .Where(each => matters(each.Key))
+                    .OrderBy(each => each.Key)
+            );
+
+        // A whole section is compared key by key.
+        IEnumerable<KeyValuePair<string, string>> SettingsOf(int axis, AxisValue value, Change change) =>
+            change.Key is "problem" or "problem.stream"
+                ? sweep
+                    .Experiments.Where((experiment, k) => experiment is not null && sweep.Combinations[k][axis] == value)
+                    .First()!
+                    .Settings()
+                    .Where(each => IsWithin(each.Key, change.Key))
+                : [new(change.Key, change.Value ?? "")];
+    }
+
+    /// <summary>Tells whether a key decides on which rows a measure is taken, or enters its definition.</summary>
+    private static Func<string, bool> DependsOn(Column measure, Experiment[] experiments)
+    {
+        bool isOfEachNode = Measure.All.OfType<NodeScore>().Any(score => score.Name == measure.Key);
+        bool isOnTestRows =
+            measure.Name is "test_loss" or "test_accuracy" || (isOfEachNode && experiments.All(e => e.Problem.HeldOut is not null));
+        bool isOnTestFile = isOnTestRows && experiments.All(e => e.Problem.Test is not null);
+        bool isOfPredictions = measure.Kind == MeasureKind.Quality;
+        bool isOnOwnRows = measure.Key is "accuracy-least" or "accuracy-median";
+        bool isPooled = (isOfEachNode && isOfPredictions) || (!isOnOwnRows && experiments.All(e => e.Clients.CountsRows));
+        bool hasPenalty =
+            measure.Kind == MeasureKind.Distance
+            || (!isOnTestRows && (isOfEachNode || measure.Key is "loss" or "gradient-norm") && !isOfPredictions);
+
+        // A key takes the answer of the first section that holds it.
+        (string Section, bool Matters)[] sections =
+        [
+            ("problem.target", true),
+            ("problem.test", isOnTestRows),
+            ("problem.data", !isOnTestFile),
+            ("problem.split", !isOnTestRows && !isPooled),
+            ("problem.loss", !isOfPredictions),
+            ("problem.stream.loss", !isOfPredictions),
+            ("problem.stream", true),
+            ("problem.l2", hasPenalty),
+            ("problem.regulariser", hasPenalty),
+            ("problem.domain", measure.Kind == MeasureKind.Distance),
+        ];
+        return key => Array.Find(sections, each => IsWithin(key, each.Section)).Matters;
+    }
+
+    private static bool IsWithin(string key, string section) => key == section || key.StartsWith($"{section}.", StringComparison.Ordinal);
+}
