@@ -46,11 +46,20 @@ public static class Schema
     {
         foreach (Key key in entry.Keys)
         {
-            if (!key.Facts.IsFlat) properties[key.Name] ??= Described(Value(key), key);
+            if (!key.Facts.IsFlat) AdmitLeast(properties[key.Name] ??= Described(Value(key), key), key);
             else if (key.Choices.Count > 0) properties[key.Name] = Described(properties[key.Name] is { } other ? Either(other.DeepClone(), Names(key)) : Names(key), key);
             foreach (Entry beside in key.Facts.IsFlat ? key.Inner : []) Add(properties, beside);
             if (key.Facts.Also is { } old) properties[old] ??= new JsonObject { ["deprecationMessage"] = $"renamed to {key.Name}" };
         }
+    }
+
+    /// <summary>Choices share the schema of a key. If one of them admits the lower end of its range, so does the schema.</summary>
+    private static void AdmitLeast(JsonNode shared, Key key)
+    {
+        Interval within = Interval.Of(key.Facts);
+        if (within.Open || (double?)shared["exclusiveMinimum"] != within.Least) return;
+        shared.AsObject().Remove("exclusiveMinimum");
+        shared["minimum"] = within.Least;
     }
 
     private static JsonObject Value(Key key)

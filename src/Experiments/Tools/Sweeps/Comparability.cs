@@ -7,8 +7,8 @@ using Gossip.Objectives.Measures;
 namespace Gossip.Experiments.Tools.Sweeps;
 
 /// <summary>
-/// Which combinations of a sweep may be ranked together: those whose measure is taken on the same rows, and is defined without the swept key.
-/// A test accuracy thus compares losses, penalties and splits, and the distance to the optimum compares none of them.
+/// Which combinations of a sweep may be ranked together: those whose measure is taken on the same rows, and is defined without the
+/// swept key. A test accuracy thus compares losses, penalties and splits, and the distance to the optimum compares none of them.
 /// </summary>
 internal static class Comparability
 {
