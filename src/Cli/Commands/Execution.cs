@@ -138,6 +138,7 @@ internal static class Execution
         else PrintGossip(summary, experiment.Problem.Regulariser is null ? "" : " with the penalty");
         if (summary.RateGain is { } gain) Console.Out.WriteLine($"  optimal rates   equal rates would need {Display.Number(gain)} times as many exchanges, by the SDP's estimate");
         foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon", RunFolder.Lacks]).Except(NodeScoreColumns)) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
+        PrintNodeScores(experiment, summary);
         Print(summary.Privacy?.Entries());
         if (summary.Fit is not null || experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)} sent in all");
         if (summary.SimulatedSeconds is { } predicted) Console.Out.WriteLine($"  simulated time  {NumberFormat.Number(predicted)} s on a cluster with these gradients and links");
@@ -196,8 +197,20 @@ internal static class Execution
         PrintSpeed(summary, "updates");
     }
 
-    /// <summary>The columns that <see cref="PrintModel"/> prints in one line.</summary>
+    /// <summary>The columns that <see cref="PrintNodeScores"/> prints in one line.</summary>
     private static IEnumerable<string> NodeScoreColumns => Measure.All.OfType<NodeScore>().Select(score => Column.Of(score).Name);
+
+    /// <summary>Unless somebody has asked for them, they are printed only where the nodes' models differ.</summary>
+    private static void PrintNodeScores(Experiment experiment, Summary summary)
+    {
+        string rows = summary.TestLoss is null ? "all rows" : "the test set";
+        foreach (string score in NodeScore.Scores.Where(score => summary.MeasureOf($"node_{score}_mean") is not null))
+        {
+            string Of(string statistic) => NumberFormat.Number(summary.MeasureOf($"node_{score}_{statistic}") ?? double.NaN);
+            if (Of("mean") == Of("worst") && !experiment.Records($"node-{score}-mean")) continue;
+            Console.Out.WriteLine($"  nodes' models   {score} on {rows}: mean {Of("mean")}, median {Of("median")}, worst {Of("worst")}");
+        }
+    }
 
     private static void PrintModel(Summary summary)
     {
@@ -206,13 +219,6 @@ internal static class Execution
         if (Summaries.PooledAccuracy(summary) is { } pooled && NumberFormat.Number(pooled) != NumberFormat.Number(summary.Accuracy!.Value)) own += $"; {NumberFormat.Number(pooled)} pooled";
         string test = summary.TestAccuracy is { } held ? $"{NumberFormat.Number(held)} on the test set" : "";
         if (own.Length + test.Length > 0) Console.Out.WriteLine($"  accuracy        {own}{(own.Length > 0 && test.Length > 0 ? ", " : "")}{test}");
-        foreach (string score in NodeScore.Scores.Where(score => summary.MeasureOf($"node_{score}_mean") is not null))
-        {
-            string Of(string statistic) =>
-                $"{statistic} {NumberFormat.Number(summary.MeasureOf($"node_{score}_{statistic}") ?? double.NaN)}";
-            string rows = summary.TestLoss is null ? "all rows" : "the test set";
-            Console.Out.WriteLine($"  nodes' models   {score} on {rows}: {Of("mean")}, {Of("median")}, {Of("worst")}");
-        }
         if (summary.Sparsity is { } kept) Console.Out.WriteLine($"  coefficients    {kept}");
     }
 
