@@ -308,6 +308,20 @@ internal static class Editions
         "renews it while the optimum is far"
     );
 
+    public static readonly EditionRule OwnDSgd = new(
+        7,
+        "the name `d-sgd`",
+        "takes it for dgd",
+        "runs D-SGD, which steps before it averages"
+    );
+
+    public static readonly EditionRule BoundsByWork = new(
+        7,
+        "χ₁ and χ₂ of up to 20,000 nodes",
+        "computes them exactly",
+        "takes bounds where that would be slow"
+    );
+
     public static readonly EditionRule LazyWeights = new(
         4,
         "given weights W with an eigenvalue near −1",
