@@ -214,7 +214,7 @@ internal static class Execution
 
     private static void PrintModel(Summary summary)
     {
-        if (summary.R2 is { } r2) Console.Out.WriteLine($"  R²              {NumberFormat.Number(r2)} on the nodes' rows");
+        if (summary.R2 is { } r2) Console.Out.WriteLine($"  R²              {NumberFormat.Number(r2)} on the nodes' rows{(summary.TestR2 is { } testR2 ? $", {NumberFormat.Number(testR2)} on the test set" : "")}");
         string own = summary.Accuracy is { } accuracy ? $"{NumberFormat.Number(accuracy)} on the nodes' rows, on average" : "";
         if (Summaries.PooledAccuracy(summary) is { } pooled && NumberFormat.Number(pooled) != NumberFormat.Number(summary.Accuracy!.Value)) own += $"; {NumberFormat.Number(pooled)} pooled";
         string test = summary.TestAccuracy is { } held ? $"{NumberFormat.Number(held)} on the test set" : "";

@@ -293,6 +293,10 @@ public sealed record Summary
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? SimulatedSeconds { get; init; }
 
+    /// <summary>R² of a regression on the held-out rows, against the mean of their own targets.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? TestR2 { get; init; }
+
     /// <summary>What else was measured, as of the end, by the names of columns.</summary>
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Measures { get; init; }

@@ -75,7 +75,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
 
     /// <summary>How good the mean of the models is as a model, as of the last measurement; on the nodes' rows too, where there are any.</summary>
     public ModelMetrics Score(CancellationToken stop) =>
-        (double.IsNaN(_score.Loss) && _scorer.IsOfRows ? _scorer.Of(_mean, onTraining: true, stop) : _score) with { R2 = _scorer.R2(_mean), Confusion = _scorer.Confusion(_mean, stop) };
+        (double.IsNaN(_score.Loss) && _scorer.IsOfRows ? _scorer.Of(_mean, onTraining: true, stop) : _score) with { R2 = _scorer.R2(_mean), TestR2 = _scorer.TestR2(_mean), Confusion = _scorer.Confusion(_mean, stop) };
 
     /// <summary>The statistics of the accuracy of the honest nodes' own models, by column.</summary>
     public IEnumerable<(string Column, double Value)> NodeAccuracies(ModelOf model, CancellationToken stop)

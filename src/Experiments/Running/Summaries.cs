@@ -121,6 +121,7 @@ internal static class Summaries
                 : new("accuracy", Display.Number(accuracy), "on the nodes' own rows, averaged with the weights of the objectives");
         if (summary.R2 is { } r2) yield return new("R²", Display.Number(r2), "on the nodes' own rows: 1 is perfect, 0 equals predicting the mean");
         if (summary.OneProcess is { } alone) yield return new("one process", alone.Beside(summary), "with all rows, in as many gradients");
+        if (summary.TestR2 is { } testR2) yield return new("test R²", Display.Number(testR2), "on rows held out from training");
         if (summary.TestLoss is { } testLoss) yield return new("test loss", Display.Number(testLoss), "on rows held out from training");
         if (summary.Loss is { } loss) yield return new("loss", Display.Number(loss), $"F {whose}{(summary.Sparsity is null ? "" : ", with any penalty")}");
     }

@@ -26,6 +26,8 @@ internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows tra
         family.Sum(shape, test, scoring, scores);
         (totals.TestLoss, totals.TestWeight, totals.TestRight) = (scores.Loss, scores.Weight, scores.Right);
         scores.Confusion.CopyTo(totals.TestConfusion);
+        if (family is GaussianFamily)
+            scores.TargetMoments[..totals.TestMoments.Length].CopyTo(totals.TestMoments);
         return totals;
     }
 }

@@ -95,6 +95,9 @@ internal sealed class RowTotals
     /// <summary>The number of clusters, if the <see cref="Meat"/> has any.</summary>
     public Span<double> Clusters => Part(11);
 
+    /// <summary>Σ wy and Σ wy² of the held-out rows of least squares, in the two moments that its family leaves free.</summary>
+    public Span<double> TestMoments => TargetMoments.IsEmpty ? [] : TargetMoments[^2..];
+
     /// <summary>The least sum of squares that is not 0. All other sums need as many digits after the point as it does.</summary>
     public double LeastSize()
     {

@@ -59,6 +59,9 @@ public sealed class ModelEvaluator(Problem problem)
             .Select(output => 1 - SquaredError(output, (f, row) => f.Predict(row, output, x)) / _spreads[output]).DefaultIfEmpty(double.NaN).Average();
     }
 
+    /// <summary>R² of x on the held-out rows, against the mean of their own targets; NaN where there is none.</summary>
+    internal double TestR2(double[] x) => problem.Test is { } test ? new ModelEvaluator(new([test], double.NaN, double.NaN)).R2(x) : double.NaN;
+
     /// <summary>How many rows of each class (down) x takes for each (across): of those that no node learns from, or else of the nodes'. Null where there are no classes, or too many to be read.</summary>
     public IReadOnlyList<long[]>? Confusion(ReadOnlySpan<double> x, CancellationToken stop = default)
     {

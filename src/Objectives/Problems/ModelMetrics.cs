@@ -10,6 +10,9 @@ public readonly record struct ModelMetrics(double Loss, double Accuracy, double 
     /// <summary>R², see <see cref="ModelEvaluator.R2"/>.</summary>
     public double R2 { get; init; } = double.NaN;
 
+    /// <summary>R² on the held-out rows.</summary>
+    internal double TestR2 { get; init; } = double.NaN;
+
     /// <summary>Σ pᵢ times what the nodes' objectives measure under names of their own (<see cref="IMeasured"/>).</summary>
     public IReadOnlyDictionary<string, double>? Named { get; init; }
 

@@ -14,6 +14,9 @@ namespace Gossip.Experiments.Cluster.Members;
 /// </summary>
 internal sealed class MemberScore(MemberModel model, Problem problem)
 {
+    /// <summary>The name of R² on the held-out rows among the measures.</summary>
+    public const string TestR2 = "test_r2";
+
     /// <summary>The largest confusion matrix that a report shows.</summary>
     private const int MostClasses = 100;
 
@@ -80,6 +83,8 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     {
         (double testRows, ModelMetrics test) = problem.TestRows is IFiniteSum held ? (held.Rows, Metrics(held, x)) : (0, default);
         sums.Add("test", testRows, testRows * test.Loss, testRows * test.Accuracy);
+        if (means.Length > 0)
+            sums.Add("test squares", TestSquares(x, means));
         for (int k = 0; k < problem.Nodes; k++)
         {
             (IObjective rows, double weight) = Plain(k);
@@ -115,6 +120,8 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
             yield return (name, total[$"program {name}"] / training[0]);
         if (total.Group("squares") is [_, ..] squares)
             yield return ("r2", R2([.. squares.Select(sum => sum / training[0])]));
+        if (total.Group("test squares") is [_, ..] held && R2([.. held.Select(sum => sum / test[0])]) is var r2 && double.IsFinite(r2))
+            yield return (TestR2, r2);
         // An absent node has 0 in its place, and a present one its accuracy plus 1.
         double[] accuracies = [.. total.Group("accuracies").Where(each => each != 0).Select(each => each - 1).Order()];
         if (accuracies.Length == 0)
@@ -194,6 +201,22 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
             yield return variance + d * d;
             yield return errors[output];
         }
+    }
+
+    /// <summary>The sums of d, d² and the squared error of each target over the held-out rows; zeros without such rows.</summary>
+    private double[] TestSquares(double[] x, double[] means)
+    {
+        double[] sums = new double[3 * means.Length];
+        if (problem.Test is not IRegression rows)
+            return sums;
+        foreach ((int output, double error) in Errors(rows, x).Index())
+        {
+            double[] d = [.. Enumerable.Range(0, rows.Rows).Select(row => rows.Target(row, output) - means[output])];
+            sums[3 * output] = d.Sum();
+            sums[3 * output + 1] = d.Sum(each => each * each);
+            sums[3 * output + 2] = rows.Rows * error;
+        }
+        return sums;
     }
 
     private static double R2(double[] means) =>

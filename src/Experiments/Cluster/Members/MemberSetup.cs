@@ -102,7 +102,7 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
         /// <summary>The columns that a summary has properties for.</summary>
         private static readonly string[] s_usual =
         [
-            .. "time gradients exchanges rounds updates bytes consensus_distance loss accuracy r2 test_loss test_accuracy".Split(' '),
+            .. "time gradients exchanges rounds updates bytes consensus_distance loss accuracy r2 test_loss test_accuracy test_r2".Split(' '),
             Columns.ElapsedSeconds,
         ];
 
@@ -139,6 +139,7 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
                 Rounds = (long?)Summary.Known(run.Last["rounds"]),
                 Updates = (long?)Summary.Known(run.Last["updates"]),
                 R2 = Summary.Known(run.Last["r2"]),
+                TestR2 = result.Last.TryGetValue(MemberScore.TestR2, out double testR2) ? Summary.Known(testR2) : null,
                 ConfusionMatrix = result.Confusion,
                 Sparsity = HasModel && setup.CoefficientsOf(result.Model) is [_, ..] all ? Sparsity.Of(all) : null,
                 Advice = setup.Description.Advice(run),

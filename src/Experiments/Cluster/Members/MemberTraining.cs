@@ -366,6 +366,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         double[] away = (await round.Sum(new() { Maxima = Host.TimeAway.Seconds(_model.Nodes) })).Maxima;
         // Nodes may have gone on since the last pulse.
         Dictionary<string, double> cells = last.Cells();
+        foreach ((string name, double value) in reading.Measured.Measures.Where(each => each.Column == MemberScore.TestR2))
+            cells[name] = value;
         foreach (MemberPrivacy node in spent)
             cells["epsilon"] = Math.Max(cells.GetValueOrDefault("epsilon"), node.Epsilon);
         return new(reason, cells, [.. quorum.Names], [.. quorum.Missing.Union(report.Excluded.Select(quorum.NameOf))])

@@ -213,6 +213,7 @@ public sealed class FederatedSetup : Setup
         Rounds = run.Last.Count("rounds"),
         Updates = run.Last.Count("updates"),
         R2 = Summary.Known(score.R2),
+        TestR2 = Summary.Known(score.TestR2),
         ConfusionMatrix = score.Confusion,
         Sparsity = Problem.Term is null ? null : Sparsity.Of(Coefficient.Of(Problem, Reported(problem, model()))),
         SlowdownCauses = Constraints.Terms.Shortfall(Experiment, summary).ToArray() is [_, ..] unfinished ? [.. summary.SlowdownCauses ?? [], .. unfinished] : summary.SlowdownCauses,

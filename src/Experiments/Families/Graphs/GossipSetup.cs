@@ -275,6 +275,7 @@ public sealed class GossipSetup : Setup
             Loss = Summary.Known(score.Loss),
             Accuracy = Summary.Known(score.Accuracy),
             R2 = Summary.Known(score.R2),
+            TestR2 = Summary.Known(score.TestR2),
             ConfusionMatrix = score.Confusion,
             TestLoss = Summary.Known(score.TestLoss),
             TestAccuracy = Summary.Known(score.TestAccuracy),

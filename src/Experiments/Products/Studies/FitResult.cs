@@ -22,6 +22,8 @@ internal sealed record FitResult(StopReason Reason, FitProgress Progress, FitFac
 
     public double? R2 { get; init; }
 
+    public double? TestR2 { get; init; }
+
     /// <summary>The sums of the first table, where sites were lost after the set-up had added up those of all; else null.</summary>
     public IReadOnlyDictionary<string, Objectives.ColumnSums>? Described { get; init; }
 

@@ -92,7 +92,16 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
                 _problem is { Family: GaussianFamily, HasIntercept: true } && deviances!.Null > 0
                     ? 1 - deviances.Residual / deviances.Null
                     : null,
+            TestR2 = _problem is { Family: GaussianFamily, HasIntercept: true } ? TestR2(closing) : null,
         };
+    }
+
+    /// <summary>R² of the held-out rows; null without any, and where their targets are all alike.</summary>
+    private static double? TestR2(RowTotals totals)
+    {
+        Span<double> moments = totals.TestMoments;
+        double spread = moments[1] - moments[0] * moments[0] / totals.TestWeight;
+        return spread > 1e-13 * moments[1] ? 1 - totals.TestLoss / spread : null;
     }
 
     /// <summary>The intercept and all features of each output, in the order of the file. A fitted one is a combination of parameters.</summary>

@@ -60,6 +60,7 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
             Seconds = result.Seconds,
             EventsPerSecond = summary.Gradients / result.Seconds,
             R2 = result.R2,
+            TestR2 = result.TestR2,
             ConfusionMatrix = result.Confusion,
             Sparsity = HasModel && HasTerm ? Sparsity.Of(setup.CoefficientsOf(result.X)) : null,
             Fit = _facts with { Cautions = [.. FitNotes.After(setup, result)], Descriptives = Descriptives, Notes = setup.Warnings },

@@ -29,6 +29,7 @@ internal static class ModelsOutput
             Loss = null,
             Accuracy = null,
             R2 = null,
+            TestR2 = null,
             TestLoss = null,
             TestAccuracy = null,
             ConfusionMatrix = null,
