@@ -50,7 +50,7 @@ internal static class SweepCommand
 
         Sweep sweep = Sweep.Read(file ?? Path.Combine(resume!, "sweep.yaml"), parsed.GetValue(Execution.Set));
         string folder = resume ?? output ?? Path.Combine("runs", sweep.Name);
-        if (file is not null && !parsed.GetValue(Fresh) && ReadingRules.ToContinue(folder).ToArray() is [_, ..] rules) sweep = Sweep.Read(file, [.. rules, .. parsed.GetValue(Execution.Set) ?? []]);
+        if (file is not null && !parsed.GetValue(Fresh) && !sweep.Source.NamesEdition && ReadingRules.ToContinue(folder).ToArray() is [_, ..] rules) sweep = Sweep.Read(file, [.. rules, .. parsed.GetValue(Execution.Set) ?? []]);
         using Signals signals = new();
         using ProgressView view = new();
         try

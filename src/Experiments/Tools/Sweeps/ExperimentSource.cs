@@ -12,6 +12,9 @@ namespace Gossip.Experiments.Sweeps;
 /// <param name="Sets">What <c>--set</c> changes in it.</param>
 internal sealed record ExperimentSource(string Text, string Path, string? Inside, IReadOnlyList<Change> Sets)
 {
+    /// <summary>Whether it names its edition, which a stored sweep must then have too.</summary>
+    public bool NamesEdition => Document.Parse(Text, Path, Sets, Inside).IsGiven(ReadingRules.Key);
+
     /// <summary>The experiment with some changes, those of whole sections before those of their keys.</summary>
     public Experiment Read(IEnumerable<Change> changes) =>
         Experiment.Of(Document.Parse(Text, Path, Sets.Concat(changes.OrderBy(change => change.Path.Split('.').Length)), Inside), Path);
