@@ -27,6 +27,9 @@ internal sealed class Schedule
     /// <summary>The seconds of the job without accidents, about.</summary>
     private const double Length = 40;
 
+    /// <summary>The seconds that members need for their roll call once all are there, also in a job that has simply waited.</summary>
+    private const double Resuming = 0.5;
+
     private readonly Random _random;
     private readonly double[] _gradientSeconds;
     private readonly double _delay;
@@ -107,6 +110,7 @@ internal sealed class Schedule
         Play play = new(fleet, world.Now);
         Queue<(double At, Accident Accident)> coming = new(Accidents(LeastSeconds).OrderBy(each => each.At));
         double[] freeAt = new double[Processes];
+        double awaitedAt = double.NegativeInfinity;
         while (fleet.Result is null)
         {
             if (coming.TryPeek(out (double At, Accident Accident) next) && world.Now >= play.Began + next.At)
@@ -122,8 +126,11 @@ internal sealed class Schedule
             double before = world.Now;
             await Step(world, play.Began);
             if (IsAnyAwaited(world, play))
+                awaitedAt = world.Now;
+            if (world.Now <= awaitedAt + Resuming)
                 play.Waited += world.Now - before;
         }
+        play.Returns = [.. world.TimesOf(" is back").DistinctBy(Math.Floor)];
         play.Ended = world.Now;
         return play;
     }
@@ -234,7 +241,7 @@ internal sealed class Play(Fleet fleet, double began)
     /// <summary>Errors below this are rounding.</summary>
     private const double Floor = 1e-20;
 
-    /// <summary>The seconds before an accident, and after a return, in which errors are compared.</summary>
+    /// <summary>The seconds before and after a return in which errors are compared.</summary>
     private const double Window = 10;
 
     public Fleet Fleet => fleet;
@@ -245,6 +252,9 @@ internal sealed class Play(Fleet fleet, double began)
 
     /// <summary>The seconds for which a job would have stood still that simply waits for its absent nodes.</summary>
     public double Waited { get; set; }
+
+    /// <summary>When the others have taken a node back.</summary>
+    public double[] Returns { get; set; } = [];
 
     public double? ExcludedAt { get; set; }
 
@@ -260,22 +270,13 @@ internal sealed class Play(Fleet fleet, double began)
     public double RiseAtReturns()
     {
         double worst = 0;
-        foreach ((double at, Accident accident) in Accidents)
+        foreach (double back in Returns.Where(time => time < ChangedAt))
         {
-            double back = at + accident.Seconds;
-            // Rejoining takes a while after an expulsion. What follows the next return is judged with that one.
-            IEnumerable<double> later = Accidents.Select(each => each.At + each.Accident.Seconds).Where(time => time > back);
-            double end = later.Append(back + 2 * Window).Append(ChangedAt).Min();
-            if (back >= end)
-                continue;
-            int[] others = [.. Enumerable.Range(0, fleet.All.Length).Except(Struck(at, end)).SelectMany(fleet.NodesOf)];
-            double before = Errors(fleet.Optimum, others, at - Window, back).DefaultIfEmpty(double.NaN).Max();
-            // A short wait lets the others train on, far beyond their error at the accident.
-            if (
-                Errors(fleet.Optimum, others, back - Window, back).DefaultIfEmpty(double.NaN).Max() is > 0 and var lately
-                && back - at > 3 * Window
-            )
-                before = lately;
+            double end = Accidents.Select(each => each.At).Where(at => at > back).Append(back + Window).Min();
+            int[] others = [.. Enumerable.Range(0, fleet.All.Length).Except(Struck(back)).SelectMany(fleet.NodesOf)];
+            // The others may have stood still since long before.
+            double last = fleet.Trace.LastOrDefault(step => step.At < back && others.Contains(step.Node)).At;
+            double before = Errors(fleet.Optimum, others, last - Window, back).DefaultIfEmpty(double.NaN).Max();
             double rise = Errors(fleet.Optimum, others, back, end).DefaultIfEmpty().Max() / (before + Floor);
             worst = double.IsNaN(rise) ? worst : Math.Max(worst, rise);
         }
@@ -294,8 +295,11 @@ internal sealed class Play(Fleet fleet, double began)
         return Fleet.Distance(fleet.Result!, optimum) / (best + Floor);
     }
 
-    private IEnumerable<int> Struck(double from, double to) =>
-        Accidents.Where(each => each.At < to && each.At + each.Accident.Seconds + Window > from).Select(each => each.Accident.Victim);
+    /// <summary>The machines that are away at some time, or are still on their way back.</summary>
+    private IEnumerable<int> Struck(double time) =>
+        from each in Accidents
+        where each.At < time && time < each.At + each.Accident.Seconds + 2 * Window
+        select each.Accident.Victim;
 
     /// <summary>
     /// The errors at which some nodes have taken their gradients. A restart tries a second point once, which does not count.

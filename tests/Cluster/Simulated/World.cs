@@ -147,6 +147,12 @@ internal sealed class World : IDisposable
     public async Task<Visitor> Visit(string seed) =>
         new(this, (await Await(ClusterInspector.Begin(Command(seed), TimeSpan.FromSeconds(30), default))).ShouldNotBeNull());
 
+    /// <summary>The seconds at which some process has said a line with these words.</summary>
+    public IEnumerable<double> TimesOf(string words) =>
+        from line in _story
+        where line.Contains(words, StringComparison.Ordinal)
+        select double.Parse(line[..9], CultureInfo.InvariantCulture);
+
     public void Note(string who, string line)
     {
         lock (_story)

@@ -73,10 +73,17 @@ internal sealed class DriftWatch(LiveRows rows)
             _newerMark = Sketch();
             Mark();
         }
-        _away = [.. _away.Intersect(away)];
         HasDrifted = hasDrifted && !away.IsEmpty;
-        if (HasDrifted || !_away.IsEmpty)
+        if (HasDrifted)
             return;
+        if (_away.Intersect(away).Any())
+        {
+            _away = [.. _away.Intersect(away)];
+            return;
+        }
+        // A model may rest during an absence, however far it has to go. So that time does not age the marks.
+        if (!_away.IsEmpty)
+            _markAt += rows.Time - _anchoredAt;
         _away = away;
         _model = away.IsEmpty ? [] : rows.EstimateAt(rows.Time);
         _anchor = away.IsEmpty ? [] : Sketch();
@@ -98,7 +105,7 @@ internal sealed class DriftWatch(LiveRows rows)
     /// <summary>To be called after each gradient.</summary>
     public void Follow()
     {
-        if (rows.Time >= _markAt)
+        if (_away.IsEmpty && rows.Time >= _markAt)
             Mark();
         if (_away.IsEmpty || rows.Time < _lookAt)
             return;

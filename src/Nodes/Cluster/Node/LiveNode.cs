@@ -548,7 +548,7 @@ internal sealed class LiveNode(
     {
         bool isCurrent = census.Current.Contains(Id);
         double[] x = isCurrent ? Estimate() : [];
-        Restart restart = new(_means!, Rows, PooledTerm);
+        Restart restart = new(_means!, Rows, PooledTerm) { GoesByLoss = census.HasDrifted };
         if (!isCurrent)
             restart.Begin([], Screened(_checkpoint.Estimate), SecondPoint.Checkpoint);
         else if (_beforeLoss.Members.SequenceEqual(Epoch.Members))

@@ -30,6 +30,9 @@ internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : 
 {
     private static readonly EraMean[] s_points = [EraMean.Present, EraMean.Saved];
 
+    /// <summary>Whether the loss alone decides between the points, since the second is the later one: a drift that was undone.</summary>
+    public bool GoesByLoss { get; init; }
+
     /// <summary>The mean of the estimates that go on; empty until it is known, and where nobody has learned.</summary>
     public ReadOnlySpan<double> PresentMean => means[EraMean.Present].IsKnown ? means[EraMean.Present].Mean : [];
 
@@ -95,7 +98,7 @@ internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : 
         double rise = 0;
         for (int c = 0; c < saved.Length; c++)
             rise += (ofSaved[c] + ofPresent[c]) * (saved[c] - present[c]);
-        return rise < 0 && Clipping.Length(ofSaved) < Clipping.Length(ofPresent) / 2;
+        return rise < 0 && (GoesByLoss || Clipping.Length(ofSaved) < Clipping.Length(ofPresent) / 2);
     }
 
     /// <summary>x − prox(x − γ∇F(x)) at a point, which is zero at the optimum; null where no node had a finite gradient.</summary>
