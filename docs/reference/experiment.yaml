@@ -17,20 +17,21 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   Networks without one have other defaults, also for graph, batch and bits (docs/how-to/neural-networks.md). A list of
                             #   online learners compares them on one live stream
   name: dadao               # a2cid2 | accelerated-gossip | ad-psgd | adagrad | ader | adom-plus | allreduce-gd | allreduce-nesterov | async-fedavg |
-                            #   bo-rep | cbo | chebyshev-gossip | choco | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix |
+                            #   bo-rep | cbo | chebyshev-gossip | choco | continuized | d-sgd | dadao | dgd | extra | fedavg | fedbuff | fedfix |
                             #   finite-differences | funbat | fzoos | gossip | gradient-tracking | lbfgs | lead | lv-hba | msda | multitask-bandits |
                             #   newton | nids | oftl | ogd | optimistic-ftrl | peers | relu-admm | sea-ensemble | sea-omd
   step-size: null           # a2cid2, ad-psgd: the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md) | for an online
                             #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov, lead, nids: the step
-                            #   size; default 1/L | choco: the step size; default 1/(2L) | dgd, extra: the step size; default (1 + λ_min(W))/(2L) |
-                            #   finite-differences: η; default 1/(steps·L), less with random directions | fzoos: η; default 1/(2·steps·L), and then no
-                            #   step is longer than length | gradient-tracking: the step size; default (1 + λ_min(W))²/(8L) | peers: the learning rate
-                            #   of AdamW; default 0.001
-  decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, dgd, peers: the last share of stop.time, in which the step size falls to zero: 1
-                            #   for convex losses, 0.25 for networks
-  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, dgd, peers: the first share of stop.time, in which the step size rises from zero
-  shape:                    # a2cid2, ad-psgd, allreduce-gd, choco, dgd, peers: the course of the step size over stop.time, instead of decay and
-                            #   warm-up
+                            #   size; default 1/L | choco: the step size; default 1/(2L) | d-sgd: the step size; default (1 − momentum)/(2L); 0 only
+                            #   averages | dgd, extra: the step size; default (1 + λ_min(W))/(2L) | finite-differences: η; default 1/(steps·L), less
+                            #   with random directions | fzoos: η; default 1/(2·steps·L), and then no step is longer than length | gradient-tracking:
+                            #   the step size; default (1 + λ_min(W))²/(8L) | peers: the learning rate of AdamW; default 0.001
+  decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, d-sgd, dgd, peers: the last share of stop.time, in which the step size falls to
+                            #   zero: 1 for convex losses, 0.25 for networks
+  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, d-sgd, dgd, peers: the first share of stop.time, in which the step size rises from
+                            #   zero
+  shape:                    # a2cid2, ad-psgd, allreduce-gd, choco, d-sgd, dgd, peers: the course of the step size over stop.time, instead of decay
+                            #   and warm-up
     kind: null              # refined
     norms: null             # refined: the metrics.csv of a run with record.measures: [gradient-norm], or any table with a column gradient_norm
                             #   (required)
@@ -81,7 +82,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   fedavg's step size, or moves about it if few of many clients train at once | differences (default): updates are added,
                             #   as in the paper
   momentum: null            # async-fedavg: (combine: latest-models) the largest momentum of the server; default 0.9, and 0 with privacy. With 0, the
-                            #   rule is slower, but proven while every client has its share
+                            #   rule is slower, but proven while every client has its share | d-sgd: the momentum of each node's own steps; default 0
   max-staleness: null       # async-fedavg, fedbuff: drop an update whose model is more rounds old; default: no limit
   staleness-exponent: null  # async-fedavg, fedbuff: a: an update whose model is t rounds old counts (1 + t)^-a times its weight; default 0
   concurrency: null         # async-fedavg, fedbuff: the most clients that train at once, drawn from the idle ones; default: all
@@ -163,6 +164,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
   spread: null              # cbo: the standard deviation of the first particles around the start; default 3
   gossip-steps: null        # cbo: if shared: the gossip steps of a round; default 1
   consensus-step: null      # choco: the step towards the neighbours; default 0.5 | lead: the step of the correction towards the neighbours; default 1
+  local-steps: null         # d-sgd: the gradient steps of a node in each round; default 1
   chi1: null                # dadao: replaces 1/λ₂ of the rates
   falling-mu: null          # dadao: true: begin with a large mu that falls in stages, so that early results are good too; default false
   constants: null           # dadao: paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a
@@ -555,8 +557,8 @@ stop:                       # a run ends when it reaches the first of these limi
   test-loss: null           # test loss to reach
   test-accuracy: null       # test accuracy to reach
   accuracy: null            # accuracy to reach
-  accuracy-least: null      # accuracy of the worst node to reach
-  accuracy-median: null     # accuracy of the median node to reach
+  accuracy-least: null      # least accuracy on own rows to reach
+  accuracy-median: null     # median accuracy on own rows to reach
   attacked-accuracy: null   # attacked accuracy to reach
   bandit-regret: null       # bandit regret to reach
   earlier-accuracy: null    # earlier accuracy to reach
@@ -565,6 +567,12 @@ stop:                       # a run ends when it reaches the first of these limi
   hessian-trace: null       # trace of H to reach
   learned-l2: null          # learned l2 to reach
   loss: null                # loss to reach
+  node-accuracy-mean: null  # mean accuracy of the nodes' models to reach
+  node-accuracy-median: null # median accuracy of the nodes' models to reach
+  node-accuracy-worst: null # worst accuracy of the nodes' models to reach
+  node-loss-mean: null      # mean loss of the nodes' models to reach
+  node-loss-median: null    # median loss of the nodes' models to reach
+  node-loss-worst: null     # worst loss of the nodes' models to reach
   r2: null                  # R² to reach
   sharpness: null           # sharpness λ₁ to reach
   stability-edge: null      # edge 2/η to reach
@@ -582,7 +590,8 @@ record:                     # the output in addition to the summary
                             #   a server; where d <= 1000) | never: measure only the loss, as for networks
   measures: null            # further measures, each a column of its own, such as [gradient-norm, r2]; gossip list measures shows all: accuracy |
                             #   accuracy-least | accuracy-median | attacked-accuracy | bandit-regret | earlier-accuracy | epsilon | gradient-norm |
-                            #   hessian-trace | learned-l2 | loss | r2 | sharpness | stability-edge
+                            #   hessian-trace | learned-l2 | loss | node-accuracy-mean | node-accuracy-median | node-accuracy-worst | node-loss-mean |
+                            #   node-loss-median | node-loss-worst | r2 | sharpness | stability-edge
   average-from: null        # averaged_model is the mean of the models after this share of the rounds; default 2/3, or 0.02 with random times or
                             #   cohorts | the model is the mean of the points that were played after this share of the rounds, which suits independent
                             #   or shuffled rows; default: the last point

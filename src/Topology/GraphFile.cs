@@ -106,7 +106,9 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// </summary>
     public ImmutableArray<double>? Milliseconds() => new LinkTimes(this, bytes: 0).OfMessages();
 
-    /// <summary>Refuses <see cref="Unread"/> numbers, for a caller whose result depends on times. An earlier edition gets a warning instead.</summary>
+    /// <summary>
+    /// Refuses <see cref="Unread"/> numbers, for a caller whose result depends on times. An earlier edition gets a warning instead.
+    /// </summary>
     internal IEnumerable<string> RequireClearTimes(ReadingKeys keys) => Unread is null ? [] : Unread.AreRefused ? throw Unread.Refusal(keys) : [Unread.Warning];
 
     /// <summary>Another graph, whose edges have the numbers of some of this file's edges.</summary>

@@ -160,7 +160,7 @@ public sealed class Fits_among_members : IDisposable
                     sums[self.Name] = new(self, 0, (to, packet) => _turns.StartNew(() => Deliver(self, to, packet)));
                     sums[self.Name].See(self, members);
                 }
-                Quorum quorum = new(new(3, null), members, DecisionLog.Empty);
+                Quorum quorum = new(new(3, null, Nodes.Cluster.Churn.AbsencePolicy.Plain), members, DecisionLog.Empty);
                 byte[][] results = await Task.WhenAll(
                     members.Select(self => fits[self.Nodes[0]].Train(sums[self.Name].Round, quorum, ends: true))
                 );

@@ -97,7 +97,9 @@ internal static class EdgeTimes
             timesOf(experiment, file, dimension).Zip(timesOf(corrected, file, dimension)).Any(times => Math.Abs(times.First - times.Second) > 1e-9 * times.Second);
     }
 
-    /// <summary>Refuses unread numbers in a graph's file if the run or its plan takes times from it. An earlier edition gets a warning instead.</summary>
+    /// <summary>
+    /// Refuses unread numbers in a graph's file if the run or its plan takes times from it. An earlier edition gets a warning instead.
+    /// </summary>
     private static IEnumerable<string> RequireClearTimes(Experiment experiment, GraphFile file)
     {
         LinkSettings links = experiment.Links;

@@ -3,8 +3,8 @@ using Gossip.Core;
 namespace Gossip.Objectives.Measures;
 
 /// <summary>
-/// A statistic over the nodes of how good each node's own model is, on the test rows, or else on the rows of all nodes. Papers on topologies
-/// plot these, since no node holds the mean of the models. A run that records one statistic of a score records all three.
+/// A statistic over the nodes of how good each node's own model is, on the test rows, or else on the rows of all nodes. Papers on
+/// topologies plot these, since no node holds the mean of the models. A run that records one statistic of a score records all three.
 /// </summary>
 /// <param name="Score">"accuracy" or "loss".</param>
 /// <param name="Statistic">"mean", "median" or "worst".</param>

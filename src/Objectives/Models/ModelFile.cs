@@ -19,7 +19,10 @@ public static class ModelFile
     /// <summary>The key by which a Cox model records <see cref="Editions.NearTimes"/>, with or without a formula. Its <c>reading</c> is about codes.</summary>
     private const string TiesNearTimes = "ties_near_times";
 
-    /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, the hash of the fourth, the ranges of the fifth, or the composed accents of the sixth.</summary>
+    /// <summary>
+    /// Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, the hash of
+    /// the fourth, the ranges of the fifth, or the composed accents of the sixth.
+    /// </summary>
     private const int Plain = 1, Gated = 2, WithFormula = 3, Hashed = 4, WithRanges = 5, WithAccents = 6;
 
     private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, TypeInfoResolver = new DefaultJsonTypeInfoResolver() };

@@ -3,8 +3,8 @@ using Gossip.Core;
 namespace Gossip.Topology.Spectra;
 
 /// <summary>
-/// Upper bounds on χ₁ and χ₂, for large graphs whose exact values would take many seconds. They are on the safe side of χ₁χ₂ ≤ κ, and DADAO's
-/// proof holds with them.
+/// Upper bounds on χ₁ and χ₂, for large graphs whose exact values would take many seconds. They are on the safe side of χ₁χ₂ ≤ κ, and
+/// DADAO's proof holds with them.
 /// </summary>
 internal static class SpectrumBounds
 {

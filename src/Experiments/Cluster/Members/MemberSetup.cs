@@ -102,7 +102,8 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
         /// <summary>The columns that a summary has properties for.</summary>
         private static readonly string[] s_usual =
         [
-            .. "time gradients exchanges rounds updates bytes consensus_distance loss accuracy r2 test_loss test_accuracy test_r2".Split(' '),
+            .. "time gradients exchanges rounds updates bytes consensus_distance".Split(' '),
+            .. "loss accuracy r2 test_loss test_accuracy test_r2".Split(' '),
             Columns.ElapsedSeconds,
         ];
 

@@ -59,7 +59,10 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (record.Rows is [.., var last])
         {
             _clock.Continue(last.Time, ClockReading.None);
-            _counts = new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0) { InAbsences = AbsentWork.Of(last) };
+            _counts = new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0)
+            {
+                InAbsences = AbsentWork.Of(last),
+            };
             _seconds = double.IsNaN(last[Columns.ElapsedSeconds]) ? 0 : last[Columns.ElapsedSeconds];
         }
         _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);

@@ -26,7 +26,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// <summary>The name of a method of any family; null for the one that suits the data and the network.</summary>
     public string? Method { get; init; }
 
-    /// <summary>Keys that the file gets, as for <c>--set</c>: <c>problem.loss=softmax</c>. They also decide how the data are read.</summary>
+    /// <summary>
+    /// Keys that the file gets, as for <c>--set</c>: <c>problem.loss=softmax</c>. They also decide how the data are read.
+    /// </summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
 
     private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
@@ -42,7 +44,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// <summary>Reads the rows of all sites.</summary>
     internal FirstProblem Describe(string path, ReadOptions reading) => new(Data, Target, path, Parsed, reading);
 
-    /// <summary>The file for a problem whose question, if it has one, takes the evident answer; and what was decided, a sentence each.</summary>
+    /// <summary>
+    /// The file for a problem whose question, if it has one, takes the evident answer; and what was decided, a sentence each.
+    /// </summary>
     internal (string Text, string[] Decisions) Write(FirstProblem problem, string path, ReadOptions reading)
     {
         // the lines have these already
@@ -56,7 +60,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         return (text, [.. problem.Decisions(loss)]);
     }
 
-    /// <summary>An experiment with which the rows can be prepared. The method and l2 follow from these rows, which do not depend on them.</summary>
+    /// <summary>
+    /// An experiment with which the rows can be prepared. The method and l2 follow from these rows, which do not depend on them.
+    /// </summary>
     private Experiment Draft(FirstProblem problem, string path, Change[] changes)
     {
         FirstExperiment onNetwork = Network == "" ? this with { Network = FirstMethod.UsualNetwork(null, problem.Source.PerNode ? problem.Source.Files.Count : 2) } : this;

@@ -522,7 +522,9 @@ internal sealed class LiveNode(
             _beforeLoss = ([.. Epoch.Members.Concat(Epoch.Away).Order()], drifted);
     }
 
-    /// <summary>A start may stand still for long. Meanwhile, no old model may count in an export, or in the result of a run that is stopped.</summary>
+    /// <summary>
+    /// A start may stand still for long. Meanwhile, no old model may count in an export, or in the result of a run that is stopped.
+    /// </summary>
     private void TakeModel(ReadOnlySpan<double> mean)
     {
         if (!mean.IsEmpty && !_census!.Current.Contains(Id))
