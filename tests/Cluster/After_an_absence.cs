@@ -122,13 +122,14 @@ public sealed class After_an_absence
         fleet.LongestStall(since).ShouldBeLessThan(1.5, world.Story);
     }
 
-    [Fact]
-    public async Task A_job_does_not_wait_for_a_node_that_is_excluded()
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_job_neither_waits_for_an_excluded_node_nor_measures_its_rows(bool isDead)
     {
         using World world = new();
         Fleet fleet = new(world, Ring + "cluster: { min-time-scale: 0.05 }", processes: 4, κ: 30, isJob: true);
         await fleet.Trains();
-        fleet.All[3].Kill();
+        if (isDead)
+            fleet.All[3].Kill();
 
         await (await world.Visit("p0")).Order(OperatorCommand.Exclude([3]));
 

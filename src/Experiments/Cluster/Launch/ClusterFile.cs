@@ -18,6 +18,18 @@ internal sealed class ClusterFile : IDisposable
         if (!continues) _text.WriteLine(string.Join(',', s_columns.Concat(Renamed.Further(s_columns).Select(column => column.Was))));
     }
 
+    /// <summary>The seconds of the measurements that a file has, by their times. A crash may have cut its last line.</summary>
+    public static Dictionary<double, double> ReadSeconds(string path)
+    {
+        Dictionary<double, double> seconds = new() { [0] = 0 };
+        foreach (string line in File.Exists(path) ? InputFile.Lines(path, "the states of a cluster") : [])
+        {
+            if (line.Split(',') is [var first, var second, _, ..] && double.TryParse(first, CultureInfo.InvariantCulture, out double time)
+                && double.TryParse(second, CultureInfo.InvariantCulture, out double at)) seconds[time] = at;
+        }
+        return seconds;
+    }
+
     public void Add(double time, double error, ulong epoch, ClusterState s, double seconds, RunCounters counters)
     {
         FormattableString[] cells = [$"{time}", $"{seconds:F3}", $"{s.Processes}", $"{s.Nodes}", $"{epoch:x16}", $"{s.Unit}", $"{s.Margin}", $"{error}", $"{s.ErrorOfAll}", $"{counters.BytesSent}", $"{counters.Resends}"];

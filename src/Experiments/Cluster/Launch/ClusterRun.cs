@@ -26,7 +26,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
     private readonly Columns _columns = ColumnsOf(setup);
     private readonly List<Row> _points = [];
-    private readonly HashSet<int> _excluded = [];
+    private readonly HashSet<int> _excluded = [], _missing = [];
     private readonly ClusterPoller _watch = new(client) { FirstSlack = ClusterClient.TimeFor(setup.Dimension) };
     private readonly RunCounters _counters = new();
     private readonly RunClock _clock = new(setup.Experiment.Stop.Time ?? double.PositiveInfinity);
@@ -34,7 +34,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly TimeAway _timeAway = new(() => client.Platform.Seconds());
     private readonly List<double> _secondsOfPoints = [];
     private long _movedAt = client.Platform.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _addedAt, _before;
-    private double _movedTo, _unseen;
+    private double _movedTo, _unseen, _earlierSeconds;
     private bool _isPaused, _hasPaused, _isResumed;
 
     /// <summary>Of the snapshot that has ended the run; null where something else has.</summary>
@@ -77,9 +77,13 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 metrics.Add(point);
                 metrics.Flush();
             };
+            Dictionary<double, double> known = earlier.Count > 0 ? ClusterFile.ReadSeconds(folder[RunFolder.Cluster]) : [];
+            // The last measurement of an interrupted run may be missing there.
+            foreach (Row row in earlier)
+                _secondsOfPoints.Add(Math.Max(known.GetValueOrDefault(row.Time), _secondsOfPoints.LastOrDefault()));
+            _earlierSeconds = _secondsOfPoints.LastOrDefault();
             using ClusterFile states = _states = new(folder[RunFolder.Cluster], continues: _isResumed = earlier.Count > 0);
             _points.AddRange(earlier);
-            _secondsOfPoints.AddRange(earlier.Select(_ => double.NaN));
             if (earlier.Count > 0) _counters.Continue(earlier[^1]);
             else Add(Accounted(meter.Start), seconds: 0);
             _clock.Continue(_counters.Time, new(0, 0));
@@ -124,7 +128,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Reason = reason,
             Last = end?.Point ?? (reason is StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum or StopReason.Budget ? _reading?.Point : null) ?? _points[^1],
             Points = _points,
-            Seconds = _ending?.Seconds ?? seconds,
+            Seconds = _earlierSeconds + (_ending?.Seconds ?? seconds),
             EventsPerSecond = speed,
             BytesSent = (_ending?.Counts ?? _counters).BytesSent,
             Why = _why,
@@ -134,7 +138,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Warnings = notes,
             Away = RealTimeNotes.OfAbsences(_timeAway.Seconds(setup.Nodes), _excluded, node => $"{setup.Words.Node} {node}"),
         };
-        double[] ofRows = [.. _secondsOfPoints, Math.Max(seconds, _secondsOfPoints[^1])];
+        double[] ofRows = [.. _secondsOfPoints, Math.Max(_earlierSeconds + seconds, _secondsOfPoints[^1])];
         return outcome with { SecondsOfRows = ofRows[..outcome.Shown.Count] };
     }
 
@@ -198,7 +202,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
 
     private void Add(Row point, double seconds)
     {
-        _secondsOfPoints.Add(Math.Max(seconds, _secondsOfPoints.LastOrDefault()));
+        _secondsOfPoints.Add(Math.Max(_earlierSeconds + seconds, _secondsOfPoints.LastOrDefault()));
         _points.Add(point);
         _record(point);
         _addedAt = client.Platform.GetTimestamp();
@@ -247,7 +251,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         (Measurement due, RunCounters counts) = (reading.Due, reading.Counts);
         Show(Present(_measured.Reports), due, isDue: true);
         Add(due.Point, reading.Seconds);
-        _states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, reading.Seconds, counts);
+        _states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, _secondsOfPoints[^1], counts);
         if (verdict is not null && counts != _counters) _ending = (due, counts, reading.Seconds);
         return Task.FromResult(verdict);
     }
@@ -291,9 +295,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
         _reading = now;
         Tell(now);
-        // A node that only answers late is not away.
-        HashSet<int> missing = [.. IsAnyAway || supervisor.FirstEnd is not null ? Absent() : []];
-        _timeAway.Take([.. Enumerable.Range(0, setup.Nodes).Select(node => missing.Contains(node) ? 0u : 1u)], isFromOutside: true);
+        FollowAbsences(reports, now, lost);
         _hasPaused |= _isPaused = now.State.Paused.Length > 0;
         // snapshots wait to be fetched, and each question takes time from the nodes
         double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);
@@ -301,6 +303,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         // the nodes of a process that has died are about to be set aside
         bool isAwaited = IsAnyAway || isStarting || (_policy.HasSuspicion && !now.IsWhole && supervisor.FirstEnd is not null);
         return isAwaited ? [] : MeasureDue([.. answers.Select(_clock.InRunTime)], now);
+    }
+
+    /// <summary>A node is missing from its loss until it is measured again. One that only answers late is not.</summary>
+    private void FollowAbsences(IReadOnlyList<ProcessReport> reports, Measurement now, int[] lost)
+    {
+        IEnumerable<int> away = reports.Where(report => report.Epoch == now.Epoch).SelectMany(report => report.Away.Keys);
+        _missing.UnionWith(_policy.HasSuspicion || supervisor.FirstEnd is null ? away.Concat(lost) : Absent());
+        _missing.ExceptWith(now.Members.Except(lost));
+        _timeAway.Take([.. Enumerable.Range(0, setup.Nodes).Select(node => _missing.Contains(node) ? 0u : 1u)], isFromOutside: true);
     }
 
     private ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => _clock.InRunTime(Snapshots.Select(answer, null)))];
@@ -318,8 +329,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             if (snapshots != common[^1] && client.Platform.GetElapsedTime(began) > Fresh) continue;
             RunCounters counts = _counters.At(snapshots);
             ProcessReport[] then = [.. members.Zip(snapshots, Snapshots.Select), .. answers.Except(members).Select(other => other with { Epoch = 0 })];
-            // a process that has lived through the whole run without a pause knows its seconds
-            double at = supervisor.FirstEnd is null && !_hasPaused ? snapshots.Max(snapshot => snapshot.Seconds) : seconds;
+            // a process that has lived through the whole run without a pause knows its seconds, and any other how long ago that was
+            double at = supervisor.FirstEnd is null && !_hasPaused
+                ? snapshots.Max(snapshot => snapshot.Seconds)
+                : seconds - members.Zip(snapshots).Min(pair => pair.First.Seconds - pair.Second.Seconds);
             if (Accounted(meter.Measure(then, counts)) is { } reading) yield return Read(reading, counts, at);
         }
         if (_counters.Time >= _agenda.After(_points[^1].Time) && now.Point.Time > _points[^1].Time && !IsAwaited(members, now)) yield return Read(now, _counters, seconds);

@@ -66,6 +66,7 @@ internal sealed class MemberMeter
     /// <param name="term">The term of the server; 0 without one.</param>
     public async Task<CommonModel?> Average(SumRound round, ProcessReport report, double term)
     {
+        _score?.Excluded = report.Excluded;
         double[][] estimates = [.. Estimates(report, term).Select(Padded)];
         if (await Mean(round, estimates, estimates.Length) is not { } mean)
             return null;
@@ -225,7 +226,7 @@ internal sealed class MemberMeter
     private NamedSums Weights()
     {
         NamedSums sums = new();
-        sums.Add("weight", _model.Weights.Sum());
+        sums.Add("weight", _score?.Weight ?? _model.Weights.Sum());
         sums.Add("weight of rows", _score?.WeightOfRows ?? _model.Weights.Sum());
         return sums;
     }

@@ -24,13 +24,22 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
 
     private (double Mean, double Variance)[][]? _targets;
 
+    /// <summary>The nodes that an order has removed. Their process may live on, but their rows count in no measure.</summary>
+    public IReadOnlyList<int> Excluded { get; set; } = [];
+
+    /// <summary>The summed weights of the own nodes.</summary>
+    public double Weight => Counted.Sum(k => model.Weights[k]);
+
+    /// <summary>The places of the own nodes that are not excluded.</summary>
+    private IEnumerable<int> Counted => Enumerable.Range(0, problem.Nodes).Where(Counts);
+
     private IObjective First => Plain(0).Rows;
 
     /// <summary>The measures that a program adds.</summary>
     public IEnumerable<string> ProgramMeasures => ((First as IMeasured)?.MeasureNames ?? []).Except(s_usual);
 
     /// <summary>The summed weights of the own nodes' losses.</summary>
-    public double WeightOfRows => Enumerable.Range(0, problem.Nodes).Sum(k => Plain(k).Weight);
+    public double WeightOfRows => Counted.Sum(k => Plain(k).Weight);
 
     /// <summary>The factor of |x|²/2 in every objective.</summary>
     public double L2 => (First as IFiniteSum)?.L2 ?? 0;
@@ -57,7 +66,7 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     public double[] Gradient(double[] x)
     {
         double[] sum = LongVectors.New(x.Length);
-        for (int k = 0; k < problem.Nodes; k++)
+        foreach (int k in Counted)
             AddGradient(k, x, sum);
         return sum;
     }
@@ -67,8 +76,11 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     {
         NamedSums sums = new();
         for (int k = 0; k < problem.Nodes; k++)
-            if (Plain(k) is (IRegression, var weight) && (isLast || model.Experiment.Records("r2")))
+        {
+            double weight = Counts(k) ? Plain(k).Weight : 0;
+            if (Plain(k).Rows is IRegression && (isLast || model.Experiment.Records("r2")))
                 sums.Add("targets", [weight, .. TargetsOf(k).Select(target => weight * target.Mean)]);
+        }
         return sums.Group("targets");
     }
 
@@ -87,8 +99,19 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
             sums.Add("test squares", TestSquares(x, means));
         for (int k = 0; k < problem.Nodes; k++)
         {
+            // All members must add the same groups, also those whose nodes are all excluded.
+            NamedSums ofNode = Counts(k) ? sums : new();
+            AddNode(ofNode, k);
+            if (!Counts(k))
+                sums.AddZerosFor(ofNode);
+        }
+        if (isLast && First is IClassifier { Classes: <= MostClasses and var classes })
+            sums.Add("confusion", Confusion(x, classes));
+
+        void AddNode(NamedSums sums, int k)
+        {
             (IObjective rows, double weight) = Plain(k);
-            RowScore? score = gradient.Length == 0 ? null : AddGradient(k, x, gradient);
+            RowScore? score = gradient.Length == 0 || !Counts(k) ? null : AddGradient(k, x, gradient);
             score ??= Scorer(problem.Objectives[k])?.Score(x);
             ModelMetrics own = Metrics(problem.Objectives[k], x, score);
             sums.Add("training", weight, weight * (own.Loss - Free.Penalty(x)), weight * own.Accuracy);
@@ -104,8 +127,6 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
                     AtNode(model.Own[k], 1 + Metrics(problem.Objectives[k], estimates.ElementAtOrDefault(k) ?? x).Accuracy)
                 );
         }
-        if (isLast && First is IClassifier { Classes: <= MostClasses and var classes })
-            sums.Add("confusion", Confusion(x, classes));
     }
 
     /// <summary>The measures that follow from the total of all processes, by the names of their columns.</summary>
@@ -234,7 +255,7 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
         bool countsElsewhere = model.Experiment.Problem.HeldOut is not null && problem.Test is null;
         if (countsElsewhere)
             return counts;
-        foreach (IObjective f in problem.TestRows is { } test ? [test] : problem.Objectives)
+        foreach (IObjective f in problem.TestRows is { } test ? [test] : Counted.Select(k => problem.Objectives[k]))
         {
             if (DeviceOf(f) is { } device)
                 counts = [.. counts.Zip(device.Confusion(x), (a, b) => a + b)];
@@ -244,6 +265,8 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
         }
         return counts;
     }
+
+    private bool Counts(int k) => !Excluded.Contains(model.Own[k]);
 
     private double[] AtNode(int node, double value) => [.. Enumerable.Range(0, model.Nodes).Select(each => each == node ? value : 0)];
 

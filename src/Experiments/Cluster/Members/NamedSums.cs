@@ -12,6 +12,13 @@ internal sealed class NamedSums
     public void Add(string name, params double[] numbers) =>
         _groups[name] = _groups.TryGetValue(name, out double[]? before) ? [.. before.Zip(numbers, (a, b) => a + b)] : numbers;
 
+    /// <summary>Adds the groups of other sums, with zeros in the place of their numbers.</summary>
+    public void AddZerosFor(NamedSums other)
+    {
+        foreach ((string name, double[] numbers) in other._groups)
+            Add(name, new double[numbers.Length]);
+    }
+
     /// <summary>The numbers of a group; empty where there is no such group.</summary>
     public double[] Group(string name) => _groups.GetValueOrDefault(name, []);
 
