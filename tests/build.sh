@@ -9,6 +9,11 @@ if [ "${1-}" = --quick ]; then
   arguments=(tests/Tests.slnf -p:RunAnalyzers=false)
   # Machine code stays once an earlier build has added it.
   [ -d src/Cli/obj/ahead ] || arguments+=(-p:CompileAhead=false)
+  rm -f src/Cli/obj/analyzed
+else
+  # ./gossip then builds with the same options.
+  mkdir -p src/Cli/obj
+  touch src/Cli/obj/analyzed
 fi
 
 # The compilers are .NET programs, which are faster without profiling and with fewer collections.

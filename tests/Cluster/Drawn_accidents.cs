@@ -8,9 +8,14 @@ public sealed class Drawn_accidents
     /// <summary>Errors are squares, and DADAO's swing by some factor without any accident.</summary>
     private const double ErrorFactor = 10;
 
+    /// <summary>
+    /// Five times the distance. Where curvatures differ much, the nodes first move apart after a return, as they do after the start.
+    /// </summary>
+    private const double RiseFactor = 25;
+
     private const double TimeFactor = 1.2;
 
-    /// <summary>With <c>GOSSIP_SCHEDULES=2000</c>, a long run draws so many, in about half an hour.</summary>
+    /// <summary>With <c>GOSSIP_SCHEDULES=2000</c>, a long run draws so many, in about an hour.</summary>
     private static ulong Count => ulong.TryParse(Environment.GetEnvironmentVariable("GOSSIP_SCHEDULES"), out ulong count) ? count : 120;
 
     [Fact]
@@ -23,7 +28,7 @@ public sealed class Drawn_accidents
             await World.With(seed, async world =>
             {
                 play = await schedule.Play(world);
-                play.RiseAtReturns().ShouldBeLessThan(ErrorFactor, $"{schedule}");
+                play.RiseAtReturns().ShouldBeLessThan(RiseFactor, $"{schedule}");
                 if (schedule.EndsByTime)
                     play.ResultOverBest().ShouldBeLessThan(ErrorFactor, $"{schedule}");
                 else

@@ -131,6 +131,7 @@ internal sealed class Schedule
                 play.Waited += world.Now - before;
         }
         play.Returns = [.. world.TimesOf(" is back").DistinctBy(Math.Floor)];
+        play.Undone = [.. world.TimesOf("would spoil the model")];
         play.Ended = world.Now;
         return play;
     }
@@ -256,6 +257,9 @@ internal sealed class Play(Fleet fleet, double began)
     /// <summary>When the others have taken a node back.</summary>
     public double[] Returns { get; set; } = [];
 
+    /// <summary>When nodes have stopped because of a kept pull, and have gone back to their model before its loss.</summary>
+    public double[] Undone { get; set; } = [];
+
     public double? ExcludedAt { get; set; }
 
     public List<(double At, Accident Accident)> Accidents { get; } = [];
@@ -266,7 +270,7 @@ internal sealed class Play(Fleet fleet, double began)
     private double ChangedAt =>
         Accidents.Where(each => double.IsInfinity(each.Accident.Seconds)).Select(each => each.At).Append(double.PositiveInfinity).Min();
 
-    /// <summary>The largest factor by which a return has raised the error of the other machines beyond its recent peak.</summary>
+    /// <summary>The largest factor by which a return has raised the error of the larger part beyond its recent peak.</summary>
     public double RiseAtReturns()
     {
         double worst = 0;
@@ -274,6 +278,9 @@ internal sealed class Play(Fleet fleet, double began)
         {
             double end = Accidents.Select(each => each.At).Where(at => at > back).Append(back + Window).Min();
             int[] others = [.. Enumerable.Range(0, fleet.All.Length).Except(Struck(back)).SelectMany(fleet.NodesOf)];
+            bool isLargerPart = 2 * others.Length >= fleet.All.Length * fleet.NodesOf(0).Count();
+            if (!isLargerPart || Undone.Any(time => time > back && time < end))
+                continue;
             // The others may have stood still since long before.
             double last = fleet.Trace.LastOrDefault(step => step.At < back && others.Contains(step.Node)).At;
             double before = Errors(fleet.Optimum, others, last - Window, back).DefaultIfEmpty(double.NaN).Max();
@@ -302,12 +309,14 @@ internal sealed class Play(Fleet fleet, double began)
         select each.Accident.Victim;
 
     /// <summary>
-    /// The errors at which some nodes have taken their gradients. A restart tries a second point once, which does not count.
+    /// For each second, the mean error at which some nodes have taken their gradients. A restart tries a second point once, which does not
+    /// count.
     /// </summary>
     private IEnumerable<double> Errors(double[] optimum, int[] nodes, double since, double until) =>
         from step in fleet.Trace
         where step.At >= since && step.At < until && nodes.Contains(step.Node)
-        group Fleet.Distance(step.Point, optimum) by step.Node into errors
-        from pair in errors.Zip(errors.Skip(1), Math.Min)
-        select pair;
+        group (step.At, Error: Fleet.Distance(step.Point, optimum)) by step.Node into steps
+        from pair in steps.Zip(steps.Skip(1))
+        group Math.Min(pair.First.Error, pair.Second.Error) by Math.Floor(pair.First.At) into second
+        select second.Average();
 }
