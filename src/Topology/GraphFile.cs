@@ -109,7 +109,10 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// <summary>
     /// Refuses <see cref="Unread"/> numbers, for a caller whose result depends on times. An earlier edition gets a warning instead.
     /// </summary>
-    internal IEnumerable<string> RequireClearTimes(ReadingKeys keys) => Unread is null ? [] : Unread.AreRefused ? throw Unread.Refusal(keys) : [Unread.Warning];
+    internal IEnumerable<string> RequireClearTimes(ReadingKeys keys) =>
+        Unread is null ? []
+        : Unread.AreRefused ? throw Unread.Refusal(keys)
+        : [Unread.Warning];
 
     /// <summary>Another graph, whose edges have the numbers of some of this file's edges.</summary>
     internal GraphFile On(Graph graph, int[] edges)

@@ -9,7 +9,8 @@ public sealed class New_experiments : IDisposable
     private readonly Shell _shell = new();
 
     /// <summary>A table whose target thins out from 0 to 5.</summary>
-    private static string Counts => "a,y\n" + string.Concat(Enumerable.Range(1, 200).Select(k => $"{k * 7 % 50}.5,{int.TrailingZeroCount(k | 32)}\n"));
+    private static string Counts =>
+        "a,y\n" + string.Concat(Enumerable.Range(1, 200).Select(k => $"{k * 7 % 50}.5,{int.TrailingZeroCount(k | 32)}\n"));
 
     public void Dispose() => _shell.Dispose();
 
@@ -78,7 +79,17 @@ public sealed class New_experiments : IDisposable
         _shell.Write("rows.csv", Counts);
         string line = $"echo counts | {Python.With("pty")} -c 'import pty, sys; pty.spawn(sys.argv[1:])' \"$@\"";
 
-        using System.Diagnostics.Process process = _shell.StartIn(line, "new", "rows.csv", "--target", "y", "--network", "path:2", "--time", "9");
+        using System.Diagnostics.Process process = _shell.StartIn(
+            line,
+            "new",
+            "rows.csv",
+            "--target",
+            "y",
+            "--network",
+            "path:2",
+            "--time",
+            "9"
+        );
 
         Shell.Wait(process).Out.ShouldContain("classes or amounts or counts?");
         _shell.Read("rows.yaml").ShouldContain("loss: poisson");

@@ -21,7 +21,12 @@ public sealed class Every_key_counts : IDisposable
     {
         ["seed"] = "7", ["reading"] = "1",
         ["problem.sheet"] = "2", ["problem.encoding"] = "windows-1250", ["problem.not-missing"] = "[None]", ["graph.sheet"] = "2", ["graph.encoding"] = "windows-1250",
-        ["graph.ends"] = "[a, b]", ["graph.columns"] = "[rtt]", ["links.ends"] = "[a, b]", ["links.columns"] = "[rtt]", ["graph.decimal"] = "comma", ["links.decimal"] = "comma",
+        ["graph.ends"] = "[a, b]",
+        ["graph.columns"] = "[rtt]",
+        ["links.ends"] = "[a, b]",
+        ["links.columns"] = "[rtt]",
+        ["graph.decimal"] = "comma",
+        ["links.decimal"] = "comma",
         ["problem.loss"] = "logistic|softmax", ["problem.delta"] = "0.1", ["problem.outputs"] = "2", ["problem.data"] = "other.csv", ["problem.target"] = "b", ["problem.client-column"] = "client",
         ["problem.classes"] = "4", ["problem.l2"] = "3", ["problem.positive"] = "0", ["problem.columns"] = "[a]", ["problem.drop"] = "[a]", ["problem.header"] = "true|false", ["problem.decimal"] = "comma", ["problem.missing"] = "mean", ["problem.categories"] = "none", ["problem.dates"] = "days",
         ["problem.split.classes"] = "1", ["problem.split.shares"] = "[0.4, 0.3, 0.2, 0.1]", ["problem.split.kind"] = "sorted", ["problem.split.alpha"] = "7", ["problem.test"] = "0.2", ["problem.scale"] = "3",

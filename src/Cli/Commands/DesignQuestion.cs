@@ -29,12 +29,15 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
     /// <summary>Predicts the seconds of networks.</summary>
     public PlanTiming Timing => PlanTimings.OfEqualNodes(Problem.Nodes, Gradient);
 
-    private static bool HasMeasuredTimes(GraphFile file) => !file.HasAssumedTimes && file.Weight != LinkWeight.Length && (file.Times ?? file.Latencies)?.Any(double.IsNaN) == false;
+    private static bool HasMeasuredTimes(GraphFile file) =>
+        !file.HasAssumedTimes && file.Weight != LinkWeight.Length && (file.Times ?? file.Latencies)?.Any(double.IsNaN) == false;
 
     /// <summary>From a number of nodes, a generator or a file, and the options.</summary>
     public static DesignQuestion Of(ParseResult parsed, string spec)
     {
-        GraphFile file = !int.TryParse(spec, NumberStyles.None, CultureInfo.InvariantCulture, out int n) ? TimeOptions.WithClearTimes(Options.Resolve(parsed, spec, isPart: true))
+        GraphFile file =
+            !int.TryParse(spec, NumberStyles.None, CultureInfo.InvariantCulture, out int n)
+            ? TimeOptions.WithClearTimes(Options.Resolve(parsed, spec, isPart: true))
             : n is >= 2 and <= 100_000 ? new(new(n, [], $"{n} nodes"), null, null) : throw InputException.At("GRAPH", spec, "2 to 100000 nodes");
         Graph graph = file.Graph;
         ExchangeTimes model = TimeOptions.Of(parsed);
@@ -42,7 +45,9 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
         bool hasPlaces = !model.PlacesOf(graph).IsEmpty;
         string? among = Options.Word(parsed, Among);
         if (!graph.Edges.IsEmpty && !hasPlaces && among is null) Connectivity.Require(graph, graph.Name, "links that connect all nodes, --part largest, or a header x,y above places");
-        GraphFile? built = parsed.GetValue(DesignLimits.Keep) is { } path ? GraphFile.Read(path, new() { Edition = Options.EditionOf(parsed) }, isPart: true) : null;
+        GraphFile? built = parsed.GetValue(DesignLimits.Keep) is { } path
+            ? GraphFile.Read(path, new() { Edition = Options.EditionOf(parsed) }, isPart: true)
+            : null;
         ImmutableArray<Edge> kept = built is null ? [] : [.. built.Graph.Edges.Select(link => Edge.Between(Node(link.I), Node(link.J)))];
         List<string> notes = [.. file.Notes.Union(built?.Notes ?? [])];
 
@@ -56,7 +61,15 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
         {
             if (graph.Edges.IsEmpty) throw InputException.At(Among.Name, "links, but GRAPH has none", "pairs");
             TimeOptions.RefuseIdle(parsed, source, other => other.Of(file).SequenceEqual(times));
-            return new(DesignLimits.Of(parsed, Listed(), isRemoving ? graph.Edges : kept, kept), source, [.. notes.Union(TimeOptions.NotesOf(parsed, file))]) { Gradient = model.Gradient ?? file.Gradient, HasAssumedTimes = !HasMeasuredTimes(file) || built is { Times: not null, HasAssumedTimes: true } };
+            return new(
+                DesignLimits.Of(parsed, Listed(), isRemoving ? graph.Edges : kept, kept),
+                source,
+                [.. notes.Union(TimeOptions.NotesOf(parsed, file))]
+            )
+            {
+                Gradient = model.Gradient ?? file.Gradient,
+                HasAssumedTimes = !HasMeasuredTimes(file) || built is { Times: not null, HasAssumedTimes: true },
+            };
         }
 
         if (graph.Places.Any(place => place is { IsKnown: true, IsOnEarth: false }) && !hasPlaces) notes.Add($"{graph.Name}: x and y do not count as distances; --distance says what a unit of them adds");
@@ -68,7 +81,15 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
         if (hasPlaces && Enumerable.Range(0, graph.Nodes).FirstOrDefault(node => !graph.Places[node].IsKnown && graph.Degree(node) == 0, -1) is >= 0 and var lost)
             throw InputException.At(graph.Name, $"node {graph.NameOf(lost)} without a place and without links", "a place for it, or --part largest");
         TimeOptions.RefuseIdle(parsed, "", other => other.Exchange == model.Exchange && (!hasPlaces || other.Distance == model.Distance));
-        return new(DesignLimits.Of(parsed, new(graph, model), graph.Edges.IsEmpty ? kept : graph.Edges, kept), hasPlaces ? model.Read(new(new(graph.Nodes, []) { Places = graph.Places }, null, null)).Source : "", notes) { Gradient = model.Gradient, HasAssumedTimes = true };
+        return new(
+            DesignLimits.Of(parsed, new(graph, model), graph.Edges.IsEmpty ? kept : graph.Edges, kept),
+            hasPlaces ? model.Read(new(new(graph.Nodes, []) { Places = graph.Places }, null, null)).Source : "",
+            notes
+        )
+        {
+            Gradient = model.Gradient,
+            HasAssumedTimes = true,
+        };
 
         int Node(int other) => graph.Find(built.Graph.NameOf(other)) is >= 0 and var found ? found
             : throw InputException.At(built.Graph.Name, $"node {built.Graph.NameOf(other)}", $"a node of {graph.Name}{Nearest.Hint(built.Graph.NameOf(other), graph.Names)}");

@@ -137,7 +137,8 @@ internal static class Execution
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
         else PrintGossip(summary, experiment.Problem.Regulariser is null ? "" : " with the penalty");
         if (summary.RateGain is { } gain) Console.Out.WriteLine($"  optimal rates   equal rates would need {Display.Number(gain)} times as many exchanges, by the SDP's estimate");
-        foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon", RunFolder.Lacks]).Except(NodeScoreColumns)) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
+        foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon", RunFolder.Lacks]).Except(NodeScoreColumns))
+            Console.Out.WriteLine($"  {Column.Of(name).Title, -15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
         PrintNodeScores(experiment, summary);
         Print(summary.Privacy?.Entries());
         if (summary.Fit is not null || experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)} sent in all");
@@ -214,7 +215,11 @@ internal static class Execution
 
     private static void PrintModel(Summary summary)
     {
-        if (summary.R2 is { } r2) Console.Out.WriteLine($"  R²              {NumberFormat.Number(r2)} on the nodes' rows{(summary.TestR2 is { } testR2 ? $", {NumberFormat.Number(testR2)} on the test set" : "")}");
+        if (summary.R2 is { } r2)
+            Console.Out.WriteLine(
+                $"  R²              {NumberFormat.Number(r2)} on the nodes' rows"
+                    + (summary.TestR2 is { } testR2 ? $", {NumberFormat.Number(testR2)} on the test set" : "")
+            );
         string own = summary.Accuracy is { } accuracy ? $"{NumberFormat.Number(accuracy)} on the nodes' rows, on average" : "";
         if (Summaries.PooledAccuracy(summary) is { } pooled && NumberFormat.Number(pooled) != NumberFormat.Number(summary.Accuracy!.Value)) own += $"; {NumberFormat.Number(pooled)} pooled";
         string test = summary.TestAccuracy is { } held ? $"{NumberFormat.Number(held)} on the test set" : "";

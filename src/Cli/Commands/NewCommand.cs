@@ -25,7 +25,19 @@ internal static class NewCommand
 
     public static Command Create()
     {
-        Command command = new("new", "Write an experiment file for your data, with comments. On a terminal, it asks for what you leave out.") { Data, Target, Network, Method, Time, Out, Execution.Set };
+        Command command = new(
+            "new",
+            "Write an experiment file for your data, with comments. On a terminal, it asks for what you leave out."
+        )
+        {
+            Data,
+            Target,
+            Network,
+            Method,
+            Time,
+            Out,
+            Execution.Set,
+        };
         command.SetAction(Run);
         return command;
     }
@@ -37,22 +49,32 @@ internal static class NewCommand
         string path = parsed.GetValue(Out) ?? $"{Path.GetFileName(Path.TrimEndingDirectorySeparator(data)).Split('.')[0]}.yaml", folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
         if (File.Exists(path)) throw InputException.At("--out", $"'{path}', which exists", "another name, or no such file");
         Change[] changes = [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption)];
-        string? target = parsed.GetValue(Target) ?? (Given("problem.target") is not null ? null : Ask("Which column is to be predicted?", () => ColumnsOf(data, changes)));
+        string? target = parsed.GetValue(Target)
+            ?? (Given("problem.target") is not null ? null : Ask("Which column is to be predicted?", () => ColumnsOf(data, changes)));
         DataSource source = DataSource.Find(data);
-        string? method = parsed.GetValue(Method) ?? Given("method.name") ?? (Given("method") is { } word && !word.Contains('{') ? word : null);
+        string? method = parsed.GetValue(Method)
+            ?? Given("method.name")
+            ?? (Given("method") is { } word && !word.Contains('{') ? word : null);
         string usual = FirstMethod.UsualNetwork(method, source.PerNode ? source.Files.Count : 8, source.PerNode);
         string network = parsed.GetValue(Network) ?? Ask("Which graph connects the nodes? server:8 is a server with 8 clients.", () => usual) ?? usual, time = parsed.GetValue(Time) ?? Ask("At what time does the run stop?", () => "1000") ?? "1000";
         if (!double.TryParse(time, NumberStyles.Float, CultureInfo.InvariantCulture, out double end) || !(end > 0)) throw InputException.At("--time", $"'{time}'", "a number above 0");
 
-        FirstExperiment first = new(Path.GetRelativePath(folder, Path.GetFullPath(data)), target, network, end) { Method = method, Changes = parsed.GetValue(Execution.Set) ?? [] };
+        FirstExperiment first = new(Path.GetRelativePath(folder, Path.GetFullPath(data)), target, network, end)
+        {
+            Method = method,
+            Changes = parsed.GetValue(Execution.Set) ?? [],
+        };
         FirstProblem problem = Describe();
         while (problem.Question is { } question && Choose(question) is { } change)
         {
             first = first with { Changes = [.. first.Changes, change] };
             problem = Describe();
         }
-        if (problem.Question is { Evident: null } open) throw open.Refusal(data, change => $"{CommandLine(parsed)} --set {ShellWord.Of(change)}");
-        (string text, string[] decisions) = ProgressView.Watch("new", "preparing the rows", (told, stop) => first.Write(problem, path, new(told, stop)));
+        if (problem.Question is { Evident: null } open)
+            throw open.Refusal(data, change => $"{CommandLine(parsed)} --set {ShellWord.Of(change)}");
+        (string text, string[] decisions) = ProgressView.Watch("new", "preparing the rows", (told, stop) =>
+            first.Write(problem, path, new(told, stop))
+        );
         Options.Tell(decisions);
         Directory.CreateDirectory(folder);
         AtomicFile.Write(path, text);
@@ -69,17 +91,28 @@ internal static class NewCommand
     {
         string[] meanings = [.. question.Answers.Select(answer => answer.Meaning)];
         string usual = question.Evident is { } evident ? $" [{evident.Meaning}]" : "";
-        while (Ask(Core.Texts.ControlCharacters.Show($"The data have {question.Found}. Which is meant: {string.Join(" or ", meanings)}?{usual}")) is { } typed)
-            if (Array.Find(question.Answers, answer => answer.Meaning.Equals(typed, StringComparison.OrdinalIgnoreCase)) is { } chosen) return chosen.Change;
+        while (
+            Ask(
+                Core.Texts.ControlCharacters.Show(
+                    $"The data have {question.Found}. Which is meant: {string.Join(" or ", meanings)}?{usual}"
+                )
+            )
+                is { } typed
+        )
+            if (Array.Find(question.Answers, answer => answer.Meaning.Equals(typed, StringComparison.OrdinalIgnoreCase)) is { } chosen)
+                return chosen.Change;
         return null;
     }
 
-    private static string CommandLine(ParseResult parsed) => string.Join(' ', parsed.Tokens.Select(token => ShellWord.Of(token.Value)).Prepend("gossip"));
+    private static string CommandLine(ParseResult parsed) =>
+        string.Join(' ', parsed.Tokens.Select(token => ShellWord.Of(token.Value)).Prepend("gossip"));
 
     /// <summary>All columns, the usual one first.</summary>
     private static string ColumnsOf(string data, Change[] changes)
     {
-        IReadOnlyList<FileColumn> columns = DataInspection.Of(data, changes.Where(change => change.Key is "problem.sheet" or "problem.header" or "problem.encoding"), new()).Columns;
+        IReadOnlyList<FileColumn> columns = DataInspection
+            .Of(data, changes.Where(change => change.Key is "problem.sheet" or "problem.header" or "problem.encoding"), new())
+            .Columns;
         return string.Join(", ", columns.OrderBy(column => column.Role == "target" ? 0 : 1).Select(column => column.Name));
     }
 

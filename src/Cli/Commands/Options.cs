@@ -17,10 +17,24 @@ internal static class Options
         DefaultValueFactory = _ => "1",
     };
 
-    private static readonly Option<string?> Edition = new("--reading") { Description = "The edition of the rules by which the file is read, as the key reading of an experiment. Default: the latest.", HelpName = "N" };
+    private static readonly Option<string?> Edition = new("--reading")
+    {
+        Description = "The edition of the rules by which the file is read, as the key reading of an experiment. Default: the latest.",
+        HelpName = "N",
+    };
 
     /// <summary>How a file's network becomes a graph, as the keys of an experiment's section <c>graph</c> say it too.</summary>
-    public static readonly Option<string?>[] Reading = [.. Catalogue.Section(typeof(GraphReading)).Keys.Select(key => new Option<string?>($"--{key.Name}") { Description = Sentence(key.Facts.Meaning), HelpName = string.Join('|', key.Options ?? [IsList(key) ? "NAME,NAME" : "NAME"]) }), Edition];
+    public static readonly Option<string?>[] Reading =
+    [
+        .. Catalogue
+            .Section(typeof(GraphReading))
+            .Keys.Select(key => new Option<string?>($"--{key.Name}")
+            {
+                Description = Sentence(key.Facts.Meaning),
+                HelpName = string.Join('|', key.Options ?? [IsList(key) ? "NAME,NAME" : "NAME"]),
+            }),
+        Edition,
+    ];
 
     public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object." };
 
@@ -31,7 +45,16 @@ internal static class Options
     public static GraphFile Resolve(ParseResult parsed, string spec, bool isPart)
     {
         RefuseAsArgument(spec, parsed.CommandResult.Command);
-        return GraphSpec.Resolve(spec, SeedOf(parsed), Environment.CurrentDirectory, reading: (GraphReading)Catalogue.Section(typeof(GraphReading)).Make(key => Word(parsed, key)) with { Edition = EditionOf(parsed) }, isPart: isPart);
+        return GraphSpec.Resolve(
+            spec,
+            SeedOf(parsed),
+            Environment.CurrentDirectory,
+            reading: (GraphReading)Catalogue.Section(typeof(GraphReading)).Make(key => Word(parsed, key)) with
+            {
+                Edition = EditionOf(parsed),
+            },
+            isPart: isPart
+        );
     }
 
     /// <summary>What <c>--reading</c> was given, or null.</summary>
@@ -77,7 +100,9 @@ internal static class Options
     {
         Option<string?> option = Reading.First(each => each.Name == $"--{key.Name}");
         if (IsList(key)) return parsed.GetValue(option)?.Split(',', StringSplitOptions.TrimEntries);
-        return !key.Type.IsEnum ? (key.Options is null ? parsed.GetValue(option) : Word(parsed, option)) : Word(parsed, option) is { } word ? Enum.Parse(key.Type, word, ignoreCase: true) : null;
+        return !key.Type.IsEnum ? (key.Options is null ? parsed.GetValue(option) : Word(parsed, option))
+            : Word(parsed, option) is { } word ? Enum.Parse(key.Type, word, ignoreCase: true)
+            : null;
     }
 
     private static bool IsList(Key key) => key.Type == typeof(IReadOnlyList<string>);

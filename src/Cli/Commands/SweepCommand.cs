@@ -50,7 +50,13 @@ internal static class SweepCommand
 
         Sweep sweep = Sweep.Read(file ?? Path.Combine(resume!, "sweep.yaml"), parsed.GetValue(Execution.Set));
         string folder = resume ?? output ?? Path.Combine("runs", sweep.Name);
-        if (file is not null && !parsed.GetValue(Fresh) && !sweep.Source.NamesEdition && ReadingRules.ToContinue(folder).ToArray() is [_, ..] rules) sweep = Sweep.Read(file, [.. rules, .. parsed.GetValue(Execution.Set) ?? []]);
+        if (
+            file is not null
+            && !parsed.GetValue(Fresh)
+            && !sweep.Source.NamesEdition
+            && ReadingRules.ToContinue(folder).ToArray() is [_, ..] rules
+        )
+            sweep = Sweep.Read(file, [.. rules, .. parsed.GetValue(Execution.Set) ?? []]);
         using Signals signals = new();
         using ProgressView view = new();
         try
@@ -118,7 +124,10 @@ internal static class SweepCommand
         Console.Out.WriteLine($"  rank  {Cells(keys)}{LoadCell(Load)}  {summary.RankedBy}");
         // leaders share the first place
         foreach ((int k, SweepSummary.Rank rank) in shown.GroupBy(summary.ProblemOf).SelectMany(Enumerable.Index))
-            Console.Out.WriteLine($"  {(rank.Leads ? 1 : k + 1),4}  {Cells(keys.Select(key => rank.Values[key]))}{LoadCell(Display.Number(rank.BusiestNode ?? double.NaN))}  {PagePlan.Read(rank.Estimate)}");
+            Console.Out.WriteLine(
+                $"  {(rank.Leads ? 1 : k + 1), 4}  {Cells(keys.Select(key => rank.Values[key]))}"
+                    + $"{LoadCell(Display.Number(rank.BusiestNode ?? double.NaN))}  {PagePlan.Read(rank.Estimate)}"
+            );
         if (summary.Ranking.Count > MostLines) Console.Out.WriteLine($"        and {summary.Ranking.Count - MostLines} more in {RunFolder.Summary}");
 
         string LoadCell(string text) => hasLoads ? $"  {text.PadLeft(Load.Length)}" : "";

@@ -26,7 +26,11 @@ internal static class TimeOptions
     public static ExchangeTimes Of(ParseResult parsed) => new(Milliseconds(parsed, Gradient), Milliseconds(parsed, Exchange) ?? 1, Milliseconds(parsed, Distance)) { Bytes = (long)sizeof(double) * Options.Whole(parsed, Parameters) };
 
     /// <summary>Refuses a file whose unread numbers may be times. An earlier edition gets a warning among the file's notes.</summary>
-    public static GraphFile WithClearTimes(GraphFile file) => file with { Notes = [.. file.Notes, .. file.RequireClearTimes(Topology.Files.ReadingKeys.Options)] };
+    public static GraphFile WithClearTimes(GraphFile file) =>
+        file with
+        {
+            Notes = [.. file.Notes, .. file.RequireClearTimes(Topology.Files.ReadingKeys.Options)],
+        };
 
     /// <summary>The notes of a file, and those on how its links become times.</summary>
     public static IReadOnlyList<string> NotesOf(ParseResult parsed, GraphFile file) => [.. file.Notes, .. Of(parsed).RuleOf(file).Notes()];

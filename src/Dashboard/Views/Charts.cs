@@ -11,7 +11,13 @@ internal static class Charts
             [new("relative_squared_distance", "error", "error"), new("bound", "proven bound", "bound"), new("suboptimality", "suboptimality", "suboptimality"), new("consensus_distance", "consensus distance", "consensus")]),
         new("Regret", "time", "time", false, [new("regret", "regret", "error"), new("regret_without_gossip", "without gossip", "bound"), new("dynamic_regret", "dynamic regret", "suboptimality")]),
         new("Loss", "time", "time", false, [new("loss", "loss", "error"), new("test_loss", "on the test set", "suboptimality"), new("training_loss", "of the batches", "consensus")]),
-        new("Accuracy", "time", "time", false, [new("accuracy", "node-weighted accuracy", "error"), new("test_accuracy", "on the test set", "suboptimality")]),
+        new(
+            "Accuracy",
+            "time",
+            "time",
+            false,
+            [new("accuracy", "node-weighted accuracy", "error"), new("test_accuracy", "on the test set", "suboptimality")]
+        ),
         new("Rounds", "time", "time", false, [new("rounds", "rounds", "error"), new("updates", "updates", "suboptimality")]),
     ];
 

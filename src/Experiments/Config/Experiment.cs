@@ -45,7 +45,13 @@ public sealed record Experiment
     public string Folder { get; init; } = ".";
 
     /// <summary>The edition of the <see cref="ReadingRules"/>.</summary>
-    [Key("the rules by which data and graph files are read, and defaults are chosen: 7 | 6, 5, 4, 3, 2 or 1, those of earlier releases, which their stored runs keep (docs/how-to/upgrading.md)", Least = ReadingRules.First, Most = ReadingRules.Current, Scope = KeyScope.Member)]
+    [Key(
+        "the rules by which data and graph files are read, and defaults are chosen: 7 | 6, 5, 4, 3, 2 or 1, "
+            + "those of earlier releases, which their stored runs keep (docs/how-to/upgrading.md)",
+        Least = ReadingRules.First,
+        Most = ReadingRules.Current,
+        Scope = KeyScope.Member
+    )]
     public int Reading { get; init; } = ReadingRules.Current;
 
     /// <summary>Files with choices of their own.</summary>

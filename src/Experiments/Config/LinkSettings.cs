@@ -31,7 +31,10 @@ public sealed record LinkSettings(
     public IReadOnlyList<string>? Ends { get; init; }
 
     /// <summary>The only columns of that table whose numbers count; null for all whose names have a meaning.</summary>
-    [Key("the only columns of that table whose numbers count; a name that tells nothing has round trips. Default: all with known names", Beside = "latencies")]
+    [Key(
+        "the only columns of that table whose numbers count; a name that tells nothing has round trips. Default: all with known names",
+        Beside = "latencies"
+    )]
     public IReadOnlyList<string>? Columns { get; init; }
 
     /// <summary>The decimal mark of that table, <c>point</c> or <c>comma</c>; null tells it by the numbers.</summary>

@@ -104,8 +104,17 @@ internal static class EdgeTimes
     {
         LinkSettings links = experiment.Links;
         bool plansTimes = experiment.Rates.Plan is { Objective: RateObjective.Time, MeasuresCosts: false, Costs: null };
-        bool simulatesTimes = !experiment.Runtime.IsReal && (links.PredictsSeconds || links.HasDelays || experiment is { Overlaps: false, Rates.Plan.Costs: null } or { Overlaps: false, Rates.Plan: null });
-        bool areOfFile = links.Latencies == LinkSettings.OfGraph || !links.HasDelays || links is { PredictsSeconds: true, Latency: null, Latencies: null };
+        bool simulatesTimes =
+            !experiment.Runtime.IsReal
+            && (
+                links.PredictsSeconds
+                || links.HasDelays
+                || experiment is { Overlaps: false, Rates.Plan.Costs: null } or { Overlaps: false, Rates.Plan: null }
+            );
+        bool areOfFile =
+            links.Latencies == LinkSettings.OfGraph
+            || !links.HasDelays
+            || links is { PredictsSeconds: true, Latency: null, Latencies: null };
         return (plansTimes || simulatesTimes) && areOfFile ? file.RequireClearTimes(ReadingKeys.Graph) : [];
     }
 

@@ -54,7 +54,13 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
         }
         distance = knowsOptimum && IsOfMean ? SquaredDistance(_mean, optimum) : distance / models;
         setup.Snap(problem, _mean);
-        Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean)) { ScoreNodes = () => _scorer.OfEach(models, model, stop), StepSize = setup.StepSize, State = name => FirstNumber(name, 0), MeanState = name => Enumerable.Range(0, models).Average(node => FirstNumber(name, node)) };
+        Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean))
+        {
+            ScoreNodes = () => _scorer.OfEach(models, model, stop),
+            StepSize = setup.StepSize,
+            State = name => FirstNumber(name, 0),
+            MeanState = name => Enumerable.Range(0, models).Average(node => FirstNumber(name, node)),
+        };
         (string, double)[] measures = [.. setup.Measures.Select(measure => (Column.Of(measure).Name, measure.Of(now)))];
         ModelMetrics score = _score = IsScored || !knowsOptimum || now.IsScored ? now.Score : _scorer.Of(_mean, onTraining: false, stop);
         if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(setup.Experiment.Start.IsModel ? setup.UsualStarts.Average(start => SquaredDistance(Padding.Copy(start), problem.Optimum.Point)) : distance);
@@ -75,7 +81,12 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
 
     /// <summary>How good the mean of the models is as a model, as of the last measurement; on the nodes' rows too, where there are any.</summary>
     public ModelMetrics Score(CancellationToken stop) =>
-        (double.IsNaN(_score.Loss) && _scorer.IsOfRows ? _scorer.Of(_mean, onTraining: true, stop) : _score) with { R2 = _scorer.R2(_mean), TestR2 = _scorer.TestR2(_mean), Confusion = _scorer.Confusion(_mean, stop) };
+        (double.IsNaN(_score.Loss) && _scorer.IsOfRows ? _scorer.Of(_mean, onTraining: true, stop) : _score) with
+        {
+            R2 = _scorer.R2(_mean),
+            TestR2 = _scorer.TestR2(_mean),
+            Confusion = _scorer.Confusion(_mean, stop),
+        };
 
     /// <summary>The statistics of the accuracy of the honest nodes' own models, by column.</summary>
     public IEnumerable<(string Column, double Value)> NodeAccuracies(ModelOf model, CancellationToken stop)

@@ -114,10 +114,16 @@ internal static class Summaries
     /// <summary>Loss and accuracy, where they were measured.</summary>
     public static IEnumerable<ReportEntry> OfModel(Summary summary, string whose)
     {
-        if (summary.TestAccuracy is { } testAccuracy) yield return new("test accuracy", Display.Number(testAccuracy), $"{whose}, on rows held out from training");
+        if (summary.TestAccuracy is { } testAccuracy)
+            yield return new("test accuracy", Display.Number(testAccuracy), $"{whose}, on rows held out from training");
         if (summary.Accuracy is { } accuracy)
             yield return PooledAccuracy(summary) is { } pooled
-                ? new("accuracy", Display.Number(pooled), $"on all nodes' rows together; averaged over the nodes, with the weights of their objectives, it is {Display.Number(accuracy)}")
+                ? new(
+                    "accuracy",
+                    Display.Number(pooled),
+                    "on all nodes' rows together; "
+                        + $"averaged over the nodes, with the weights of their objectives, it is {Display.Number(accuracy)}"
+                )
                 : new("accuracy", Display.Number(accuracy), "on the nodes' own rows, averaged with the weights of the objectives");
         if (summary.R2 is { } r2) yield return new("R²", Display.Number(r2), "on the nodes' own rows: 1 is perfect, 0 equals predicting the mean");
         if (summary.OneProcess is { } alone) yield return new("one process", alone.Beside(summary), "with all rows, in as many gradients");
@@ -139,7 +145,9 @@ internal static class Summaries
     /// says so where the two differ.
     /// </summary>
     public static string TitleOf(Column column, Summary summary) =>
-        column.Name == "accuracy" && PooledAccuracy(summary) - summary.Accuracy is > 1e-9 or < -1e-9 ? "node-weighted accuracy" : column.Title;
+        column.Name == "accuracy" && PooledAccuracy(summary) - summary.Accuracy is > 1e-9 or < -1e-9
+            ? "node-weighted accuracy"
+            : column.Title;
 
     /// <summary>A model's test accuracy, test loss, accuracy and loss, the most telling first; null where one was not measured.</summary>
     public static double?[] Scores(Summary run) => [run.TestAccuracy, run.TestLoss, run.Accuracy, run.Loss];

@@ -3,7 +3,10 @@ using Gossip.Core;
 namespace Gossip.Objectives.Measures;
 
 /// <summary>The least share of its own rows that any node's model classifies rightly.</summary>
-[Choice("accuracy-least", "least accuracy of a node's model, or the server's, on that node's own rows; node-accuracy-worst compares graphs")]
+[Choice(
+    "accuracy-least",
+    "least accuracy of a node's model, or the server's, on that node's own rows; node-accuracy-worst compares graphs"
+)]
 public sealed record AccuracyLeast : Measure
 {
     /// <inheritdoc/>

@@ -3,7 +3,10 @@ using Gossip.Core;
 namespace Gossip.Objectives.Measures;
 
 /// <summary>The median over nodes of the share of its own rows that a node's model classifies rightly.</summary>
-[Choice("accuracy-median", "median accuracy of a node's model, or the server's, on that node's own rows; node-accuracy-median compares graphs")]
+[Choice(
+    "accuracy-median",
+    "median accuracy of a node's model, or the server's, on that node's own rows; node-accuracy-median compares graphs"
+)]
 public sealed record AccuracyMedian : Measure
 {
     /// <inheritdoc/>

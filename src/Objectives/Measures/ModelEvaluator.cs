@@ -60,7 +60,8 @@ public sealed class ModelEvaluator(Problem problem)
     }
 
     /// <summary>R² of x on the held-out rows, against the mean of their own targets; NaN where there is none.</summary>
-    internal double TestR2(double[] x) => problem.Test is { } test ? new ModelEvaluator(new([test], double.NaN, double.NaN)).R2(x) : double.NaN;
+    internal double TestR2(double[] x) =>
+        problem.Test is { } test ? new ModelEvaluator(new([test], double.NaN, double.NaN)).R2(x) : double.NaN;
 
     /// <summary>How many rows of each class (down) x takes for each (across): of those that no node learns from, or else of the nodes'. Null where there are no classes, or too many to be read.</summary>
     public IReadOnlyList<long[]>? Confusion(ReadOnlySpan<double> x, CancellationToken stop = default)
@@ -77,7 +78,12 @@ public sealed class ModelEvaluator(Problem problem)
         return counts;
     }
 
-    private (double Loss, double Accuracy) OnTraining(ReadOnlySpan<double> x, Dictionary<string, double> named, CancellationToken stop, bool isPooled = false)
+    private (double Loss, double Accuracy) OnTraining(
+        ReadOnlySpan<double> x,
+        Dictionary<string, double> named,
+        CancellationToken stop,
+        bool isPooled = false
+    )
     {
         double loss = problem.Term?.Value(x) ?? 0, accuracy = 0;
         double rows = isPooled ? _objectives.Sum(each => (double)((IFiniteSum)each.Plain).Rows) : 0;

@@ -33,7 +33,8 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         bool hasParallels = links.Parallel > 0 && !isSum && !measured.HasMedians;
         double[]? prices = Every(LinkWeight.Price);
         if (links.Parallel > 0 && prices is not null) Note($"of several offers for the same link, only the cheapest counts ({links.Parallel} fewer)");
-        else if (hasParallels && !Has(LinkWeight.Rate) && (Has(LinkWeight.Time) || Has(LinkWeight.Latency))) Note($"parallel links count as one edge ({links.Parallel} fewer), with the shortest of their times");
+        else if (hasParallels && !Has(LinkWeight.Rate) && (Has(LinkWeight.Time) || Has(LinkWeight.Latency)))
+            Note($"parallel links count as one edge ({links.Parallel} fewer), with the shortest of their times");
         else if (hasParallels) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
         if (reading.Follows(Editions.ZeroTimes)) RaiseZeroTimes();
         double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);

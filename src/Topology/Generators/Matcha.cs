@@ -29,7 +29,14 @@ internal sealed class Matcha : GraphGenerator
         for (double α = Weight(graph, colours, p); ; α *= 0.9)
         {
             MixingRounds rounds = new(graph.Nodes, Enumerable.Range(0, Cycle).Select(t => graph.Edges.Where((_, e) => isActive[colours[e]][t]).SelectMany(e => Share.Both(e.I, e.J, α))), given.Place);
-            if (rounds.Left <= 1) return (file with { Graph = new(graph.Nodes, graph.Edges, given.Text) { Names = graph.Names, Places = graph.Places }, Notes = [.. file.Notes, Spent(given.Text, isActive, colours)] }).With(rounds);
+            if (rounds.Left <= 1)
+                return (
+                    file with
+                    {
+                        Graph = new(graph.Nodes, graph.Edges, given.Text) { Names = graph.Names, Places = graph.Places },
+                        Notes = [.. file.Notes, Spent(given.Text, isActive, colours)],
+                    }
+                ).With(rounds);
         }
     }
 

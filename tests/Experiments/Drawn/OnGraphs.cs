@@ -24,7 +24,23 @@ internal static class OnGraphs
 
     public static void DrawRounds(Draft draft, params string[] losses)
     {
-        string name = losses.Length > 0 ? draft.Dice.Pick("dgd", "d-sgd", "gradient-tracking", "allreduce-gd") : draft.Dice.Pick("dgd", "d-sgd", "extra", "gradient-tracking", "allreduce-gd", "allreduce-nesterov", "msda", "adom-plus", "chebyshev-gossip", "lead", "choco", "nids");
+        string name =
+            losses.Length > 0
+                ? draft.Dice.Pick("dgd", "d-sgd", "gradient-tracking", "allreduce-gd")
+                : draft.Dice.Pick(
+                    "dgd",
+                    "d-sgd",
+                    "extra",
+                    "gradient-tracking",
+                    "allreduce-gd",
+                    "allreduce-nesterov",
+                    "msda",
+                    "adom-plus",
+                    "chebyshev-gossip",
+                    "lead",
+                    "choco",
+                    "nids"
+                );
         if (name is "lead" or "choco") draft.Maybe(draft.Text, "exchange", 0.8, new JsonObject { ["bits"] = draft.Dice.Pick(2, 4, 8) });
         Draw(draft, name, losses.Length > 0 ? losses : name == "msda" ? Conjugate : All);
         if (name == "d-sgd")

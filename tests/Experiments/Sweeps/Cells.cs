@@ -133,7 +133,16 @@ public sealed class Cells : IDisposable
         SomeSweep.Run(SomeSweep.Of(SomeSweep.Text, "variants={method: {'<b>&': {method: dadao}, 'B': {method: extra, stop.time: 5}}}", "pair={method: '<b>&'}"), _folder["sweep"]);
         string html = File.ReadAllText(_folder["sweep/report.html"]);
         XDocument page = XDocument.Parse(html.Replace("<!DOCTYPE html>", "", StringComparison.Ordinal));
-        page.Descendants("h2").Select(h => h.Value).ShouldBe(["Before you trust the numbers", "Convergence", "Cost to reach the target", "graph against method", "Compared with <b>&, seed by seed", "Sources"]);
+        page.Descendants("h2")
+            .Select(h => h.Value)
+            .ShouldBe([
+                "Before you trust the numbers",
+                "Convergence",
+                "Cost to reach the target",
+                "graph against method",
+                "Compared with <b>&, seed by seed",
+                "Sources",
+            ]);
         string[] ids = [.. page.Descendants().Attributes("id").Select(a => a.Value)];
         page.Descendants("section").ShouldAllBe(s => ids.Contains(s.Attribute("aria-labelledby")!.Value));
         page.Descendants("th").ShouldAllBe(t => t.Attribute("scope") != null);

@@ -34,7 +34,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
 
     /// <summary>The file, which is read and checked as a run does. Its folder is that of <paramref name="path"/>, where it will be written.</summary>
-    /// <exception cref="InputException">The data are wrong, or they allow two readings. The message then has the <see cref="Changes"/> for each.</exception>
+    /// <exception cref="InputException">
+    /// The data are wrong, or they allow two readings. The message then has the <see cref="Changes"/> for each.
+    /// </exception>
     public string Text(string path, ReadOptions reading)
     {
         FirstProblem problem = Describe(path, reading);
@@ -51,11 +53,22 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     {
         // the lines have these already
         Change[] changes = [.. Parsed.Where(change => !FirstProblem.IsOfLoss(change) && change.Key != "problem.drop")];
-        Experiment draft = Draft(problem, path, [.. changes.Where(change => FirstProblem.IsOfRows(change) || change.IsWithin("graph") || change.IsWithin("clients.count"))]);
+        Experiment draft = Draft(
+            problem,
+            path,
+            [.. changes.Where(change => FirstProblem.IsOfRows(change) || change.IsWithin("graph") || change.IsWithin("clients.count"))]
+        );
         MethodOptions? asked = FirstMethod.Find(Method);
         string loss = asked is PeerMethod ? "torch" : problem.Loss;
-        List<(string, string)> lines = Lines(path, problem, loss, FirstMethod.For(draft, DataInspection.Read(draft, reading), Network, Time, asked), asked);
-        string text = $"# Run it with: gossip run {path}\n{CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes))}";
+        List<(string, string)> lines = Lines(
+            path,
+            problem,
+            loss,
+            FirstMethod.For(draft, DataInspection.Read(draft, reading), Network, Time, asked),
+            asked
+        );
+        string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
+        string text = $"# Run it with: gossip run {path}\n{keys}";
         if (asked is not null || Changes.Count > 0) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
         return (text, [.. problem.Decisions(loss)]);
     }
@@ -65,7 +78,13 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// </summary>
     private Experiment Draft(FirstProblem problem, string path, Change[] changes)
     {
-        FirstExperiment onNetwork = Network == "" ? this with { Network = FirstMethod.UsualNetwork(null, problem.Source.PerNode ? problem.Source.Files.Count : 2) } : this;
+        FirstExperiment onNetwork =
+            Network == ""
+                ? this with
+                {
+                    Network = FirstMethod.UsualNetwork(null, problem.Source.PerNode ? problem.Source.Files.Count : 2),
+                }
+                : this;
         try
         {
             return With(FirstMethod.Draft(Network, Time));
@@ -76,7 +95,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             return With(FirstMethod.DraftOfFit(Time));
         }
 
-        Experiment With(FirstMethod method) => Experiment.Parse(CommentedLines.Text(onNetwork.Lines(path, problem, problem.Loss, method)), path, changes);
+        Experiment With(FirstMethod method) =>
+            Experiment.Parse(CommentedLines.Text(onNetwork.Lines(path, problem, problem.Loss, method)), path, changes);
     }
 
     private List<(string, string)> Lines(string path, FirstProblem problem, string loss, FirstMethod method, MethodOptions? asked = null)
@@ -91,14 +111,28 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             ($"name: {Quoted(Path.GetFileNameWithoutExtension(path))}", "results go to runs/<name>"),
             ($"reading: {ReadingRules.Current}", "later releases will read the data by the same rules"),
             ("problem:", ""),
-            isStream ? ($"  stream: {{ file: {Quoted(Data)}, loss: {Quoted(loss)}, order: random, passes: {method.Passes} }}", "one row in each round") : ($"  data: {Quoted(Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
+            isStream
+                ? (
+                    $"  stream: {{ file: {Quoted(Data)}, loss: {Quoted(loss)}, order: random, passes: {method.Passes} }}",
+                    "one row in each round"
+                )
+                : ($"  data: {Quoted(Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
             .. problem.TargetNames.Count == 0 ? [] : ((string, string)[])[($"  target: {targets}", problem.TargetValues)],
             .. isStream ? [] : ((string, string)[])[($"  loss: {Quoted(loss)}", "'gossip list losses' shows the others"), method.L2],
-            source.Files.Any(DataFile.IsSparse) ? ("  # standardise: true", "would give every feature deviation 1, also the rarest") : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
+            source.Files.Any(DataFile.IsSparse)
+                ? ("  # standardise: true", "would give every feature deviation 1, also the rarest")
+                : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
             .. asked is PeerMethod ? [] : ((string, string)[])[("  bias: true", "adds an intercept")],
             .. method.OfProblem,
             .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", string.Join("; ", flaws))],
-            .. !problem.HasGaps ? [] : ((string, string)[])[method.IsForInference ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps") : ("  missing: mean", "fills gaps; or median, indicator, drop")],
+            .. !problem.HasGaps
+                ? []
+                : ((string, string)[])
+                    [
+                        method.IsForInference
+                            ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps")
+                            : ("  missing: mean", "fills gaps; or median, indicator, drop"),
+                    ],
             .. source.PerNode || isStream ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
             .. isStream ? [] : ((string, string)[])[(method.IsForInference ? "  # test: 0.2" : "  test: 0.2", "share of rows held out to test the model")],
@@ -111,6 +145,12 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     }
 
     /// <summary>A word as YAML takes it: with quotes where it could be something else.</summary>
-    internal static string Quoted(string word) => word.Length > 0 && char.IsLetter(word[0]) && word.All(c => char.IsLetterOrDigit(c) || c is '_' or '-' or '.' or '/' or ':') && !word.EndsWith(':') && word is not ("true" or "false" or "null" or "yes" or "no" or "on" or "off")
-        ? word : JsonSerializer.Serialize(word, s_plain);
+    internal static string Quoted(string word) =>
+        word.Length > 0
+        && char.IsLetter(word[0])
+        && word.All(c => char.IsLetterOrDigit(c) || c is '_' or '-' or '.' or '/' or ':')
+        && !word.EndsWith(':')
+        && word is not ("true" or "false" or "null" or "yes" or "no" or "on" or "off")
+            ? word
+            : JsonSerializer.Serialize(word, s_plain);
 }

@@ -56,8 +56,11 @@ internal sealed class PagePlan
         string work = runs.All(r => r.Last.Gradients == 0) ? "time" : "gradients", progress = CountsRounds ? "time" : work;
         Against = Measure.Name.EndsWith("regret", StringComparison.Ordinal) ? [Of("time")]
             : hasSeconds ? [Of("simulated_seconds"), Of(differsInBytes ? "bytes" : "exchanges")]
-            : ComparesNetworks ? [Of("exchanges"), Of(hasOwnWall ? "simulated_time" : progress)] : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
-            : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")] : hasExchanges ? [Of(work), Of("exchanges")] : [Of("gradients")];
+            : ComparesNetworks ? [Of("exchanges"), Of(hasOwnWall ? "simulated_time" : progress)]
+            : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
+            : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")]
+            : hasExchanges ? [Of(work), Of("exchanges")]
+            : [Of("gradients")];
         Ranking = Ranking.Of(sweep, groups, Effort);
         IReadOnlyList<SweepGroup> bestFirst = Ranking?.Order ?? groups;
         _drawn = [.. Curves.Intersect(bestFirst.Select(NameOf).Distinct().Take(MostDrawn))];

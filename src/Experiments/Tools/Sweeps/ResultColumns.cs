@@ -58,7 +58,15 @@ internal static class ResultColumns
         // an axis of an earlier release may have the name of a later column
         IEnumerable<TableColumn<SweepRow>> later = s_later.Skip(sweep.VariesNetwork ? 0 : 1)
             .ExceptBy(sweep.Axes.Select(axis => axis.Name), column => column.Name);
-        return [.. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values), seed, .. s_own.Skip(1), .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name))), .. HasSeconds(sweep) ? s_seconds : [], .. later];
+        return
+        [
+            .. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values),
+            seed,
+            .. s_own.Skip(1),
+            .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name))),
+            .. HasSeconds(sweep) ? s_seconds : [],
+            .. later,
+        ];
     }
 
     /// <summary>Whether some runs predict the seconds of a cluster.</summary>

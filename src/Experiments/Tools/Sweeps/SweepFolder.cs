@@ -48,7 +48,25 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
     public const string TradeOffPlot = "trade-off.svg";
 
     private const string Cells = "cells";
-    private static readonly string[] s_files = [Sweep, Inputs, Results, ResultsParquet, Curves, Paired, CurvePlot, AccuracyPlot, NodePlot, BarPlot, MapPlot, PathPlot, TradeOffPlot, RunFolder.Coefficients, RunFolder.Summary, RunFolder.Report];
+    private static readonly string[] s_files =
+    [
+        Sweep,
+        Inputs,
+        Results,
+        ResultsParquet,
+        Curves,
+        Paired,
+        CurvePlot,
+        AccuracyPlot,
+        NodePlot,
+        BarPlot,
+        MapPlot,
+        PathPlot,
+        TradeOffPlot,
+        RunFolder.Coefficients,
+        RunFolder.Summary,
+        RunFolder.Report,
+    ];
     private readonly RunFolder _folder = new(path, stop);
 
     /// <summary>The folder.</summary>

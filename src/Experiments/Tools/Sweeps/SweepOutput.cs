@@ -75,7 +75,17 @@ internal static class SweepOutput
             Best = ranking.Leaders is [var best] ? new(values[best], ranking.Why(best)) : null,
             RankedBy = ranking.Criterion,
             RankedWithin = ranking.Within,
-            Ranking = [.. ranking.Order.Select(group => new SweepSummary.Rank(values[group], ranking.ValueOf(group), ranking.Leaders.Contains(group)) { BusiestNode = group.BusiestNode })],
+            Ranking =
+            [
+                .. ranking.Order.Select(group => new SweepSummary.Rank(
+                    values[group],
+                    ranking.ValueOf(group),
+                    ranking.Leaders.Contains(group)
+                )
+                {
+                    BusiestNode = group.BusiestNode,
+                }),
+            ],
         };
     }
 

@@ -130,7 +130,13 @@ internal static class SweepPage
         NodeScores(page, report, panels);
         Panel[] accuracies = [.. panels.Accuracies()];
         if (accuracies.Length == 0) return;
-        page.Add($"<section aria-labelledby=\"accuracy\"><h2 id=\"accuracy\">Accuracy over time</h2><p>The share of rows that the common model classifies correctly: of the test set if there is one, otherwise of the nodes' rows. On a graph, that model is the mean of the nodes' models, which no node holds.</p>");
+        page.Add(
+            $"""
+            <section aria-labelledby="accuracy"><h2 id="accuracy">Accuracy over time</h2><p>The share of rows that the common model
+            classifies correctly: of the test set if there is one, otherwise of the nodes' rows. On a graph, that model is the mean
+            of the nodes' models, which no node holds.</p>
+            """
+        );
         Legend(page, panels.Legend());
         page.Add($"<figure class=\"plots\">");
         Draw(page, accuracies);

@@ -13,13 +13,23 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
         from picture in plan.ShownPictures
         from against in plan.Against
         let shared = plan.SharesAxes ? plan.ShownPictures : [picture]
-        select Drawn(new(Heading(picture, plan.Measure.Title), AxisName(against), plan.Measure.IsLog, [.. Series(picture, against, g => g.Bands)],
-            EndOf([.. shared.SelectMany(Drawable)], against), [.. shared.SelectMany(each => Series(each, against, g => g.Bands))]));
+        select Drawn(
+            new(
+                Heading(picture, plan.Measure.Title),
+                AxisName(against),
+                plan.Measure.IsLog,
+                [.. Series(picture, against, g => g.Bands)],
+                EndOf([.. shared.SelectMany(Drawable)], against),
+                [.. shared.SelectMany(each => Series(each, against, g => g.Bands))]
+            )
+        );
 
     /// <summary>How accurate the models of each combination became over time; nothing where that was not measured.</summary>
     public IEnumerable<Panel> Accuracies() => !report.Groups.Any(g => g.Accuracies.Count > 0) ? [] :
         from picture in plan.ShownPictures
-        select Drawn(new(Heading(picture, "accuracy of the common model"), AxisName(Time), false, [.. Series(picture, Time, g => g.Accuracies)]));
+        select Drawn(
+            new(Heading(picture, "accuracy of the common model"), AxisName(Time), false, [.. Series(picture, Time, g => g.Accuracies)])
+        );
 
     /// <summary>How the nodes' own models scored over time: their mean, in a band to the median and the worst.</summary>
     public IEnumerable<Panel> NodeScores() =>
@@ -36,7 +46,11 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
         return
             from picture in pictures
             from quantity in plan.Counted
-            let panel = new BarPanel(Heading(picture, quantity?.Title ?? plan.Measure.Title), quantity is null ? plan.Measure.Title : AxisName(quantity), [.. BarsOf(picture, quantity)])
+            let panel = new BarPanel(
+                Heading(picture, quantity?.Title ?? plan.Measure.Title),
+                quantity is null ? plan.Measure.Title : AxisName(quantity),
+                [.. BarsOf(picture, quantity)]
+            )
             {
                 Beside = plan.SharesAxes ? [.. pictures.SelectMany(each => BarsOf(each, quantity))] : [],
             }

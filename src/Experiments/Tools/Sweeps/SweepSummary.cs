@@ -130,7 +130,15 @@ public sealed record SweepSummary
     /// <param name="ToTarget">What that took, by quantity.</param>
     /// <param name="Final">Where they ended.</param>
     public sealed record Combination(
-        IReadOnlyDictionary<string, string> Values, int Runs, int Diverged, string? Measure, double? Target, int Reached, IReadOnlyDictionary<string, Estimate> ToTarget, Estimate Final)
+        IReadOnlyDictionary<string, string> Values,
+        int Runs,
+        int Diverged,
+        string? Measure,
+        double? Target,
+        int Reached,
+        IReadOnlyDictionary<string, Estimate> ToTarget,
+        Estimate Final
+    )
     {
         /// <summary>
         /// Where graphs are swept: the time that the busiest node spends on exchanges in a unit of time, as the median or mean of the runs.

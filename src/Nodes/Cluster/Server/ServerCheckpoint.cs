@@ -23,7 +23,8 @@ internal static class ServerCheckpoint
             return File.Exists(there) ? throw InputException.At(there, "a damaged checkpoint", "an intact one; remove it to use those of other processes") : false;
         using BinaryReader from = ChecksummedFile.Open(path);
         string mark = from.ReadString();
-        if (mark is not (Mark or MarkWithPromise or MarkWithoutPromise)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
+        if (mark is not (Mark or MarkWithPromise or MarkWithoutPromise))
+            throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
         int length = EarlierDigests.Match(from.ReadBytes(digest.Length), digest) ? from.ReadInt32() : -1;
         // earlier releases kept no counts of staleness at the end of the state; these then begin at zero
         if (length != replica.State.Length && length != replica.State.Length - tallySize)

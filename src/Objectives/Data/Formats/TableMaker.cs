@@ -48,7 +48,12 @@ internal sealed class TableMaker
         if (several.Length > 0 && options.Formula is null) notes.Add(options.TextLimit == 0
             ? $"text columns are not used: {WordList.Of([.. several.Select(texts => texts.Name)])}; problem.categories: auto makes features of them"
             : $"each text of a column becomes a feature, 0 or 1: {WordList.Of([.. several.Select(texts => $"{texts.Name} ({texts.Width})")])}; problem.drop removes columns");
-        if (_roles[0].Client >= 0) _client = TextColumn.Of([.. files.Where((_, k) => _roles[k].Client >= 0)], [.. _roles.Select(role => role.Client).Where(client => client >= 0)], options);
+        if (_roles[0].Client >= 0)
+            _client = TextColumn.Of(
+                [.. files.Where((_, k) => _roles[k].Client >= 0)],
+                [.. _roles.Select(role => role.Client).Where(client => client >= 0)],
+                options
+            );
         if (_roles[0].Targets is [_]) _target = TextColumn.Of(files, [.. _roles.Select(role => role.Targets[0])], options, options.All?.Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _)) == true ? options.All.Labels : null);
         foreach (TextColumn column in several.Where(texts => !texts.IsLeft).Concat([_client, _target]).OfType<TextColumn>())
             if (SameText.FindCaseTwins(column.Texts) is { } twins) notes.Add($"{twins} in column {column.Name} differ only by letter case, and are kept apart");
