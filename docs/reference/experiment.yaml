@@ -536,8 +536,8 @@ links:                      # simulated links; a real cluster accepts them only 
   timing: null              # (gradient-ms) makes nodes wait for messages and gradients as real ones do, and reports simulated_seconds
                             #   (docs/how-to/forecast.md). Its only value: cluster
   ends: null                # (latencies) the two columns of that table that have the ends of its links; default: by their names
-  columns: null             # (latencies) the only columns of that table whose numbers count; a name that tells nothing has round trips. Default: all
-                            #   with known names
+  columns: null             # (latencies) the only columns of that table whose numbers count; a time under an unknown name is a round trip. Default:
+                            #   all with known names
   decimal: null             # (latencies) the decimal mark in that table; default: as its numbers show: point | comma
 
 replay-events:              # replay the events of a file instead of random ones

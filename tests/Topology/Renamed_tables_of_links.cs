@@ -56,6 +56,26 @@ public partial class Renamed_tables_of_links
     }
 
     [Theory]
+    [InlineData("round_trip_latency_ms", null, 40)]
+    [InlineData("rtt_us_east", null, 40)]
+    [InlineData("rtt_us_east", LinkWeight.Time, 40)]
+    [InlineData("tcp_rtt_us", null, 0.04)]
+    [InlineData("rtt_us_p50", null, 0.04)]
+    [InlineData("network_distance_ms", null, 40)]
+    [InlineData("network_distance_ms", LinkWeight.Time, 40)]
+    [InlineData("network_distance", LinkWeight.Time, 40)]
+    public void Read_a_chosen_name_as_round_trips_in_the_unit_at_its_end(string name, LinkWeight? weight, double time) =>
+        Read($"source,target,{name}|a,b,40|b,c,70", new() { Columns = [name], Weight = weight }).Times!.Value[0].ShouldBe(time, 1e-12);
+
+    [Fact]
+    public void Keep_a_chosen_length_beside_a_chosen_time()
+    {
+        GraphReading reading = new() { Columns = ["Laufzeit", "cable_length_km"], Weight = LinkWeight.Time };
+
+        Read("source,target,Laufzeit,cable_length_km|a,b,40,900|b,c,70,800", reading).Times!.Value.ShouldBe([40, 70]);
+    }
+
+    [Theory]
     [InlineData("a b 5|b c 7", "--weight time reads them")]
     [InlineData("source,target,weight|a,b,5|b,c,7", "--weight time reads them")]
     [InlineData(",a,b,c|a,0,5,2|b,5,0,6|c,2,6,0", "--weight time reads them")]

@@ -32,7 +32,7 @@ public sealed record LinkSettings(
 
     /// <summary>The only columns of that table whose numbers count; null for all whose names have a meaning.</summary>
     [Key(
-        "the only columns of that table whose numbers count; a name that tells nothing has round trips. Default: all with known names",
+        "the only columns of that table whose numbers count; a time under an unknown name is a round trip. Default: all with known names",
         Beside = "latencies"
     )]
     public IReadOnlyList<string>? Columns { get; init; }

@@ -50,6 +50,7 @@ internal static class MeasuredNetwork
                 Ends = experiment.Links.Ends,
                 Columns = experiment.Links.Columns,
                 Decimal = experiment.Links.Decimal,
+                HasOnlyRoundTrips = true,
             }
         );
         table = table with { Notes = [.. table.Notes, .. table.RequireClearTimes(ReadingKeys.Links)] };

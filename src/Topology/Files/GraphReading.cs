@@ -37,6 +37,9 @@ public sealed record GraphReading(
     /// <summary>The key <c>reading</c> of a run; null where it is not given, which means the latest.</summary>
     internal int? Edition { get; init; }
 
+    /// <summary>Whether a time under an unknown name is a round trip whatever its words, as in the table of <c>links</c>.</summary>
+    internal bool HasOnlyRoundTrips { get; init; }
+
     /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>
     internal bool Follows(EditionRule rule) => rule.HoldsIn(Edition);
 

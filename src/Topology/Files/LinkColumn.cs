@@ -42,35 +42,60 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
         return reading.Columns is null ? null : OfChosen(name, words, reading);
     }
 
-    /// <summary>The measurement that some word or unit in an unknown name suggests; null for none. Only the user can confirm it.</summary>
-    public static LinkWeight? HintOf(string name) =>
-        HintOfWords(name)
-        ?? ((LinkWeight?[])[LinkWeight.Bandwidth, LinkWeight.Time]).FirstOrDefault(kind =>
-            UnitsIn(WordsOf(name), isAnywhere: true).Any(unit => FactorOf(kind!.Value, unit) is not null)
+    /// <summary>The measurement that a word or the unit of an unknown name suggests; null for none. Only the user can confirm it.</summary>
+    public static LinkWeight? HintOf(string name, GraphReading reading)
+    {
+        string[] words = WithoutStatistic(WordsOf(name));
+        LinkWeight? ofUnit = ((LinkWeight?[])[LinkWeight.Bandwidth, LinkWeight.Time]).FirstOrDefault(kind =>
+            FactorAtEnd(kind!.Value, words) is not null
         );
+        return HintOfWords(name) switch
+        {
+            null => ofUnit,
+            LinkWeight.Length when ofUnit == LinkWeight.Time => LinkWeight.Time,
+            LinkWeight.Latency when reading.HasOnlyRoundTrips => LinkWeight.Time,
+            var hint => hint,
+        };
+    }
 
-    /// <summary>The same without the units.</summary>
-    public static LinkWeight? HintOfWords(string name) =>
-        WordsOf(name)
-            .Select(MeaningInTools)
-            .FirstOrDefault(meaning => meaning is LinkWeight.Time or LinkWeight.Latency or LinkWeight.Bandwidth or LinkWeight.Length);
+    /// <summary>The same by the words alone. Neighbouring words go first, so that round_trip_latency has round trips.</summary>
+    public static LinkWeight? HintOfWords(string name)
+    {
+        string[] words = WordsOf(name);
+        IEnumerable<LinkWeight?> meanings =
+            from length in (int[])[3, 2, 1]
+            from start in Enumerable.Range(0, Math.Max(0, words.Length - length + 1))
+            select MeaningInTools(string.Concat(words[start..(start + length)]));
+        return meanings.FirstOrDefault(each => each is LinkWeight.Time or LinkWeight.Latency or LinkWeight.Bandwidth or LinkWeight.Length);
+    }
 
-    /// <summary>Reads an unknown name that the user has chosen, such as p50_rtt_ms. A <c>weight</c> makes no time of a bandwidth.</summary>
+    /// <summary>Reads an unknown name that the user has chosen, such as p50_rtt_ms.</summary>
     private static LinkColumn? OfChosen(string name, string[] words, GraphReading reading)
     {
         bool takesHints = reading.Follows(Editions.UnreadNumbers);
-        LinkWeight? hint = takesHints ? HintOf(name) : null;
-        bool isBesideTimes = hint is LinkWeight.Bandwidth or LinkWeight.Length && reading.Weight is LinkWeight.Time or LinkWeight.Latency;
-        if ((isBesideTimes ? hint : reading.Weight ?? hint) is not { } weight)
+        if ((takesHints ? MeaningOfChosen(name, reading) : reading.Weight) is not { } weight)
             return null;
-        return UnitsIn(words, takesHints).Select(unit => FactorOf(weight, unit)).FirstOrDefault(each => each > 0) is { } factor
+        return FactorAtEnd(weight, takesHints ? WithoutStatistic(words) : words) is { } factor
             ? new(weight, factor * BitsIn(weight, name)) { HasUnit = true }
             : new(weight, 1);
     }
 
-    /// <summary>What may be the unit of a name: its last words together, and then each word alone.</summary>
-    private static IEnumerable<string> UnitsIn(string[] words, bool isAnywhere) =>
-        words.Select((_, k) => string.Concat(words[k..])).Concat(isAnywhere ? words : []);
+    /// <summary>The user's <c>weight</c> wins. But it makes no time of a bandwidth, nor of a length beside a column of times.</summary>
+    private static LinkWeight? MeaningOfChosen(string name, GraphReading reading)
+    {
+        LinkWeight? hint = HintOf(name, reading);
+        bool isBesideTimes = reading.Columns!.Any(other => HintOf(other, reading) is not (LinkWeight.Bandwidth or LinkWeight.Length));
+        bool isNoTime = hint == LinkWeight.Bandwidth || (hint == LinkWeight.Length && isBesideTimes);
+        return isNoTime && reading.Weight is LinkWeight.Time or LinkWeight.Latency ? hint : reading.Weight ?? hint;
+    }
+
+    /// <summary>The factor of the unit that ends a name; null for none. Elsewhere, a word such as "us" may be a place.</summary>
+    private static double? FactorAtEnd(LinkWeight weight, string[] words) =>
+        words.Select((_, k) => FactorOf(weight, string.Concat(words[k..]))).FirstOrDefault(factor => factor > 0);
+
+    /// <summary>The words before a statistic that follows the unit, as in rtt_us_p50. Digits are no words.</summary>
+    private static string[] WithoutStatistic(string[] words) =>
+        words is [.. var rest, "p" or "th" or "percentile" or "median" or "min" or "max"] ? WithoutStatistic(rest) : words;
 
     /// <summary>Reads a name such as <c>avg</c>, <c>avg_ms</c> or <c>milliseconds</c>. Whole seconds are rather the length of a test.</summary>
     private static LinkColumn? OfBare(string name, string unit) =>

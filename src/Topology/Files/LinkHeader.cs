@@ -10,7 +10,7 @@ namespace Gossip.Topology.Files;
 internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Columns)
 {
     /// <summary>No round trip takes so many milliseconds, and every Unix time since 1974 has more seconds.</summary>
-    private const double LeastStamp = 1e8;
+    public const double LeastStamp = 1e8;
 
     /// <summary>The header in the first line of a table, with a note on what it leaves out; null where that line is a link.</summary>
     /// <exception cref="InputException">The ends are not clear, or two columns have one meaning.</exception>

@@ -23,9 +23,6 @@ internal enum ReadingKeys
 /// <param name="Edition">The edition by which the file is read.</param>
 internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.Choice[] Choices, int? Edition)
 {
-    /// <summary>Every Unix time since 1974 has more seconds.</summary>
-    private const double LeastStamp = 1e8;
-
     private static readonly Choice s_ignoring = new([], LinkWeight.Ignore, "ignores all numbers");
 
     /// <summary>Whether they have no name, so that only <c>weight</c> can tell what they are.</summary>
@@ -47,7 +44,7 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
         [
             .. from k in Enumerable.Range(0, names.Length)
             where k != header.From && k != header.To && names[k] != "" && LinkColumn.OfTable(names[k], file.Reading) is null
-            let column = Column.Of(names[k], rows.Select(row => row[k]))
+            let column = Column.Of(names[k], rows.Select(row => row[k]), file.Reading)
             where column is not null && !column.IsBookkeeping(known.Contains(LinkWeight.Time))
             select column,
         ];
@@ -158,22 +155,20 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
     }
 
     /// <summary>A column of numbers whose name has no known meaning.</summary>
-    private sealed record Column(string Name, double Mean)
+    private sealed record Column(string Name, double Mean, LinkWeight? Hint)
     {
-        public LinkWeight? Hint { get; } = LinkColumn.HintOf(Name);
-
         /// <summary>Null unless most of the filled cells are numbers.</summary>
-        public static Column? Of(string name, IEnumerable<string> cells)
+        public static Column? Of(string name, IEnumerable<string> cells, GraphReading reading)
         {
             double[] values = [.. cells.Select(ValueOf).OfType<double>()];
             double[] numbers = Array.FindAll(values, double.IsFinite);
-            return 2 * numbers.Length > values.Length ? new(name, numbers.Average()) : null;
+            return 2 * numbers.Length > values.Length ? new(name, numbers.Average(), LinkColumn.HintOf(name, reading)) : null;
         }
 
         /// <summary>Whether it counts packets, or has ports or dates. A name such as p50_time may be the table's only round trip.</summary>
         public bool IsBookkeeping(bool hasTimes) =>
             (LinkEnds.IsOther(Name) || LostPings.Reads(Name))
-            && (Hint is null || (Hint == LinkWeight.Time && (hasTimes || Mean >= LeastStamp)));
+            && (Hint is null || (Hint == LinkWeight.Time && (hasTimes || Mean >= LinkHeader.LeastStamp)));
 
         /// <summary>NaN for a text, and null for the sign of a missing or failed measurement.</summary>
         private static double? ValueOf(string cell) =>
