@@ -63,6 +63,32 @@ public sealed class Sites_give_one_file : IDisposable
         (question.Evident?.Meaning).ShouldBe(isEvident ? "classes" : null);
     }
 
+    /// <summary>Of 250 rows, the first has a code of its own.</summary>
+    [Theory]
+    [InlineData("label", 150, 6, true), InlineData("class_id", 150, 6, true), InlineData("price", 150, 6, false)]
+    [InlineData("label", 100, 1, true), InlineData("y", 100, 1, true)]
+    public void Or_a_question_where_many_rare_numbers_may_be_classes(string name, int codes, int gap, bool asks)
+    {
+        IEnumerable<int> targets = Enumerable.Range(0, 249).Select(k => gap * (1 + k % (codes - 1))).Prepend(0);
+        _bench.Write("t/rows.csv", $"a,{name}\n" + string.Concat(targets.Select((y, k) => $"{k % 7}.5,{y}\n")));
+
+        FirstProblem problem = First("rows.csv").Describe(_bench["t/new.yaml"], new());
+
+        (problem.Question is { Evident: null }).ShouldBe(asks);
+    }
+
+    [Fact]
+    public void Whose_dropped_columns_are_those_that_an_inspection_calls_unusable()
+    {
+        Dice dice = new(1);
+        IEnumerable<string[]> rows = Enumerable.Range(0, Rows).Select(row => Row(dice, row, "rare")).Reverse().Prepend(s_columns);
+        _bench.Write("t/rows.csv", string.Join('\n', rows.Select(row => string.Join(',', row))));
+
+        DataInspection inspection = DataInspection.Of(_bench["t/rows.csv"], [], new());
+
+        inspection.Columns.Where(column => !column.IsUsable).Select(column => column.Name).ShouldBe(["id", "note"]);
+    }
+
     [Theory]
     [InlineData("a,y|1,\"2\u00A0976,46\"|2.5,\"1\u00A0200,5\"|3,\"17,25\"", "a,y|4,\"8,5\"|5.5,\"9,75\"|7.5,\"1,5\"")]
     [InlineData("a,b|1,2.5|2,3.5|4,1.5", "b,a|2.5,1|3.5,7|0.5,3")]

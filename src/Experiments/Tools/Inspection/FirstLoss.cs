@@ -49,9 +49,12 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
             return new("logistic", $"the classes {Key.Text(target.Least)} and {Key.Text(target.Most)}");
         string values = $"{counts.Count} whole numbers {range}";
         double span = target.Most - target.Least + 1;
-        bool areCodes = span == counts.Count && target.Least is >= -1 and <= 1 && AreFilled(counts, isNamed && NamesClasses(target.Name));
+        bool isCalledClasses = isNamed && NamesClasses(target.Name);
+        bool areNumbered = span == counts.Count && target.Least is >= -1 and <= 1;
+        bool areCodes = areNumbered && AreFilled(counts, isCalledClasses);
+        bool mayBeCodes = areCodes || isCalledClasses || (areNumbered && counts.Count > FewClasses && target.Numbers >= 2L * counts.Count);
         bool areAmounts = target.Numbers < 3L * counts.Count || (counts.Count > ManyNumbers && span > 1.25 * counts.Count);
-        if (areAmounts && !areCodes)
+        if (areAmounts && !mayBeCodes)
             return new(OfAmounts, values);
         DataQuestion.Answer[] answers = target.Least < 0 ? [s_classes, s_amounts] : [s_classes, s_amounts, s_counts];
         return new(OfClasses, values, new($"{values} in the target {target.Name}", answers, areCodes ? s_classes : null));

@@ -17,10 +17,9 @@ public sealed record FileColumn(string Name, string Role, string Kind, int Gaps,
     private const int Rows = 5, Texts = 5, MostLabels = 100;
 
     /// <summary>Whether it is a feature that says something of new rows: no gaps alone, no names or numbers of rows.</summary>
-    public bool IsUsable => Flaw is null;
+    public bool IsUsable => !HasFlaw;
 
-    /// <summary>Why it is not usable, as words that follow its name; null if it is.</summary>
-    internal string? Flaw { get; private init; }
+    private bool HasFlaw { get; init; }
 
     /// <summary>All different values, if there are at most a hundred; else null. Of two classes the negative one stands first.</summary>
     [JsonIgnore]
@@ -70,29 +69,11 @@ public sealed record FileColumn(string Name, string Role, string Kind, int Gaps,
         return new(data.FeatureOf(column), role, mixed is not null ? "mixed" : words is null ? "numbers" : "text", gaps, range,
             [.. Enumerable.Range(0, Math.Min(Rows, data.Rows)).Select(row => Text(values[row * data.Width + column]))])
         {
-            Flaw = FindFlaw(),
+            HasFlaw = PooledColumn.Of(data, column, values).Flaw is not null,
             Labels = words is [var first, var second] && ClassLabels.MeansNo(second) ? [second, first] : words ?? (mixed is null ? Different(data, values, column) : null),
         };
 
-        string? FindFlaw()
-        {
-            if (gaps == data.Rows) return "is empty";
-            if (mixed is null && words is null) return Counts(data, values, column) ? "counts the rows" : null;
-            if (words is not null && TextColumn.AreKinds(words.Length, data.Rows)) return null;
-            if (data.HasOtherMark(column)) return "has another decimal mark: save the file with one mark";
-            return mixed is null ? "has too many different texts" : "has texts among its numbers";
-        }
-
         string Text(double cell) => Cells.TextOf(cell) is { } text ? mixed![text] : double.IsNaN(cell) ? "" : words?[(int)cell] ?? Number(cell);
-    }
-
-    /// <summary>Whether each row has a whole number one above that of the row before it, as numbers of customers or invoices are. Years are a feature all the same.</summary>
-    private static bool Counts(RawData data, double[] values, int column)
-    {
-        for (int at = column + data.Width; at < values.Length; at += data.Width)
-            if (values[at] != values[at - data.Width] + 1) return false;
-        bool areYears = values[column] >= 1500 && values[column] + data.Rows <= 2200 && !data.FeatureOf(column).EndsWith("id", StringComparison.OrdinalIgnoreCase);
-        return data.Rows > Texts && double.IsInteger(values[column]) && !areYears;
     }
 
     private static string[]? Different(RawData data, double[] values, int column)

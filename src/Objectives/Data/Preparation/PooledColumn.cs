@@ -13,13 +13,13 @@ internal sealed class PooledColumn
     private const int FewRows = 5;
 
     private readonly Part[] _parts;
-    private readonly ColumnOptions _options;
+    private readonly int? _textLimit;
 
-    private PooledColumn(string name, Part[] parts, ColumnOptions options)
+    private PooledColumn(string name, Part[] parts, int? textLimit)
     {
         Name = name;
         _parts = parts;
-        _options = options;
+        _textLimit = textLimit;
         Rows = parts.Sum(part => (long)part.File.Rows);
         Texts = [.. parts.SelectMany(part => part.Texts).Distinct().Order(StringComparer.Ordinal)];
         foreach (Part part in parts)
@@ -71,6 +71,10 @@ internal sealed class PooledColumn
         }
     }
 
+    /// <summary>A column of one file, whose cells are <paramref name="values"/>.</summary>
+    public static PooledColumn Of(RawData file, int column, double[] values) =>
+        new(file.FeatureOf(column), [new(file, column, values)], textLimit: null);
+
     /// <summary>The columns of some files, which are matched by their names.</summary>
     public static PooledTable Of(DataSource source, ColumnOptions options, ReadOptions? reading)
     {
@@ -102,7 +106,7 @@ internal sealed class PooledColumn
                 .. parts
                     .GroupBy(each => each.Name, each => each.Part)
                     .OrderBy(same => same.Key, StringComparer.Ordinal)
-                    .Select(same => new PooledColumn(same.Key, [.. same], options)),
+                    .Select(same => new PooledColumn(same.Key, [.. same], options.TextLimit)),
             ];
     }
 
@@ -137,7 +141,7 @@ internal sealed class PooledColumn
             return "is empty";
         if (Texts.Length == 0)
             return CountsRows() ? "counts the rows" : null;
-        bool areKinds = _options.TextLimit is { } most ? most == 0 || Texts.Length <= most : TextColumn.AreKinds(Texts.Length, Rows);
+        bool areKinds = _textLimit is { } most ? most == 0 || Texts.Length <= most : TextColumn.AreKinds(Texts.Length, Rows);
         if (Numbers == 0 && areKinds)
             return null;
         if (HasOtherMark)
