@@ -12,6 +12,16 @@ namespace Gossip.Experiments.Tools.Sweeps;
 /// </summary>
 internal static class Comparability
 {
+    /// <summary>The keys of <c>problem</c> that define the loss.</summary>
+    private const string OfLoss = "loss delta rank points low high outputs units";
+
+    /// <summary>The keys that make other features of the same rows, and so move the optimum and the penalty.</summary>
+    private const string OfFeatures =
+        "columns drop categories codes dates reference scale standardise means deviations bias free-intercept features";
+
+    /// <summary>The keys that only say how a model is trained, or which network it is.</summary>
+    private const string OfTraining = "batch mu l model module hidden shape device devices dtype mixed-precision deterministic timeout";
+
     /// <summary>The axes whose values are different problems for the sweep's measure.</summary>
     public static int[] AxesOfProblem(Sweep sweep)
     {
@@ -64,23 +74,31 @@ internal static class Comparability
         bool hasPenalty =
             measure.Kind == MeasureKind.Distance
             || (!isOnTestRows && (isOfEachNode || measure.Key is "loss" or "gradient-norm") && !isOfPredictions);
+        bool holdsRowsBack = experiments.Any(e => e.Problem is { HeldOut: not null, Test: null });
+        bool hasOneResponse = experiments.DistinctBy(ResponseOf).Count() == 1;
 
-        // A key takes the answer of the first section that holds it.
-        (string Section, bool Matters)[] sections =
+        // A key takes the answer of the first section that holds it. Any other key of the problem may change the rows or the measure.
+        (string Keys, bool Matters)[] sections =
         [
-            ("problem.target", true),
-            ("problem.test", isOnTestRows),
-            ("problem.data", !isOnTestFile),
-            ("problem.split", !isOnTestRows && !isPooled),
-            ("problem.loss", !isOfPredictions),
-            ("problem.stream.loss", !isOfPredictions),
-            ("problem.stream", true),
-            ("problem.l2", hasPenalty),
-            ("problem.regulariser", hasPenalty),
-            ("problem.domain", measure.Kind == MeasureKind.Distance),
+            ("test", isOnTestRows || isOfEachNode || holdsRowsBack),
+            ("data", !isOnTestFile),
+            ("split client-column", !isOnTestRows && !isPooled),
+            ($"{OfLoss} stream.{OfLoss.Replace(" ", " stream.", StringComparison.Ordinal)}", !isOfPredictions),
+            ($"l2 regulariser perturbation.train {OfFeatures}", hasPenalty),
+            ("formula", hasPenalty || !hasOneResponse),
+            ("perturbation", hasPenalty || measure.Key == "attacked-accuracy"),
+            ("domain", measure.Kind == MeasureKind.Distance),
+            (OfTraining, false),
         ];
-        return key => Array.Find(sections, each => IsWithin(key, each.Section)).Matters;
+        return key =>
+            sections
+                .Where(each => each.Keys.Split(' ').Any(section => IsWithin(key, $"problem.{section}")))
+                .Select(each => each.Matters)
+                .FirstOrDefault(IsWithin(key, "problem"));
     }
+
+    private static string? ResponseOf(Experiment experiment) =>
+        experiment.Settings().GetValueOrDefault("problem.formula")?.Split('~')[0].Trim();
 
     private static bool IsWithin(string key, string section) => key == section || key.StartsWith($"{section}.", StringComparison.Ordinal);
 }
