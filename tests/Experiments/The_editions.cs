@@ -111,6 +111,42 @@ public sealed partial class The_editions : IDisposable
             Notes([.. timed, $"reading={edition}"]).ShouldContain($"reading: {edition} {Editions.UnreadNumbers.Before}, which gives wrong");
     }
 
+    [Theory, InlineData("round_trip_latency_ms"), InlineData("p50_latency_ms"), InlineData("network_distance_ms")]
+    public void Leave_round_trips_in_a_chosen_column_of_links(string name)
+    {
+        _bench.Write("net.csv", $"source,target,{name}\n0,1,30\n1,2,40\n0,2,50\n");
+        _bench.Write("clean.csv", "source,target,rtt_ms\n0,1,30\n1,2,40\n0,2,50\n");
+        double Time(params string[] changes)
+        {
+            _bench.Run([.. changes, "links.gradient-ms=20"]);
+            return _bench.Column("metrics.csv", "simulated_time")[^1];
+        }
+
+        double clean = Time("links.latencies=clean.csv");
+
+        Time("links.latencies=net.csv", $"links.columns=[{name}]").ShouldBe(clean);
+        Time("links.latencies=net.csv", $"links.columns=[{name}]", "reading=6").ShouldBe(clean);
+    }
+
+    [Fact]
+    public void Tell_where_they_take_the_name_of_D_SGD_for_dgd()
+    {
+        Notes(["method=d-sgd", "reading=6"]).ShouldMatch("the method is dgd, since reading: 6 .*; reading: 7 runs D-SGD");
+        Notes(["method=dgd", "reading=6"]).ShouldNotContain("d-sgd");
+        Notes(["method=d-sgd", "reading=7"]).ShouldNotContain("the method is dgd");
+    }
+
+    [Fact]
+    public void May_differ_among_members_only_where_the_run_stays_the_same()
+    {
+        string[] atMean = ["problem.standardise=true", "problem.bias=true"];
+        int Rules(string[] changes, int edition) => StoredEdition.CountSharedRules(_bench.Read([.. changes, $"reading={edition}"]));
+
+        Rules([], 7).ShouldBe(Rules([], 1));
+        Rules(atMean, 7).ShouldBe(Rules(atMean, 6));
+        Rules(atMean, 6).ShouldBeGreaterThan(Rules(atMean, 5));
+    }
+
     private string Notes(string[] changes)
     {
         using Setup setup = Setup.Of(_bench.Read(changes));

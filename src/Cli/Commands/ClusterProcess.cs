@@ -95,6 +95,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
             : []
         )
             output.WriteLine(line);
+        if (!hasDiverged && Execution.R2Of(summary) is { } r2)
+            output.WriteLine($"R²: {r2}");
         if (summary.Advice is { } advice)
             output.WriteLine($"warning: {advice}");
         string[] models = [RunFolder.Model, RunFolder.Parameters, RunFolder.State];

@@ -198,6 +198,13 @@ internal static class Execution
         PrintSpeed(summary, "updates");
     }
 
+    /// <summary>The R² of a regression in words, with that of its held-out rows; null for other runs.</summary>
+    public static string? R2Of(Summary summary)
+    {
+        string test = summary.TestR2 is { } testR2 ? $", {NumberFormat.Number(testR2)} on the test set" : "";
+        return summary.R2 is { } r2 ? $"{NumberFormat.Number(r2)} on the nodes' rows{test}" : null;
+    }
+
     /// <summary>The columns that <see cref="PrintNodeScores"/> prints in one line.</summary>
     private static IEnumerable<string> NodeScoreColumns => Measure.All.OfType<NodeScore>().Select(score => Column.Of(score).Name);
 
@@ -215,11 +222,7 @@ internal static class Execution
 
     private static void PrintModel(Summary summary)
     {
-        if (summary.R2 is { } r2)
-            Console.Out.WriteLine(
-                $"  R²              {NumberFormat.Number(r2)} on the nodes' rows"
-                    + (summary.TestR2 is { } testR2 ? $", {NumberFormat.Number(testR2)} on the test set" : "")
-            );
+        if (R2Of(summary) is { } r2) Console.Out.WriteLine($"  R²              {r2}");
         string own = summary.Accuracy is { } accuracy ? $"{NumberFormat.Number(accuracy)} on the nodes' rows, on average" : "";
         if (Summaries.PooledAccuracy(summary) is { } pooled && NumberFormat.Number(pooled) != NumberFormat.Number(summary.Accuracy!.Value)) own += $"; {NumberFormat.Number(pooled)} pooled";
         string test = summary.TestAccuracy is { } held ? $"{NumberFormat.Number(held)} on the test set" : "";

@@ -26,7 +26,14 @@ public static class Runner
     /// <summary>The same for a caller whose requests find the learner of a service in <paramref name="services"/>.</summary>
     internal static RunResult Run(Experiment experiment, RunOptions options, ServedNodes? services)
     {
-        experiment = Cluster.Members.StoredEdition.ToContinue(experiment, options);
+        Experiment kept = Cluster.Members.StoredEdition.ToContinue(experiment, options);
+        bool mustContinue = !options.Resume && !ReferenceEquals(kept, experiment);
+        return RunAsGiven(kept, options, services, mustContinue) ?? RunAsGiven(experiment, options, services, mustContinue: false)!;
+    }
+
+    /// <summary>Null where it must continue a stored run of a cluster, but would train anew. A new run has the file's edition.</summary>
+    private static RunResult? RunAsGiven(Experiment experiment, RunOptions options, ServedNodes? services, bool mustContinue)
+    {
         if (experiment.EachModel.Count > 0) return RunEach(experiment, options);
         SupportTable.Require(experiment, SupportTable.PlaceOf(experiment), isNew: !options.Resume && (!experiment.Runtime.IsReal || (options.Cluster?.Checkpoint ?? experiment.Cluster.Checkpoint) is null));
         RunExports.Check(experiment);
@@ -38,10 +45,11 @@ public static class Runner
         if (options.Compares && experiment.Privacy is not null) options = options with { Parsed = new() };
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");
-        RunResult result = experiment is { Profile.IsFit: true, Runtime.Kind: RuntimeSettings.Cluster } or { Profile.IsOfPeers: true, Runtime.IsReal: true } ? MemberCluster.Run(experiment, options)
-            : experiment.Runtime.IsReal ? ClusterRunner.Run(experiment, options)
+        bool hasMembers = (isCluster && experiment.Profile.IsFit) || (experiment.Runtime.IsReal && experiment.Profile.IsOfPeers);
+        RunResult? result = hasMembers ? MemberCluster.Run(experiment, options)
+            : experiment.Runtime.IsReal ? ClusterRunner.Run(experiment, options, mustContinue)
             : RunInVirtualTime(experiment, options, services);
-        RunExports.Write(experiment.Record, new(options.Folder));
+        if (result is not null) RunExports.Write(experiment.Record, new(options.Folder));
         return result;
     }
 

@@ -43,6 +43,62 @@ public sealed class Bold_upgrade_steps : IDisposable
         _shell.Read("far-target/out/experiment.yaml").ShouldContain("reading: 7");
     }
 
+    [FullFact]
+    public void A_launched_cluster_that_trains_anew_gets_the_latest_edition_too()
+    {
+        Launch("--set", "reading=5");
+
+        Launch().ShouldContain("keeps its reading: 5");
+        _shell.Read("launched/experiment.yaml").ShouldContain("reading: 5");
+
+        Launch("--set", "problem.l2=0.01").ShouldContain("trains anew");
+        _shell.Read("launched/experiment.yaml").ShouldContain("reading: 7");
+
+        string Launch(params string[] options)
+        {
+            string[] command = ["cluster", "far-target/run.yaml", "--processes", "1", "--checkpoint", "kept", "--out", "launched"];
+            return Said(_shell.Gossip([.. command, "--set", "cluster.min-time-scale=0.02", "--set", "stop.time=3", .. options]));
+        }
+    }
+
+    [FullFact]
+    public void A_member_without_the_edition_of_its_job_is_refused_until_it_names_it()
+    {
+        int port = Ports.Reserve();
+        using Process earlier = Member("0-1", $"{port}", "first", "--set", "reading=5");
+        try
+        {
+            using Process latest = Member("2", "0", "second");
+            Finished refused = Shell.Wait(latest);
+
+            refused.Code.ShouldBe(2, refused.Error);
+            refused.Error.ShouldContain("reading: found '7', expected '5'");
+
+            using Process mended = Member("2", "0", "third", "--set", "reading=5");
+            Said(Shell.Wait(mended));
+            Said(Shell.Wait(earlier));
+        }
+        finally
+        {
+            earlier.Kill();
+        }
+
+        Process Member(string nodes, string own, string folder, params string[] options)
+        {
+            string[] command = ["node", "far-target/run.yaml", "--nodes", nodes, "--port", own, "--seeds", $"127.0.0.1:{port}"];
+            return _shell.Start([.. command, "--out", folder, "--set", "cluster.min-time-scale=0.02", .. options]);
+        }
+    }
+
+    [FullFact]
+    public void A_job_prints_its_R2_and_names_the_measures_that_it_cannot_take()
+    {
+        string said = Job("--set", "problem.test=0.2", "--set", "record.measures=[node-loss-mean]");
+
+        said.ShouldMatch(@"R²: 0\.\d+ on the nodes' rows, 0\.\d+ on the test set");
+        said.ShouldContain("members do not record node-loss-mean");
+    }
+
     /// <summary>Release 0.5.0 has simulated this run with the fastest pings, which take a tenth of the median ones.</summary>
     [Fact]
     public void Plan_and_simulate_again_gives_the_seconds_of_the_medians()

@@ -302,6 +302,8 @@ internal sealed class ProcessStages(
         // A parent has printed all notes, but it opens no device.
         foreach (string note in setup.Warnings.Where(note => _experiment.DeviceNotes?.Contains(note) ?? true))
             observer.Tell($"note: {note}");
+        if (!_asked.WithParent && MemberRecord.NoteOnMeasures(_experiment) is { } unrecorded)
+            observer.Tell($"note: {unrecorded}");
         if (member is { Request.Ends: false } && role.Trains)
             observer.Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
     }

@@ -15,7 +15,8 @@ namespace Gossip.Experiments.Processes;
 /// <summary>Runs an experiment in real time, on processes of this machine, and leaves what every run leaves.</summary>
 internal static class ClusterRunner
 {
-    public static RunResult Run(Experiment experiment, RunOptions options)
+    /// <summary>Null, before any result or checkpoint has changed, where it must continue a stored run but would train anew.</summary>
+    public static RunResult? Run(Experiment experiment, RunOptions options, bool mustContinue)
     {
         ClusterLaunch launch = options.Cluster ?? throw new ArgumentException("an experiment on a cluster needs to know how processes are started");
         ClusterSecurity security = ClusterSecurity.OrRandom(experiment, launch.Security);
@@ -23,10 +24,17 @@ internal static class ClusterRunner
         (Setup setup, ClusterMeter meter) = Interruptible.Run(() => Setup.Of(experiment, new() { Parsed = options.Parsed, Told = options.Planning, Log = launch.Told, Stop = options.Stop }) is var made ? (made, made.Meter()) : default, options.Stop);
         using (setup)
         using (meter)
-            return Run(setup, meter, security, launch, options).GetAwaiter().GetResult();
+            return Run(setup, meter, security, launch, options, mustContinue).GetAwaiter().GetResult();
     }
 
-    private static async Task<RunResult> Run(Setup setup, ClusterMeter meter, ClusterSecurity security, ClusterLaunch launch, RunOptions options)
+    private static async Task<RunResult?> Run(
+        Setup setup,
+        ClusterMeter meter,
+        ClusterSecurity security,
+        ClusterLaunch launch,
+        RunOptions options,
+        bool mustContinue
+    )
     {
         Experiment experiment = setup.Experiment;
         int processes = Processes(experiment, setup.Nodes);
@@ -39,6 +47,7 @@ internal static class ClusterRunner
         else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
         (MemberCheckpoints stored, RunIdentity identity) = (new(checkpoints, NodeCheckpoints.Launcher), setup.Identity);
         Verdict verdict = options.Resume || kept is not null ? new SecondStart(stored) { Experiment = experiment }.Decide(identity, isBuilt: true) : new();
+        if (verdict.WhyAnew is not null && mustContinue) return null;
         if (verdict.WhyAnew is not null) ExactStatistics.Refuse(experiment);
         IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, ClusterRun.ColumnsOf(setup)) : [];
         RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);

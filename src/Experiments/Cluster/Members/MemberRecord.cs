@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Cluster.Members;
 
@@ -56,6 +57,15 @@ internal sealed class MemberRecord : IDisposable
 
     /// <summary>The row that has these cells and no others.</summary>
     public static Row? RowOf(IReadOnlyDictionary<string, double>? cells) => cells is null ? null : new(new(cells.Keys), [.. cells.Values]);
+
+    /// <summary>Tells of the measures that a file names and no member can take; null for none.</summary>
+    public static string? NoteOnMeasures(Experiment experiment)
+    {
+        string[] names = [.. Measure.All.OfType<NodeScore>().Select(score => score.Name).Where(experiment.Record.Measures.Contains)];
+        return names.Length == 0
+            ? null
+            : $"record.measures: members do not record {WordList.Of(names)}, since they share no rows; gossip run and gossip cluster do";
+    }
 
     public void Dispose() => _file?.Dispose();
 

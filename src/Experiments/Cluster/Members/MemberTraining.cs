@@ -118,7 +118,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <summary>Trains with the members of a round. Where the run <paramref name="ends"/>, returns its result; else goes on until the round is over.</summary>
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
-        (double measuredAt, double measurements) = await Recall(round);
+        (double measuredAt, double measurements) = await Recall(round, ends);
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
         _state = new(round, ends, agenda, await _meter.Origin(round)) { MeasuredAt = measuredAt, Measurements = measurements };
         _hasStalled = false;
@@ -188,7 +188,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     }
 
     /// <summary>All members take the furthest counts that one of them has; returns the time and the number of the measurements so far.</summary>
-    private async Task<(double MeasuredAt, double Measurements)> Recall(SumRound round)
+    private async Task<(double MeasuredAt, double Measurements)> Recall(SumRound round, bool ends)
     {
         double measuredAt = _record.Rows is [.., var last] ? last.Time : 0;
         double startLoss = _record.Rows is [{ Time: 0 } first, ..] ? first["loss"] : _startLoss;
@@ -199,9 +199,13 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // Where the nodes train on, the seconds between two rounds count too.
         bool hasTrainedOn = Host.Options.Absence.Mode == AbsenceMode.TrainOn && _pulsedAt is not null;
         double seconds = _seconds + (hasTrainedOn ? Wall.GetElapsedTime(_pulsedAt!.Value).TotalSeconds : 0);
-        double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll];
+        // The maximum of negated numbers tells their minimum.
+        double[] edition = [-StoredEdition.CountSharedRules(Experiment), -Experiment.Reading];
+        double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll, .. edition];
         double[] counts = _counts.ToArray();
         Tally total = await round.Sum(new() { Maxima = [.. own, .. counts, .. Host.TimeAway.Ended(_model.Nodes)] });
+        if (ends)
+            StoredEdition.RequireShared(Experiment, (int)-total.Maxima[7], (int)-total.Maxima[8]);
         _clock.Continue(total.Maxima[2], new(total.Maxima[5], total.Maxima[6]));
         _seconds = total.Maxima[3];
         _counts = RunCounts.Of(total.Maxima[own.Length..]);

@@ -3,6 +3,7 @@ using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
+using Gossip.Sdp;
 
 namespace Gossip.Experiments.Cluster.Members;
 
@@ -42,6 +43,39 @@ internal static class StoredEdition
             return experiment;
         StoredRun stored = new MemberCheckpoints(Path.GetFullPath(folder), NodeCheckpoints.Launcher).Read();
         return Keep(experiment, Of(stored, results: null), options.Notice) ?? experiment;
+    }
+
+    /// <summary>
+    /// How many rules hold of those that change a job's start, plan or shares. Members may read their own files by different editions,
+    /// but must have the same number here.
+    /// </summary>
+    public static int CountSharedRules(Experiment experiment)
+    {
+        bool plansByFile = experiment.Rates.Plan is { MeasuresCosts: false } and ({ Objective: RateObjective.Time } or { Costs: not null });
+        (EditionRule Rule, bool Matters)[] rules =
+        [
+            (Editions.StartAtMean, StartingPoints.SuitMean(experiment)),
+            (Editions.LatestShares, experiment.Profile.KeepsLatestModels),
+            (Editions.BothDirections, plansByFile),
+            (Editions.LinkTimes, plansByFile),
+            (Editions.NamedColumns, plansByFile),
+            (Editions.RepeatedPings, plansByFile),
+        ];
+        return rules.Count(each => each.Matters && experiment.Follows(each.Rule));
+    }
+
+    /// <summary>Refuses a member that follows more of these rules than another one, as after the loss of its checkpoints.</summary>
+    /// <param name="experiment">The member's experiment.</param>
+    /// <param name="fewestRules">The least <see cref="CountSharedRules"/> among the members.</param>
+    /// <param name="earliest">The earliest edition among the members.</param>
+    public static void RequireShared(Experiment experiment, int fewestRules, int earliest)
+    {
+        if (CountSharedRules(experiment) > fewestRules)
+            throw InputException.At(
+                experiment.Source.PlaceOf(ReadingRules.Key),
+                $"'{experiment.Reading}'",
+                $"'{earliest}', as another member of this run has; set reading: {earliest}, with new checkpoints for this process"
+            );
     }
 
     private static int? Of(RunIdentity identity) =>

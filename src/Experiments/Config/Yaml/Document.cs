@@ -47,6 +47,9 @@ public sealed partial class Document
     /// <summary>The experiment that was read from it, which tells copies with other values from it; null before that.</summary>
     internal object? AsRead { get; set; }
 
+    /// <summary>Tells that the edition has made another method of the method's name; else null.</summary>
+    internal string? NoteOnMethod { get; set; }
+
     /// <summary>The defaults that were computed when the experiment was set up.</summary>
     internal DerivedValues Derived { get; } = new();
 

@@ -30,7 +30,11 @@ internal static class MethodNames
     {
         string usual = Usual(word);
         bool isEarlier = int.TryParse(file.Root.Word(ReadingRules.Key), out int edition) && !Editions.OwnDSgd.HoldsIn(edition);
-        return usual == "d-sgd" && isEarlier ? "dgd" : usual;
+        if (usual != "d-sgd" || !isEarlier)
+            return usual;
+        EditionRule rule = Editions.OwnDSgd;
+        file.NoteOnMethod = $"the method is dgd, since reading: {edition} takes the name d-sgd for it; reading: {rule.Since} {rule.After}";
+        return "dgd";
     }
 
     private static string Plain(string name) =>

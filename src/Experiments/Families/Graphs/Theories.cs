@@ -85,6 +85,7 @@ internal static class Theories
     {
         if (experiment is { Method: Dadao, Problem.AssumesMu: true }) yield return "with a free intercept, this loss is not strongly convex: the rate is predicted, not proven";
         else if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: certified has a proof";
+        if (experiment.Source.NoteOnMethod is { } renamed) yield return renamed;
         // a file with none of its own keys may have been written for an earlier release
         if (experiment.Method is DecentralizedSgd { Rate: not 0, Momentum: 0, LocalSteps: 1 }
             && experiment.Contrast(Editions.OwnDSgd) is [_, ..] contrast)
