@@ -38,7 +38,7 @@ public class Sites_beside_one_process
     [
         .. "node_errors forecast_rate expected_rate slowdown_causes held_back busiest_node busiest_node_id one_process".Split(' '),
         .. "effective_client_weights surrogate_optimum_distance rounds_per_second bound gradient_variance gradient_variation".Split(' '),
-        .. "surrogate_weights mean_rounds staleness".Split(' '),
+        .. "surrogate_weights mean_rounds staleness node_accuracy_mean node_accuracy_median node_accuracy_worst".Split(' '),
     ];
 
     /// <summary>Sums over rows without noise, which do not leave a private site.</summary>

@@ -33,7 +33,7 @@ internal static class InvitationKeys
         method: sigma isotropic spread gossip-steps consensus-step chi1 falling-mu constants sampling sample protocol buffer clients
         method: interval steps radius directions queries window length nugget features tolerance penalty penalty-growth standard-errors
         method: largest-step-size weight-decay rho shape domain combine momentum max-staleness staleness-exponent concurrency cluster
-        method: rank sharing noise arms
+        method: rank sharing noise arms local-steps
         method.shape: kind power smoothing
         method.outer: kind step-size beta
         method.domain: kind ball box ellipsoid radius simplex

@@ -58,15 +58,16 @@ internal static class ResultColumns
         // an axis of an earlier release may have the name of a later column
         IEnumerable<TableColumn<SweepRow>> later = s_later.Skip(sweep.VariesNetwork ? 0 : 1)
             .ExceptBy(sweep.Axes.Select(axis => axis.Name), column => column.Name);
-        return
+        TableColumn<SweepRow>[] earlier =
         [
             .. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values),
             seed,
             .. s_own.Skip(1),
             .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name))),
             .. HasSeconds(sweep) ? s_seconds : [],
-            .. later,
         ];
+        // Later columns follow the earlier names too, so that no column moves.
+        return [.. TableColumn<SweepRow>.Twice(earlier), .. later];
     }
 
     /// <summary>Whether some runs predict the seconds of a cluster.</summary>

@@ -14,7 +14,7 @@ internal static class SweepOutput
     /// <summary>Tables, curves, summary and report.</summary>
     public static SweepSummary Write(Sweep sweep, IReadOnlyList<SweepRow> rows, SweepFolder folder, string resolved, int threads, double seconds)
     {
-        IReadOnlyList<TableColumn<SweepRow>> columns = TableColumn<SweepRow>.Twice(ResultColumns.Of(sweep));
+        IReadOnlyList<TableColumn<SweepRow>> columns = ResultColumns.Of(sweep);
         WriteCsv(folder, SweepFolder.Results, columns, rows);
         ParquetTable table = new();
         foreach (TableColumn<SweepRow> column in columns) column.AddTo(table, rows);
