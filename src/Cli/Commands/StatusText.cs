@@ -57,7 +57,9 @@ internal static class StatusText
     private static string Milliseconds(double seconds) => double.IsNaN(seconds) ? "-" : $"{NumberFormat.Number(seconds * 1e3)} ms";
 
     private static string MeasuredText(IReadOnlyDictionary<string, double>? measured) => string.Join(", ", ((string[])["loss", "accuracy", "r2", "test_loss", "test_accuracy", "gradient_norm"])
-        .Where(name => measured?.ContainsKey(name) == true).Select(name => $"{(name == "accuracy" ? "mean node " : "")}{Experiments.Measures.Column.Of(name).Title} {NumberFormat.Number(measured![name])}"));
+        .Where(name => measured?.ContainsKey(name) == true)
+        .Select(name => $"{(name == "accuracy" ? "node-weighted " : "")}{Experiments.Measures.Column.Of(name).Title} "
+            + $"{NumberFormat.Number(measured![name])}"));
 
     private static void Table(StringBuilder text, string[] head, IEnumerable<string[]> body, int all = 0)
     {

@@ -162,7 +162,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             reading = await Measure(reading.Common, isLast: true);
         }
         _record.Add(reading.Row);
-        _site.State.Measured = reading.Row.Cells();
+        // These columns keep the books of the run, and say nothing of its model.
+        string[] books = [Columns.ElapsedSeconds, .. AbsentWork.ColumnsOf(Experiment)];
+        _site.State.Measured = reading.Row.Cells().ExceptBy(books, cell => cell.Key).ToDictionary();
         _site.Show(reading.Row, reading.Measured.Model);
         (_state.MeasuredAt, _state.Measurements, _state.Last) = (Time, _state.Measurements + 1, end is null ? null : reading);
         return end;

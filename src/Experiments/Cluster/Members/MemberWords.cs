@@ -61,5 +61,5 @@ internal static class MemberWords
 
     /// <summary>While a run goes on, its accuracy is a mean over the nodes. The pooled accuracy of its result may differ.</summary>
     private static string[] OfNodes(Row row, params string[] columns) =>
-        [.. columns.SelectMany(name => Named(row, name).Select(text => name == "accuracy" ? $"mean node {text}" : text))];
+        [.. columns.SelectMany(name => Named(row, name).Select(text => name == "accuracy" ? $"node-weighted {text}" : text))];
 }
