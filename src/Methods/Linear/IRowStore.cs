@@ -41,6 +41,9 @@ internal interface IRowStore : IDisposable
     /// <summary>The same into a buffer from <see cref="Messages"/>, of the store's own type.</summary>
     void ReadEstimate(Lapse lapse, MessageBuffer to);
 
+    /// <summary>Cuts that estimate into blocks as long as <paramref name="sums"/>, and adds these up there, each times its sign.</summary>
+    void Sketch(Lapse lapse, double[] signs, double[] sums);
+
     /// <summary>Sets the gradient to that of the node's pooled objective at the point, with the batch of a draw. Returns when that is done.</summary>
     void Differentiate(long draw, Pooling pooling);
 

@@ -89,6 +89,15 @@ internal sealed class TensorRows : IRowStore
 
     public void ReadEstimate(Lapse lapse, MessageBuffer to) => Run(() => TensorMessages.Download(Estimate(lapse), to));
 
+    public void Sketch(Lapse lapse, double[] signs, double[] sums) =>
+        Run(() =>
+        {
+            torch.Tensor blocks = torch.zeros([signs.Length, sums.Length], _loss.Type, Device);
+            blocks.view(-1).narrow(0, 0, Dimension).copy_(Estimate(lapse));
+            torch.Tensor row = DeviceMemory.Upload(signs, _loss.Type, Device).view(1, -1);
+            row.mm(blocks).view(-1).Download().CopyTo(sums);
+        });
+
     public void Differentiate(long draw, Pooling pooling) => DeviceFaults.Guarded(Device, () =>
         {
             Libtorch.StayOnThisThread();

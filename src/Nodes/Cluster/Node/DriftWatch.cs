@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Gossip.Core;
-using Gossip.Core.Messages;
 
 namespace Gossip.Nodes.Cluster.Node;
 
@@ -26,7 +24,7 @@ internal sealed class DriftWatch(LiveRows rows)
     private const double FirstStretch = 64;
 
     /// <summary>
-    /// A model is remembered by so many signed sums of its numbers. Such a count sketch keeps distances to about a fifth.
+    /// A model is remembered by so many signed sums of its numbers. Such a count sketch keeps distances roughly.
     /// </summary>
     private const int Buckets = 64;
 
@@ -126,18 +124,5 @@ internal sealed class DriftWatch(LiveRows rows)
         _markAt = rows.Time + (momentum > 0 ? momentum : Math.Max(FirstStretch, rows.Time - _firstMarkAt));
     }
 
-    private double[] Sketch()
-    {
-        using MessageBuffer x = rows.CopyEstimate(rows.Time);
-        double[] sums = new double[Buckets];
-        Span<double> part = stackalloc double[Buckets];
-        for (int first = 0; first < x.Length; first += Buckets)
-        {
-            x.Read(first, part);
-            ulong signs = CounterStream.Mix(CounterStream.Golden + (ulong)first);
-            for (int k = 0; k < Buckets; k++)
-                sums[k] += (1 - 2 * (int)((signs >> k) & 1)) * part[k];
-        }
-        return sums;
-    }
+    private double[] Sketch() => rows.Sketch(Buckets);
 }

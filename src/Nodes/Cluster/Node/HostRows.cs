@@ -115,6 +115,17 @@ internal sealed unsafe class HostRows : IRowStore
 
     public void ReadEstimate(Lapse lapse, MessageBuffer to) => ReadEstimate(lapse, to.Doubles);
 
+    public void Sketch(Lapse lapse, double[] signs, double[] sums)
+    {
+        double* flow = EntriesOf(lapse);
+        for (int first = 0; first < _padded; first += Block)
+        {
+            lapse.Kernel.OfBlock(LengthAt(first)).Estimate(RowsAt(first), flow, _blocks.Pointer);
+            for (int c = first; c < Math.Min(first + Block, _dimension); c++)
+                sums[c % sums.Length] += signs[c / sums.Length] * _blocks.Pointer[c - first];
+        }
+    }
+
     public void Differentiate(long draw, Pooling pooling)
     {
         _objective.Gradient(Vector(WorkVector.Point), draw, Vector(WorkVector.Gradient));

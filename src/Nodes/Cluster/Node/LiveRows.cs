@@ -162,6 +162,17 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
         return x;
     }
 
+    /// <summary>A count sketch of the present estimate, with so many numbers. Only these leave a device.</summary>
+    public double[] Sketch(int buckets)
+    {
+        double[] signs = new double[(Dimension + buckets - 1) / buckets];
+        for (int block = 0; block < signs.Length; block++)
+            signs[block] = CounterStream.Mix(CounterStream.Golden + (ulong)block) % 2 == 0 ? 1 : -1;
+        double[] sums = new double[buckets];
+        Store.Sketch(LapseTo(Time), signs, sums);
+        return sums;
+    }
+
     /// <summary>Makes the estimate at a time the point of the next gradient.</summary>
     public void AimAt(double time) => Store.Aim(LapseTo(time));
 
