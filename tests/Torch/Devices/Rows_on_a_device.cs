@@ -88,7 +88,9 @@ public sealed class Rows_on_a_device : OnTheStandIn
         (counted.Uploads, counted.Downloads).ShouldBe(bits == 0 ? (exchanges, exchanges) : (0, 0));
         // A code's blocks have a norm and a product in the place of their scales.
         long message = bits == 0 ? sizeof(float) * d : new RotatedCoder(bits).Bytes(d) + 12 * RotatedCoder.BlocksOf(d).Count();
-        counted.Downloaded.ShouldBe(exchanges * (message + sizeof(float)) + gradients * sizeof(float));
+        long ofEvents = exchanges * (message + sizeof(float)) + gradients * sizeof(float);
+        // Once in the time that momentum lasts, each node remembers its model by 64 sums.
+        (counted.Downloaded - ofEvents).ShouldBeOneOf(0, run.Nodes.Count * 64 * sizeof(float));
     }
 
     [Theory]

@@ -92,8 +92,9 @@ public sealed class The_digits_on_two_devices : IDisposable
             .ShouldBeLessThan(1e-8);
 
         // A measurement sends the estimate and the gradient to the other member. So does the start of each era, at up to two points.
+        // A pull that carries the model away adds two eras, each of which reads some rows.
         int measurements = File.ReadAllLines(_lab["out-0/metrics.csv"]).Length;
-        double others = 2 * measurements + 30;
+        double others = 2 * measurements + 60;
         counted.Exchanges.ShouldBeGreaterThan(1.5 * others);
         ((double)counted.Downloads).ShouldBeLessThan(counted.Exchanges + others);
     }
