@@ -68,7 +68,8 @@ public sealed class A_cluster_of_processes : IDisposable
         run.Code().ShouldBe(0, run.Said);
 
         _lab.Time("out").ShouldBe(300.3);
-        _lab.Summary("out")["gradients"]!.GetValue<double>().ShouldBe(Lab.Nodes * 300, tolerance: 250);
+        // The files count the work of the absence too.
+        _lab.Summary("out")["gradients"]!.GetValue<double>().ShouldBeGreaterThan((Lab.Nodes + 5) * 300);
         _lab.Estimates("out").Count.ShouldBe(Lab.Nodes, run.Said);
         Lab.Distance(_lab.Estimates("out").Values, Lab.All).ShouldBeLessThan(1e-6, run.Said);
     }
