@@ -62,6 +62,7 @@ internal static class NewCommand
         FirstExperiment first = new(Path.GetRelativePath(folder, Path.GetFullPath(data)), target, network, end)
         {
             Method = method,
+            HasUsualTime = parsed.GetValue(Time) is null && time == "1000",
             Changes = parsed.GetValue(Execution.Set) ?? [],
         };
         FirstProblem problem = Describe();

@@ -183,6 +183,9 @@ public sealed record Experiment
     /// <summary>Whether nobody can compute its noise.</summary>
     internal bool HasSecretNoise => Privacy is not null && (Runtime.IsReal || Privacy.Generator == PrivacySettings.System);
 
+    /// <summary>Whether DADAO measures its constants as it runs.</summary>
+    internal bool IsAdaptive => Method is Dadao { IsAdaptive: true };
+
     /// <summary>Lies and their clipping; null for none.</summary>
     internal Distrust? Distrust => Nodes.Attack is null && Exchange.Radius is null ? null : new(Nodes.Attack, Exchange.Radius ?? double.PositiveInfinity);
 

@@ -47,6 +47,11 @@ public sealed record ProblemSettings(
     [Key("true leaves the intercept out of l2, as scikit-learn and glmnet do, and centres a numeric target, so that its zero does not matter")]
     public bool? FreeIntercept { get; init; }
 
+    /// <summary>Whether the method runs in the coordinates that whiten the pooled columns; null for no.</summary>
+    [Key("true runs dadao or async-fedavg on decorrelated columns, often many times faster; the model stays the same",
+        Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process", Not = typeof(LearnerOptions))]
+    public bool? Whiten { get; init; }
+
     /// <summary>The column that is added to each prediction; null for none.</summary>
     [Key("for newton and lbfgs: a column that is added to each prediction with the coefficient 1, such as the logarithm of an exposure", Not = typeof(LearnerOptions))]
     public string? Offset { get; init; }

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Measures;
 using Gossip.Experiments.Products;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Support.Contracts;
@@ -9,84 +10,63 @@ using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Experiments.Running;
 
-/// <summary>Says that a run ends far from its optimum, and names what would get there. Noise and lies are expected to keep a run away.</summary>
+/// <summary>
+/// Says that a run ends far from its optimum, judged by its excess loss, and names what would get there. Noise and lies are expected to
+/// keep a run away.
+/// </summary>
 internal static class FarFromOptimum
 {
-    /// <summary>The error above which a run is far: its distance is a tenth of that at the start.</summary>
-    public const double Far = 0.01;
+    /// <summary>The share of the loss that a far model's excess loss is above.</summary>
+    private const double Far = 0.01;
 
-    /// <summary>The error below which a run is near, however precise its data are.</summary>
+    /// <summary>The share of the first excess loss below which a model is near, however small its loss is.</summary>
     private const double Near = 1e-4;
-
-    /// <summary>The share of their length by which the slopes of a fit may miss those of the optimum.</summary>
-    private const double FarSlopes = 0.05;
 
     /// <summary>The first error above which an earlier model is a bad start: it is ten times as far away as the usual one.</summary>
     private const double FarStart = 100;
 
-    /// <summary>A shorter run is a trial, which nobody expects to arrive.</summary>
+    /// <summary>A shorter run is a trial, which is not worth a search for a lower loss.</summary>
     private const double LeastTime = 100;
 
     /// <summary>Where no optimum is known, a search for a lower loss takes at most so many passes, and a tenth of the run's.</summary>
     private const int MostPasses = 30;
-
-    /// <summary>A sentence if the forecast says that the run's time will not suffice; else null.</summary>
-    public static string? Before(Setup setup)
-    {
-        if (!Applies(setup) || setup.Experiment.Stop is not { Time: >= LeastTime and var time, Goals: null } stop)
-            return null;
-        double error = Math.Max(Far, stop.Error ?? 0);
-        double needed = setup.TimeToError(error);
-        // The note rounds that time to three digits, and must go where the user takes it.
-        return needed > 1.01 * time
-            ? $"the run will probably end far from the optimum: an error of {NumberFormat.Number(error)} takes about time {NumberFormat.Number(needed)}; {Remedy(setup)}"
-            : null;
-    }
 
     /// <summary>A sentence if a run's time has ended far from the optimum; else null.</summary>
     public static string? After(Setup setup, Outcome run, Summary summary, CancellationToken stop)
     {
         if (setup.Experiment.Problem.FreeIntercept == true && HasOtherAim(setup.Experiment.Profile))
             return $"{summary.Method} {FirstMethod.FarAim}";
-        if (!Applies(setup) || run.Reason != StopReason.Time)
-            return null;
-        double ofSlopes = DistanceOfSlopes(setup, run);
-        if (summary.Error <= Near && !(ofSlopes > FarSlopes))
+        if (!Applies(setup) || run.Reason != StopReason.Time || Shortfall(setup, run, summary, stop) is not { } shortfall)
             return null;
         string remedy =
             run.Points[0]["relative_squared_distance"] > FarStart
                 ? "the model of start.from is much worse than none, as if its columns had other units; remove start.from"
                 : StaleUpdates.Remedy(setup.Experiment, run, Remedy(setup));
-        if (summary.Error > Far || IsBeyondChance(setup.Data!, summary.Loss, summary.Suboptimality))
-            return $"the model is far from the optimum, with error {NumberFormat.Number(summary.Error)}; {remedy}";
-        if (ofSlopes > FarSlopes)
-            return $"the model is far from the optimum: its slopes are {NumberFormat.Number(Math.Round(100 * ofSlopes))} % off; {remedy}";
+        return $"the model is far from the optimum, {shortfall}; {remedy}";
+    }
+
+    /// <summary>What the estimate of adaptive constants says of a model that is far; else null.</summary>
+    public static string? ByEstimate(Row last) =>
+        last[Columns.ExcessLoss] is > Near and var share ? $"with about {NumberFormat.Number(share)} of its first excess loss" : null;
+
+    /// <summary>The excess loss of a model that is far; else null.</summary>
+    private static string? Shortfall(Setup setup, Outcome run, Summary summary, CancellationToken stop)
+    {
+        if (!setup.KnowsOptimum && setup.Experiment.IsAdaptive)
+            return ByEstimate(run.Last);
         double excess =
-            !setup.KnowsOptimum && run.Witness is Runnable ended ? Excess(setup.Data!, ended.Model, summary.Time, stop) : double.NaN;
-        return IsBeyondChance(setup.Data!, summary.Loss, excess)
-            ? $"the model is far from the optimum, whose loss is lower by at least {NumberFormat.Number(excess)}; {remedy}"
+            setup.KnowsOptimum ? summary.Suboptimality
+            : run.Witness is Runnable ended ? Excess(setup.Data!, ended.Model, summary.Time, stop)
+            : double.NaN;
+        double first = setup.KnowsOptimum ? run.Points[0]["suboptimality"] : 0;
+        return excess > Math.Max(Far * Math.Abs(summary.Loss ?? 0), Near * first)
+            ? $"whose loss is lower by {(setup.KnowsOptimum ? "" : "at least ")}{NumberFormat.Number(excess)}"
             : null;
     }
 
     private static bool Applies(Setup setup) =>
         setup is { Data: not null, Experiment: { Privacy: null, Nodes.Attack: null, Problem.Network: null } }
         && !HasOtherAim(setup.Experiment.Profile);
-
-    /// <summary>
-    /// The distance of the slopes from the optimal ones, over the length of these; NaN unless a file asks for the usual fit by a free
-    /// intercept. The error hides it where a rare class makes the intercept large.
-    /// </summary>
-    private static double DistanceOfSlopes(Setup setup, Outcome run)
-    {
-        if (setup is not { KnowsOptimum: true, Experiment.Problem.FreeIntercept: true, Features.Width: var width })
-            return double.NaN;
-        if (run.Witness is not Runnable { Result: var model })
-            return double.NaN;
-        double[] optimum = setup.Data!.Optimum.Point;
-        int[] slopes = [.. Enumerable.Range(0, setup.Dimension).Where(k => k % width != width - 1)];
-        double length = slopes.Sum(k => optimum[k] * optimum[k]);
-        return length > 0 ? Math.Sqrt(slopes.Sum(k => Math.Pow(model[k] - optimum[k], 2)) / length) : double.NaN;
-    }
 
     private static bool HasOtherAim(MethodProfile method) => method.Is(Traits.Averages) || method.Is(Traits.ChangesProblem);
 
@@ -102,16 +82,6 @@ internal static class FarFromOptimum
                 : "raise stop.time";
         string instead = method.HasServer ? $", with graph: star:{setup.Nodes} instead of clients," : "";
         return $"method: {fit}{instead} reaches the optimum of the pooled rows in few passes";
-    }
-
-    /// <summary>Whether an excess loss is larger than the one that sampling the rows causes, which is d/2 in log-likelihood.</summary>
-    public static bool IsBeyondChance(Problem problem, double? loss, double excess)
-    {
-        if (GlmFamily.Of(problem.OfRows) is not { } family)
-            return false;
-        double rows = problem.Objectives.Select(Minibatch.WholeOf).OfType<IFiniteSum>().Sum(f => (double)f.Rows);
-        double scale = family.HasDispersion ? 2 * loss ?? double.NaN : 1;
-        return rows * excess / scale > problem.Dimension / 2.0 && excess > 1e-3 * Math.Abs(loss ?? 0);
     }
 
     /// <summary>How much a few steps of L-BFGS lower the loss of a model; NaN where they cannot be taken.</summary>

@@ -201,9 +201,6 @@ public abstract class Setup : IDisposable
     internal virtual TrainedModel? LinearModel(ReadOnlySpan<double> x) =>
         Data?.Scored is { OfRows: { } loss, Features: { } features } ? TrainedModel.Of(loss, features, x[..Dimension]) : null;
 
-    /// <summary>About the time in which the error falls to a share of its start; NaN where nothing tells that at little cost.</summary>
-    internal virtual double TimeToError(double error) => double.NaN;
-
     /// <summary>The coefficients of a model x, without intercepts.</summary>
     internal virtual Constraints.Coefficient[] CoefficientsOf(double[] x) => Constraints.Coefficient.Of(Data!, x);
 

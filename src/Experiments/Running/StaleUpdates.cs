@@ -10,6 +10,9 @@ namespace Gossip.Experiments.Running;
 /// </summary>
 internal static class StaleUpdates
 {
+    /// <summary>The error above which a model's distance from the optimum is more than a tenth of that at the start.</summary>
+    public const double LargeError = 0.01;
+
     /// <summary>A model that stays below this error has settled: its distance is a thousandth of the first one.</summary>
     private const double Settled = 1e-6;
 
@@ -95,7 +98,7 @@ internal static class StaleUpdates
         // a cycle looks flat if it is always measured in the same phase, but so does the drift of several local steps
         bool isFlat = errors.Min() > 0.999 * errors.Max() && errors[^1] < 0.5 && experiment.Profile.Local is { Steps: 1, Epochs: null };
         bool swings = LargestRise(errors) > 0.1 * errors.Average() && HasLevelled(errors);
-        return (isFlat || swings) && errors.Max() > (experiment.Profile.AddsEachUpdate ? Settled : FarFromOptimum.Far);
+        return (isFlat || swings) && errors.Max() > (experiment.Profile.AddsEachUpdate ? Settled : LargeError);
     }
 
     /// <summary>Whether a series gains less from its first half to its second than it swings.</summary>

@@ -8,6 +8,7 @@ using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Peers;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Topology;
 using Line = (string Text, string Why);
 
@@ -49,6 +50,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         "hides each row; keep the run short then (docs/how-to/privacy.md)"
     );
 
+    private static readonly Line s_whiten = ("  whiten: true", "trains on decorrelated columns, which is faster; the model stays the same");
+
     /// <summary>What the graph means to the method.</summary>
     public string OfGraph { get; private init; } = "who exchanges with whom; 'gossip graph' draws it";
 
@@ -60,6 +63,29 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     /// <summary>Whether the clients of a server differ in speed, as a named method may expect.</summary>
     public bool HasUnevenClients { get; private init; }
+
+    /// <summary>Whether the method is DADAO with fixed constants, which <see cref="Measuring"/> can replace.</summary>
+    private bool HasClocks { get; init; }
+
+    /// <summary>The same with DADAO's adaptive constants, and their goal. Other methods stay as they are.</summary>
+    /// <param name="tables">The rows.</param>
+    /// <param name="limit">The time at which the run stops at the latest.</param>
+    public FirstMethod Measuring(PreparedTables tables, double limit) =>
+        !HasClocks
+            ? this
+            : this with
+            {
+                OfProblem = [.. OfProblem, .. WhiteningOf(tables)],
+                OfRun =
+                [
+                    s_weights,
+                    ("method: { name: dadao, constants: adaptive }", OfRun[1].Why),
+                    (
+                        string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-9, time: {limit} }}"),
+                        "ends when this share of the first excess loss is left; the time is only a limit"
+                    ),
+                ],
+            };
 
     /// <summary>The network of somebody who names none. It is empty for a learner of one file, which learns alone.</summary>
     public static string UsualNetwork(string? method, int nodes, bool hasFilePerNode = false) =>
@@ -140,7 +166,11 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             Dadao => WithClocks(rows, "any graph", time),
             LearnerOptions => OfLearner(method, keys, rows, tables, isAlone: network == ""),
             PeerMethod => new(("  model: mlp", "a small neural network"), [], [named, (Stop(time), OfTime)]),
-            ServerOptions => new(L2Of(rows), [s_free], [named, (Stop(time), "a local round of the slowest client takes 1")])
+            ServerOptions => new(
+                L2Of(rows),
+                [s_free, .. method is AsyncFedAvg ? WhiteningOf(tables) : []],
+                [named, (Stop(time), "a local round of the slowest client takes 1")]
+            )
             {
                 HasUnevenClients = true,
             },
@@ -211,7 +241,14 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                 s_privacy,
                 (Stop(time), "every node takes up to about one gradient in a time of 1"),
             ]
-        );
+        )
+        {
+            HasClocks = true,
+        };
+
+    /// <summary>The matrix of a sparse table would cost more than its gradients.</summary>
+    private static Line[] WhiteningOf(PreparedTables tables) =>
+        tables.Nodes[0].Sparse is null && tables.Features.Width <= Whitening.MostColumns ? [s_whiten] : [];
 
     private static Line L2Of(long rows) =>
         (

@@ -17,6 +17,7 @@ internal static class SupportTable
     public static IReadOnlyList<Rule> Rules { get; } =
     [
         .. FamilyList.RulesAround(CommonRules.All),
+        .. AdaptiveRules.All,
         .. CompressionRules.All,
         .. ConstraintRules.All,
         .. PrivacyRules.All,

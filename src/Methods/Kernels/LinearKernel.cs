@@ -19,6 +19,9 @@ public sealed unsafe class LinearKernel
     private readonly KernelCompiler _compiler;
     private readonly LinearKernel[] _stages;
 
+    /// <summary>The last answer of <see cref="For"/>, which the nodes of a process share.</summary>
+    private volatile Adapted? _adapted;
+
     /// <summary>A method for vectors of length <paramref name="dimension"/>. Each function is compiled at its first use.</summary>
     public LinearKernel(LinearMethod method, int dimension)
     {
@@ -87,6 +90,16 @@ public sealed unsafe class LinearKernel
     /// <summary>The kernel of one of the method's <see cref="LinearMethod.Stages"/>; this one after the last of them.</summary>
     public LinearKernel OfStage(int stage) => stage < _stages.Length ? _stages[stage] : this;
 
+    /// <summary>The kernel with the constants of a stage, where the method has an <see cref="Adaptation"/>.</summary>
+    internal LinearKernel For(AdaptiveStage stage)
+    {
+        if (_adapted is { } last && last.Mu == stage.Mu && last.L == stage.L) return last.Kernel;
+        LinearMethod method = Method.Adaptation!.MethodOf(stage.Mu, stage.L);
+        LinearKernel kernel = new(method with { Adaptation = Method.Adaptation, Compression = Method.Compression }, Dimension);
+        _adapted = new(stage.Mu, stage.L, kernel);
+        return kernel;
+    }
+
     /// <summary>When a stage ends; never after the last.</summary>
     public double EndOf(int stage) => stage < _stages.Length ? Method.Stages[stage].End : double.PositiveInfinity;
 
@@ -153,4 +166,6 @@ public sealed unsafe class LinearKernel
         int padded = Padding.Of(dimension);
         return padded % 512 == 0 ? padded + Padding.Lanes : padded;
     }
+
+    private sealed record Adapted(double Mu, double L, LinearKernel Kernel);
 }

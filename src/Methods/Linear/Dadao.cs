@@ -26,11 +26,15 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     public bool? FallingMu { get; init; }
 
     /// <summary>Which constants it runs with; null for the paper's.</summary>
-    [Key("paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a third of the steps, with a predicted rate")]
+    [Key("paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a third of the steps, "
+        + "with a predicted rate | adaptive: measures mu and L as it runs, usually fastest, without a proof; default where one is unknown")]
     public DadaoConstantSet? Constants { get; init; }
 
     /// <summary>Whether it runs with the tuned constants, which no proof covers.</summary>
-    internal bool IsTuned => Constants == DadaoConstantSet.Tuned;
+    internal bool IsTuned => Constants == DadaoConstantSet.Tuned || IsAdaptive;
+
+    /// <summary>Whether its μ and L follow <see cref="AdaptiveStage"/>.</summary>
+    internal bool IsAdaptive => Constants == DadaoConstantSet.Adaptive;
 
     /// <summary>Whether <see cref="CertifiedTheory"/> covers its constants.</summary>
     internal bool IsCertified => Constants == DadaoConstantSet.Certified;
@@ -56,6 +60,7 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     /// <inheritdoc/>
     public override LinearMethod Build(IGossipFacts facts)
     {
+        if (IsAdaptive) return Adaptive((μ, l) => WithLongSteps(new(IsCertified: false, μ, l, facts.Chi1)));
         (double mu, double l) = (facts.Mu, facts.Accelerated(ToleranceAt(facts.Mu, facts.L)));
         Func<double, LinearMethod> of = HasLongSteps ? μ => WithLongSteps(new(IsCertified, μ, l, facts.Chi1)) : μ => Create(μ, l, facts.Chi1);
         return FallingMu == true ? DadaoStages.Before(of, mu, l, HasLongSteps ? DadaoStages.LongStepLength : DadaoStages.Length) : of(mu);
@@ -65,6 +70,7 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     public override LinearMethod Build(IGossipFacts facts, double omega)
     {
         LinearMethod whole = Build(facts);
+        if (whole.Adaptation is { MethodOf: var exactOf }) return Adaptive((μ, l) => Shorter(exactOf(μ, l)));
         return Shorter(whole) with { Stages = [.. whole.Stages.Select(stage => stage with { Method = Shorter(stage.Method) })] };
 
         LinearMethod Shorter(LinearMethod exact) => exact with { ExchangeGain = exact.ExchangeGain.SetItem(exact.Rows.IndexOf("z"), -DadaoConstants.Beta / (1 + omega)) };
@@ -88,6 +94,9 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
         DelayTolerance delays = DelaysOf(k.IsCertified ? DadaoConstantSet.Certified : DadaoConstantSet.Tuned);
         return Of(new LongStepFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta, k.BetaTilde, k.AlphaZ / k.AlphaTilde) with { Delays = delays };
     }
+
+    /// <summary>The first stage replaces the constants before any event.</summary>
+    private static LinearMethod Adaptive(Func<double, double, LinearMethod> of) => of(1, 1) with { Adaptation = new(of) };
 
     /// <summary>The limits come from simulations, and have a margin (docs/measurements.md).</summary>
     private static DelayTolerance DelaysOf(DadaoConstantSet constants) => constants switch
@@ -130,6 +139,8 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
             Rest = new([1, 1, -ν, -ν, 0, 0], [0, 0, 1, 1, -1, -1], [0, 0, 0, 0, -1 / (1 + ρ), -ρ / (1 + ρ)])
             {
                 Momentum = 8 * γTilde / γ,
+                Lead = [-1, 1, 0, 0, 0, 0],
+                Push = [0, 1, -ν, -ν, 0, 0],
                 Imbalance = [0, 0, 0, 0, 1, -1],
                 Balance = [0, 0, ρ / (1 + ρ), ρ / (1 + ρ), -ρ / (1 + ρ), 1 / (1 + ρ)],
             },

@@ -11,4 +11,7 @@ public enum DadaoConstantSet
 
     /// <summary>Constants with a theorem of this project. Their proven rate is 3.2 times the paper's from L/μ = 20 on.</summary>
     Certified,
+
+    /// <summary>The tuned constants for an L and a μ that the run measures. No proof covers them.</summary>
+    Adaptive,
 }

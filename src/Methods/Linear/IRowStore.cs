@@ -10,7 +10,7 @@ namespace Gossip.Methods.Linear;
 /// <summary>
 /// The memory of one node of a <see cref="LinearMethod"/>, on the host or on the device that computes its gradients. It holds vectors of
 /// length d: the method's rows, by their numbers, and the four of <see cref="WorkVector"/>. Each event is a small matrix times these.
-/// One thread calls it, except that another may be in <see cref="Differentiate"/>.
+/// One thread calls it, except that another may be computing a gradient.
 /// </summary>
 internal interface IRowStore : IDisposable
 {
@@ -46,6 +46,12 @@ internal interface IRowStore : IDisposable
 
     /// <summary>Sets the gradient to that of the node's pooled objective at the point, with the batch of a draw. Returns when that is done.</summary>
     void Differentiate(long draw, Pooling pooling);
+
+    /// <summary>
+    /// The same for a method with an <see cref="Adaptation"/>. It also preconditions the gradient, and returns the secant from the last one.
+    /// Where the point <paramref name="mayOverflow"/>, an error of the user's code gives NaN.
+    /// </summary>
+    Secant Differentiate(long draw, Pooling pooling, Whitening? whitening, bool mayOverflow);
 
     /// <summary>rows ← G·F·rows + g ⊗ gradient, as a step that is <paramref name="weight"/> times as long, and the proximal step of a term.</summary>
     void Step(Lapse lapse, double time, double weight, IProximal? term);

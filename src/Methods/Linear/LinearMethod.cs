@@ -74,6 +74,9 @@ public sealed record LinearMethod
     /// <summary>The rows that belong to a common point, from which a cluster starts when its members change; null for a method without dual rows.</summary>
     internal RestState? Rest { get; init; }
 
+    /// <summary>What changes its constants as it runs; null where they stay.</summary>
+    internal Adaptation? Adaptation { get; init; }
+
     /// <summary>The delays that it bears.</summary>
     internal DelayTolerance Delays { get; init; } = DelayTolerance.Usual;
 

@@ -27,4 +27,18 @@ internal sealed record RestState(ImmutableArray<double> Point, ImmutableArray<do
 
     /// <summary>v, with bᵀv = −1 and cᵀv = 0. So adding v ⊗ m takes m from the imbalance, and keeps the share and the message.</summary>
     public ImmutableArray<double> Balance { get; init; } = [];
+
+    /// <summary>l, where the method has momentum: lᵀ·rows is how far that leads the estimate.</summary>
+    public ImmutableArray<double> Lead { get; init; } = [];
+
+    /// <summary>p: adding p ⊗ v to the rows of a common point gives them the momentum v, and leaves all messages alike.</summary>
+    public ImmutableArray<double> Push { get; init; } = [];
+
+    /// <summary>The message of every node at a common point, with a momentum or none.</summary>
+    public double[] MessageAt(LinearMethod method, double[] x, double[]? momentum = null)
+    {
+        double ofPoint = method.Message.Zip(Point).Sum(row => row.First * row.Second);
+        double ofMomentum = method.Message.Zip(Push).Sum(row => row.First * row.Second);
+        return [.. x.Select((number, c) => ofPoint * number + ofMomentum * (momentum?[c] ?? 0))];
+    }
 }

@@ -15,6 +15,9 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     /// <summary>The processes of the other nodes, whose minibatches count too; null where all nodes are here.</summary>
     internal ISites? Sites { get; init; }
 
+    /// <summary>The coordinates in which the method runs; null for the model's own.</summary>
+    internal Whitening? Whitening { get; init; }
+
     /// <summary>What has become of the objectives since nodes have left.</summary>
     internal Pooling Pooling { get; private init; } = Pooling.None;
 
@@ -54,7 +57,10 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
 
     /// <summary>The same for the pooled objectives of some nodes. Their batches are no noisier, so what is known of batches still holds.</summary>
     internal Curvature For(Pooling pooling) =>
-        new(pooling.LowerBound(mu), pooling.Bound(l), objectives) { Sites = Sites, Pooling = pooling, _noise = _noise, _batch = _batch };
+        new(pooling.LowerBound(mu), pooling.Bound(l), objectives)
+        {
+            Sites = Sites, Pooling = pooling, Whitening = Whitening, _noise = _noise, _batch = _batch,
+        };
 
     /// <summary>The greatest over the nodes' batches, exact where it is above <paramref name="enough"/>.</summary>
     private double Greatest(string topic, double enough, Func<IRowHessians, int, double, double> bound) =>

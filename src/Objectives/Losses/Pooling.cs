@@ -40,6 +40,10 @@ internal sealed record Pooling(double MeanWeight, double L2, FreeIntercepts Free
         Free.Release(OfPenalties - a, x, gradient);
     }
 
+    /// <summary>Turns a node's loss at x, which is padded, into that of its pooled objective.</summary>
+    public double Correct(ReadOnlySpan<double> x, double value) =>
+        MeanWeight == 1 ? value : OfLoss * value + (OfPenalties - OfLoss) * (L2 / 2 * PaddedLayout.Dot(x, x) - Free.Penalty(x));
+
     /// <summary>What becomes of a lower or upper bound on the nodes' curvature, such as μ or L.</summary>
     public double Bound(double curvature) =>
         MeanWeight == 1 ? curvature : OfLoss * Math.Max(0, curvature - L2) + OfPenalties * Math.Min(curvature, L2);

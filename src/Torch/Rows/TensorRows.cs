@@ -49,6 +49,12 @@ internal sealed class TensorRows : IRowStore
     private readonly torch.Tensor _all;
     private TensorCoder? _coder;
 
+    /// <summary>The last point and gradient, and with whitening the preconditioned one; null until a secant is asked for.</summary>
+    private torch.Tensor? _last;
+
+    /// <summary>The matrix S of the whitening.</summary>
+    private torch.Tensor? _s;
+
     public TensorRows(ITensorLoss loss, WeightedMean objective, int count)
     {
         (_loss, _objective, _count) = (loss, objective, count);
@@ -114,6 +120,22 @@ internal sealed class TensorRows : IRowStore
             return Run(() => gradient.narrow(0, 0, 1).Download()[0]);
         });
 
+    public Secant Differentiate(long draw, Pooling pooling, Whitening? whitening, bool mayOverflow)
+    {
+        Differentiate(draw, pooling);
+        return Run(() =>
+        {
+            _last ??= torch.zeros([whitening is null ? 2 : 3, Dimension], _loss.Type, Device).DetachFromDisposeScope();
+            torch.Tensor x = Vector(WorkVector.Point);
+            torch.Tensor gradient = Vector(WorkVector.Gradient);
+            torch.Tensor Δx = Renew(0, x);
+            torch.Tensor Δg = Renew(1, gradient);
+            torch.Tensor Δh = whitening is null ? Δg : Renew(2, Precondition(gradient, whitening));
+            Span<double> products = torch.stack([Δh, Δx]).mv(Δg).Download();
+            return new Secant(products[0], products[1]);
+        });
+    }
+
     public void Step(Lapse lapse, double time, double weight, IProximal? term)
     {
         LinearMethod method = term is null ? lapse.Kernel.Method : throw new NotSupportedException("a device takes no proximal step");
@@ -153,6 +175,8 @@ internal sealed class TensorRows : IRowStore
     public void Dispose()
     {
         _all.Dispose();
+        _last?.Dispose();
+        _s?.Dispose();
         _coder?.Dispose();
         Messages.Dispose();
     }
@@ -188,6 +212,22 @@ internal sealed class TensorRows : IRowStore
     private static Matrix<double> MatrixOf(double[,] entries) => Matrix<double>.Build.DenseOfArray(entries);
 
     private static Vector<double> VectorOf(ImmutableArray<double> entries) => Vector<double>.Build.DenseOfEnumerable(entries);
+
+    /// <summary>Remembers a vector in the place of the last one, and returns their difference.</summary>
+    private torch.Tensor Renew(int place, torch.Tensor vector)
+    {
+        torch.Tensor last = _last!.select(0, place);
+        torch.Tensor change = vector.clone().Add(-1, last);
+        last.copy_(vector);
+        return change;
+    }
+
+    /// <summary>g ← SᵀS·g for each output. The product of the two matrices would lose its small eigenvalues in float32.</summary>
+    private torch.Tensor Precondition(torch.Tensor gradient, Whitening whitening)
+    {
+        _s ??= DeviceMemory.Upload(whitening.ToArray(), _loss.Type, Device).view(whitening.Width, -1).DetachFromDisposeScope();
+        return gradient.copy_(gradient.view(whitening.Outputs, -1).mm(_s.t()).mm(_s).view(-1));
+    }
 
     private Matrix<double> FlowOf(Lapse lapse) => MatrixOf(lapse.Kernel.Method.Flow.Matrix(lapse.Span, _count));
 

@@ -49,6 +49,24 @@ public sealed class Rows_on_a_device : OnTheStandIn
         }
     }
 
+    /// <summary>The constants follow the last digits of the sums, so only the results can be compared.</summary>
+    [Theory]
+    [InlineData("float64", false, 1e-6)]
+    [InlineData("float64", true, 1e-6)]
+    [InlineData("float32", true, 1e-3)]
+    public void Reach_the_optimum_with_adaptive_constants(string type, bool whitens, double distance)
+    {
+        string yaml = $"{Linear}method: {{ name: dadao, constants: adaptive }}\nclients: {{ weights: [0.1, 0.2, 0.3, 0.4] }}";
+        using GossipSetup setup = SetupOf(yaml);
+        using LiveRehearsal run = Rehearse(yaml, "problem.device=round-robin", $"problem.dtype={type}", $"problem.whiten={whitens}");
+
+        run.Advance(250, TestContext.Current.CancellationToken);
+
+        run.Nodes.ShouldAllBe(node => node.Rows.Store is TensorRows);
+        foreach (LiveNode node in run.Nodes)
+            Difference(node.Estimate(), setup.Problem.Optimum.Point[..setup.Dimension]).ShouldBeLessThan(distance);
+    }
+
     [Theory]
     [InlineData("cpu")]
     [InlineData("cuda:1")]

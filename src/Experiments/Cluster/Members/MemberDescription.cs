@@ -57,8 +57,12 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
     /// <summary>A sentence if a run without <c>stop.error</c> has used up its time, and no bound shows its model near the optimum; else null.</summary>
     public string? Advice(Outcome run)
     {
+        if (Experiment.IsAdaptive)
+            return run.Reason == StopReason.Time && FarFromOptimum.ByEstimate(run.Last) is { } left
+                ? $"the model is far from the optimum, {left}; {Remedy()}"
+                : null;
         double bound = run.Last[StopRule.ErrorBound];
-        if (run.Reason != StopReason.Time || Experiment is not { Stop.Error: null, Nodes.Attack: null } || !(bound > FarFromOptimum.Far))
+        if (run.Reason != StopReason.Time || Experiment is not { Stop.Error: null, Nodes.Attack: null } || !(bound > StaleUpdates.LargeError))
             return null;
         string most = bound < 1 ? $", with an error of up to {NumberFormat.Number(bound)}" : "";
         return $"the model may be far from the optimum{most}: {StaleUpdates.Remedy(Experiment, run, Remedy())}";

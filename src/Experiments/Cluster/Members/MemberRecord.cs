@@ -80,6 +80,7 @@ internal sealed class MemberRecord : IDisposable
         return $"time {counts} loss accuracy r2 test_loss test_accuracy gradient_norm {StopRule.ErrorBound} bytes"
             .Split(' ')
             .Concat(asked.Where(experiment.Records).Select(name => name.Replace('-', '_')))
+            .Concat(experiment.IsAdaptive ? [Columns.ExcessLoss] : [])
             .Append(Columns.ElapsedSeconds)
             .Concat(AbsentWork.ColumnsOf(experiment));
     }

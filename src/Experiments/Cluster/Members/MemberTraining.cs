@@ -358,6 +358,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             ("bytes", _counts.Bytes),
             .. _counts.InAbsences.Cells,
             ("epsilon", _state.Pulse.Epsilon),
+            (Columns.ExcessLoss, Experiment.IsAdaptive ? _state.Pulse.ExcessLoss : double.NaN),
         ]);
 
     private async Task<MemberResult> Result(StopReason reason, MemberReading reading, Quorum quorum)

@@ -47,6 +47,9 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 
     public bool HasStalled => Maxima["stalled"] > 0;
 
+    /// <summary>The estimate of the nodes' stage, where the constants are adaptive.</summary>
+    public double ExcessLoss => Maxima["excess"] >= 0 ? Maxima["excess"] : double.NaN;
+
     /// <summary>Takes the pulse with the other members.</summary>
     public static async Task<Pulse> Take(
         SumRound round,
@@ -78,6 +81,8 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
         own.Add("stopping", report.IsStopping ? 1 : 0);
         own.Add("starting", report.IsStarting ? 1 : 0);
         own.Add("stalled", hasStalled ? 1 : 0);
+        if (model.Experiment.IsAdaptive)
+            own.Add("excess", report.Nodes.Select(node => node.ExcessLoss ?? 1).DefaultIfEmpty(-1).Max());
         Tally total = await round.Sum(new() { Sums = counts.ToArray(), Maxima = own.ToArray() });
         return new(RunCounts.Of(total.Sums), own.With(total.Maxima));
     }

@@ -152,6 +152,7 @@ public sealed class NodeSetup
     internal static NodeSetup OnGraph(Experiment experiment, OwnOf ownOf, SetupOptions options)
     {
         GraphParts parts = GraphParts.Of(experiment, options, all => ownOf(all, null));
+        experiment = parts.Experiment;
         if (experiment.Method is RoundOptions) return InRounds(experiment, parts);
         (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
         LinearMethod method = parts.Method();
@@ -189,7 +190,8 @@ public sealed class NodeSetup
             Method = (chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature, chi1, () => chi2),
             PoolingOf = parts.PoolingOf,
             PooledMethod = (pooling, chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature.For(pooling), chi1, () => chi2),
-            SafeMethod = experiment.Method is Dadao { IsTuned: true } tuned && experiment with { Method = tuned with { Constants = DadaoConstantSet.Certified } } is var safe
+            SafeMethod = experiment.Method is Dadao { Constants: DadaoConstantSet.Tuned } tuned
+                && experiment with { Method = tuned with { Constants = DadaoConstantSet.Certified } } is var safe
                 ? (pooling, chi1, chi2) => GossipSetup.Method(safe, problem.Curvature.For(pooling), chi1, () => chi2)
                 : null,
             Dimension = problem.Dimension,

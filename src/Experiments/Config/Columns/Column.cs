@@ -27,6 +27,7 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
         new("relative_squared_distance", "error", MeasureKind.Distance) { Key = "error", Also = "relative-squared-distance" },
         new("mean_squared_distance", "distance", MeasureKind.Distance),
         new("suboptimality", "suboptimality", MeasureKind.Distance, true),
+        new(Columns.ExcessLoss, "relative excess loss", MeasureKind.Distance, true),
         new("consensus_distance", "consensus distance", MeasureKind.Distance, true) { Key = "consensus" },
         new("bound", "proven bound"),
         new("test_loss", "test loss", IsGoal: true),

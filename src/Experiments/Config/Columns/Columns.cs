@@ -10,6 +10,9 @@ public sealed class Columns
     /// <summary>The column in which the members of a cluster note the seconds of their training.</summary>
     internal const string ElapsedSeconds = "elapsed_seconds";
 
+    /// <summary>The column in which adaptive constants estimate how much of the first excess loss is left.</summary>
+    internal const string ExcessLoss = "excess_loss";
+
     /// <summary>The columns of the work that a cluster has done while some node was away.</summary>
     internal const string GradientsInAbsences = "gradients_in_absences", ExchangesInAbsences = "exchanges_in_absences";
 

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Families.Federated;
 using Gossip.Experiments.Processes;
@@ -119,6 +120,7 @@ public sealed class FederatedSetup : Setup
         IReadOnlyList<double>? importance = Clients.Importance(experiment, problem);
         Func<long, double[]?>? detour = Clients.Reweigh(experiment, ref importance);
         if (importance is not null) problem = problem.Weighted(importance);
+        problem = Whitenings.For(experiment, problem, problem.Nodes, options, () => Read(experiment, graph, options));
         ClientDurations times = Clients.Times(experiment, problem.Nodes);
         FederatedMethod method = FederatedMethods.Of(experiment, problem.Nodes, times, graph) with { Detour = detour, Term = problem.Term };
         method = method with { Server = method.Server.ForProblem(problem, experiment.Seed) };
@@ -141,6 +143,7 @@ public sealed class FederatedSetup : Setup
             experiment = SideWork.Limited(experiment, problem, Enumerable.Range(0, times.Clients).Average(c => federation.Method.Local.StepsOf(c) / times.Mean(c)));
         PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes, options);
         if (account is not null) federation = new Protection(experiment, account, options).WithServer(federation);
+        federation = federation with { Objectives = Whitenings.ObjectivesOf(federation.Objectives, problem.Curvature) };
         problem = Liars.Without(experiment, problem);
         if (own is null) options.Begin("computing the optimum");
         FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? []) { Account = account, EarlierRate = earlierRate };
@@ -311,6 +314,7 @@ public sealed class FederatedSetup : Setup
 
     private IEnumerable<string> WarningsOf()
     {
+        foreach (string note in Whitenings.Notes(Experiment, Problem)) yield return note;
         foreach (string note in KnowsOptimum ? Problems.OptimumNotes(Problem) : []) yield return note;
         if (_isWhole && Experiment.Stop.Error is not null && !KnowsOptimum)
             yield return "the optimum is not computed (record.optimum): stop.error has no effect";

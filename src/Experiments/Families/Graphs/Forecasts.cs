@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Methods;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
@@ -38,16 +39,6 @@ public static class Forecasts
     internal static void Require(Experiment experiment, Problem problem, TimeVaryingGraph schedule)
     {
         if (WhyNot(experiment, problem, schedule) is { } no) throw InputException.At(no.Place, no.Found, no.Expected);
-    }
-
-    /// <summary>The time in which the error falls to a share of its start: by the forecast, or else by DADAO's rate, which is about √(μ/L)/5 in runs, or up to three times that with long steps. NaN for a method with a bias, which may never get there.</summary>
-    internal static double TimeToError(GossipSetup setup, double error)
-    {
-        // the rate says nothing of the stages of a falling μ, which take the first steps much faster
-        if (setup.Options.Is(Traits.Biased) || setup.Options is Dadao { FallingMu: true }) return double.NaN;
-        double ofDadao = setup is { Options: Dadao, Problem: { Mu: > 0, OfRows: not null } problem } ? Math.Sqrt(problem.Mu / problem.L) / 5 : double.NaN;
-        if (setup.Options is Dadao { HasLongSteps: true } dadao) ofDadao *= dadao.IsTuned ? 3 : 2.5;
-        return Math.Log(1 / error) / (setup.Forecast is { Converges: true } forecast ? forecast.Rates.Rate : ofDadao);
     }
 
     /// <summary>
@@ -117,6 +108,8 @@ public static class Forecasts
 
     private static (string Place, string Found, string Expected)? WhyNot(Experiment experiment, Problem problem, TimeVaryingGraph schedule)
     {
+        if (experiment.IsAdaptive)
+            return (experiment.Source.Root.Place("method"), "adaptive constants", "problem.mu and problem.l, which predictions need");
         if (!problem.IsSmooth) return (experiment.Place("problem", "loss"), $"'{experiment.Problem.Loss}', whose Hessian is unknown", "least-squares, logistic, softmax or quadratic: predictions require Hessians");
         if (Constraints.Terms.KeyOf(experiment) is { } key) return (experiment.Source.PlaceOf(key), "a proximal step", $"no {key.Split('.')[1]}: predictions cover only smooth problems");
         if (experiment.Problem.IsDispatch) return (experiment.Place("problem", "loss"), "'dispatch'", "another loss: predictions do not cover the limits of generators");
@@ -177,6 +170,8 @@ public static class Forecasts
     private static IEnumerable<string> Notes(GossipSetup setup, Prediction rates, BatchBound? batches)
     {
         string subject = setup.Experiment.Links.PredictsSeconds ? "the predicted rate" : "the prediction";
+        if (AdaptiveRules.AreNamed(setup.Experiment))
+            yield return $"{subject} is for tuned constants without whitening; adaptive constants usually need less time";
         if (setup.Machines.IsUneven) yield return $"{subject} assumes nodes of speed 1 without downtime";
         if (setup.Machines.TimesGradients) yield return $"{subject} assumes gradients that take no time";
         if (batches?.IsBelow(setup.Options) == true)

@@ -29,7 +29,7 @@ internal sealed class GossipMeter : ClusterMeter
         (_setup, _census) = (setup, new(setup.Nodes));
         _all = _last = new(setup, setup.Problem, setup.Theory);
         using StateVectors start = setup.StartState();
-        Start = _all.Measure(start.Nodes, start.Estimate, 0, default, ("gradients", 0), ("exchanges", 0), ("bytes", 0));
+        Start = _all.Measure(start.Nodes, start.Estimate, 0, default, ("gradients", 0), ("exchanges", 0), ("bytes", 0), (Columns.ExcessLoss, 1));
         _nodeErrors = _all.NodeDistances(start.Nodes, start.Estimate);
         _recorders[NodeList.Text([.. Enumerable.Range(0, setup.Nodes)])] = _all;
     }
@@ -64,6 +64,7 @@ internal sealed class GossipMeter : ClusterMeter
         Recorder recorder = _last = Of(members);
         ModelOf estimate = (k, x) => nodes[k].Rows.CopyTo(x);
         Row point = recorder.Measure(nodes.Length, estimate, counters.Time, default, ("gradients", counters.Gradients), ("exchanges", counters.Communications), ("bytes", counters.BytesSent));
+        if (nodes.Max(node => node.ExcessLoss) is { } excess) point = point.With(Columns.ExcessLoss, excess);
         if (members.Count < _setup.Nodes || _hasOtherRates) point = point.With("bound", double.NaN);
         double[] errors = recorder.NodeDistances(nodes.Length, estimate);
         for (int k = 0; k < nodes.Length; k++) _nodeErrors[nodes[k].Node] = errors[k];
@@ -86,6 +87,7 @@ internal sealed class GossipMeter : ClusterMeter
         if (honest.Length == 0) return null;
         counters.Take(reports);
         Row point = _last.Measure(honest.Length, (k, x) => state.Estimate(honest[k], x), counters.Time, default, ("gradients", counters.Gradients), ("exchanges", counters.Communications), ("bytes", counters.BytesSent));
+        if (_setup.Experiment.IsAdaptive) point = point.With(Columns.ExcessLoss, _reading.Point[Columns.ExcessLoss]);
         return _reading with { Point = point };
     }
 

@@ -62,7 +62,11 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
         if (Math.Max(size, _recorder.HeldBack) is > 0 and var least) Origin = Math.Max(least, _recorder.NodeDistances(State.Nodes, State.Estimate).Average());
     }
 
-    public override void Advance(double until) => runtime.Advance(until);
+    public override void Advance(double until)
+    {
+        runtime.Advance(until);
+        if (until >= End) (runtime as VirtualRuntime)?.Conclude();
+    }
 
     public override void AdvanceUnseen(double until)
     {
@@ -72,6 +76,7 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.Nodes, State.Estimate, Time, stop,
         ("gradients", runtime.Gradients), ("exchanges", runtime.Exchanges), ("simulated_time", _wall.At(Time)), ("bytes", (double)runtime.VectorsSent * _bytesEach),
+        (Columns.ExcessLoss, (runtime as VirtualRuntime)?.Stage?.Excess ?? 1),
         ("simulated_seconds", _wall.At(Time) * setup.Experiment.Links.GradientSeconds));
 
     public override void Save(BinaryWriter to) => runtime.Save(to);

@@ -35,7 +35,8 @@ public sealed class GossipSetup : Setup
     private readonly ClusterPace? _pace;
     private readonly Lazy<Forecast?> _forecast;
 
-    private GossipSetup(Experiment experiment, GraphParts parts, RunDefinition? definition, RoundRunDefinition? rounds) : base(experiment, Measured + (experiment.Links.PredictsSeconds ? ",simulated_seconds" : ""), parts.Problem.Measures)
+    private GossipSetup(Experiment experiment, GraphParts parts, RunDefinition? definition, RoundRunDefinition? rounds)
+        : base(experiment, ColumnsOf(experiment), parts.Problem.Measures)
     {
         (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
@@ -153,6 +154,9 @@ public sealed class GossipSetup : Setup
         SupportTable.RequireAnywhere(experiment);
         if (experiment.Profile.IsOfPeers) throw experiment.Refusal("method.name", "a method with plain steps, such as ad-psgd: peers have no matrices to analyse");
         options ??= new();
+        // Only fixed constants can be predicted.
+        if (options.OnlyPredicts && experiment.Method is Dadao { IsAdaptive: true } adaptive)
+            experiment = experiment with { Method = adaptive with { Constants = DadaoConstantSet.Tuned } };
         GraphParts parts = GraphParts.Of(experiment, options);
         try
         {
@@ -215,9 +219,6 @@ public sealed class GossipSetup : Setup
 
     /// <inheritdoc/>
     internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x) => WriteReported(folder, Reported(x));
-
-    /// <inheritdoc/>
-    internal override double TimeToError(double error) => Forecasts.TimeToError(this, error);
 
     /// <summary>The problem of the pooled rows of some nodes, with the terms that they know.</summary>
     internal Problem PartOf(IReadOnlyList<int> nodes)
@@ -285,6 +286,10 @@ public sealed class GossipSetup : Setup
         };
     }
 
+    private static string ColumnsOf(Experiment experiment) => Measured
+        + (experiment.Links.PredictsSeconds ? ",simulated_seconds" : "")
+        + (experiment.IsAdaptive ? $",{Columns.ExcessLoss}" : "");
+
     private OrderedTiming TimingOf(ClusterPace pace) =>
         new(Schedule.Graphs[0], Machines.Latency.Select(latency => latency * Experiment.Links.GradientSeconds), pace, Experiment.Seed);
 
@@ -301,6 +306,9 @@ public sealed class GossipSetup : Setup
     {
         (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
         LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = experiment.Compression } : options.Build(facts);
+        bool isSingle = experiment.Problem.IsSingle || experiment.Cluster.Float32 || experiment.Messages is not null;
+        if (method.Adaptation is { } adaptation)
+            method = method with { Adaptation = adaptation with { Whitening = curvature.Whitening, IsSingle = isSingle } };
         facts.RecordStep(options is Methods.Linear.GossipSgd sgd ? sgd.Damping : 1);
         // A cold start leaves DADAO's other rows at 0, and these would pull x back there.
         if (method.Rest is not null && (experiment.Start.IsModel || StartingPoints.AreAtMean(experiment))) method = method with { ColdStart = method.WarmStart };

@@ -1,6 +1,8 @@
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Engines.Machines;
@@ -17,6 +19,8 @@ namespace Gossip.Experiments.Families.Graphs;
 /// </summary>
 internal sealed class GraphParts
 {
+    private readonly string[] _ofWhitening;
+
     private GraphParts(Experiment experiment, SetupOptions options, GraphFile[] graphs, Problem problem, IReadOnlyList<int>? own)
     {
         (Experiment, Graphs) = (experiment, graphs);
@@ -30,6 +34,10 @@ internal sealed class GraphParts
         problem = BaselineProblems.Of(experiment, problem, Points);
         IProximal?[] terms = Terms.Of(experiment, graph, Own, problem.Features, problem.Dimension);
         problem = problem.With(Intersection.Of(terms));
+        // A site's guards go by the file, so constants that turn adaptive only here bring no whitening.
+        problem = Whitenings.For(experiment, problem, graph.Nodes, options, Whole);
+        _ofWhitening = [.. Whitenings.Notes(experiment, problem)];
+        Experiment = experiment = AdaptiveRules.WhereNeeded(experiment, problem.Curvature);
         Problem = own is null ? Liars.Without(experiment, problem) : problem;
         Account = PrivacyAccount.Of(experiment, graph.Nodes, options);
         IEnumerable<IObjective> smooth = Account is null
@@ -144,6 +152,7 @@ internal sealed class GraphParts
             .. Theories.OfMethod(Experiment, Schedule.Graphs[0].Graph),
             .. ofMethod,
             .. Problem.Notes,
+            .. _ofWhitening,
             .. Optimal?.Notes ?? [],
             .. Graphs.Distinct().SelectMany(graph => EdgeTimes.Notes(Experiment, graph, Problem.Dimension)).Distinct(),
             .. Graphs

@@ -62,7 +62,7 @@ internal static class Theories
             yield return "messages are rounded: the error may level off above zero, or grow if they are too coarse, and no convergence proof applies";
         if (LongMessages(setup.Experiment, setup.Dimension) is { } longer) yield return longer;
         if (setup.Options is not Dadao dadao) yield break;
-        string constants = dadao.IsCertified ? "certified constants" : "tuned constants";
+        string constants = dadao.IsCertified ? "certified constants" : dadao.IsAdaptive ? "adaptive constants" : "tuned constants";
         if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";
         if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null, LocalSteps: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
             yield return $"the rates in the graph's file are {NumberFormat.Number(times)} times as high as needed: use 'edge-rates: uniform' for the smallest, or set graph.weight if the numbers are not rates";
@@ -83,8 +83,12 @@ internal static class Theories
     /// <summary>What a user should know of a method with clocks, in a simulation and in each process of a cluster.</summary>
     public static IEnumerable<string> OfMethod(Experiment experiment, Graph graph)
     {
-        if (experiment is { Method: Dadao, Problem.AssumesMu: true }) yield return "with a free intercept, this loss is not strongly convex: the rate is predicted, not proven";
-        else if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: certified has a proof";
+        if (experiment.IsAdaptive && !Support.AdaptiveRules.AreNamed(experiment))
+            yield return "the objective has no known mu or L, so the run measures them, as method.constants: adaptive does, without a proof";
+        if (experiment is { Method: Dadao { IsAdaptive: false }, Problem.AssumesMu: true })
+            yield return "with a free intercept, this loss is not strongly convex: the rate is predicted, not proven";
+        else if (experiment.Method is Dadao { Constants: DadaoConstantSet.Tuned })
+            yield return "tuned constants: the rate is predicted, not proven; method.constants: certified has a proof";
         if (experiment.Source.NoteOnMethod is { } renamed) yield return renamed;
         // a file with none of its own keys may have been written for an earlier release
         if (experiment.Method is DecentralizedSgd { Rate: not 0, Momentum: 0, LocalSteps: 1 }

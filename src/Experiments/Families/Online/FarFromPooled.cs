@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Experiments.Families.Online;
 
@@ -21,10 +22,20 @@ internal static class FarFromPooled
         int classes = loss.Labels == Labels.Vectors ? table.Table.Outputs : table.Features.Classes.Count;
         Problem pooled = new([loss.Of(table.Table, 0, classes)], double.NaN, double.NaN) { OfRows = loss };
         double excess = FarFromOptimum.Excess(pooled, model, double.PositiveInfinity, stop);
-        return FarFromOptimum.IsBeyondChance(pooled, pooled.Value(Padding.Copy(model)) - excess, excess)
+        return IsBeyondChance(pooled, pooled.Value(Padding.Copy(model)) - excess, excess)
             ? $"the model is far from the fit of all rows, whose loss is lower by at least {NumberFormat.Number(excess)}; "
                 + (setup.Tables is null ? "more problem.stream.passes may help" : "learners give every file the same weight")
                 + ", and 'gossip new' without --method writes that fit"
             : null;
+    }
+
+    /// <summary>Whether an excess loss is larger than the one that sampling the rows causes, which is d/2 in log-likelihood.</summary>
+    private static bool IsBeyondChance(Problem problem, double? loss, double excess)
+    {
+        if (GlmFamily.Of(problem.OfRows) is not { } family)
+            return false;
+        double rows = problem.Objectives.Select(Minibatch.WholeOf).OfType<IFiniteSum>().Sum(f => (double)f.Rows);
+        double scale = family.HasDispersion ? 2 * loss ?? double.NaN : 1;
+        return rows * excess / scale > problem.Dimension / 2.0 && excess > 1e-3 * Math.Abs(loss ?? 0);
     }
 }

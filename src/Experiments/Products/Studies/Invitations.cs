@@ -121,7 +121,7 @@ internal static class Invitations
             throw experiment.Refusal("problem.scale", "a number: with privacy, no extreme of the rows leaves a site");
         // A method that needs strong convexity refuses such a loss, whatever the rows are.
         if (SiteRules.IsNeverStronglyConvex(experiment) && experiment.Method is Methods.Linear.Dadao)
-            _ = GossipSetup.Method(experiment, new(0, 1), 1, () => 0.5);
+            _ = GossipSetup.Method(AdaptiveRules.WhereNeeded(experiment, new(0, 1)), new(0, 1), 1, () => 0.5);
     }
 
     private static string CertificateText(string path) => ClusterCertificate.ReadAuthorities(path).ExportCertificatePems() + "\n";

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Families.Online;
@@ -115,7 +116,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             return new(training, TermsOf(training), read.Tables[0].NumberOf(read.Tables[0].Rows - 1) + 1, options)
             {
                 Name = experiment.Name,
-                HasHessian = FitParts.SendsProducts(experiment),
+                HasHessian = FitParts.SendsProducts(experiment) || Whitenings.IsAsked(experiment),
             };
         }
 
@@ -188,6 +189,8 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             yield return $"  {line}";
         if (Rows is not null && (experiment.Problem is { Formula: not null, Standardise: true } || FitParts.StandardisesTerms(experiment)))
             yield return "  the mean and the sum of squared deviations of each feature of the formula";
+        if (Whitenings.IsAsked(experiment))
+            yield return "  the mean of the product of every two features";
         if (IsExample)
             yield return "  (the held-out rows depend on the node that this site gets; these numbers are those of the first node)";
         if (experiment.Privacy is not null)

@@ -3,7 +3,6 @@ using Gossip.Methods.Linear;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
-using Gossip.Objectives.Losses;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tools.Doctor;
@@ -40,8 +39,7 @@ internal sealed class LiveRehearsal : IMessageSender, IDisposable
             if (node.TakeTick(now: 0))
             {
                 node.Rows.AimAt(node.Time);
-                node.Rows.Differentiate(node.Gradients, Pooling.None);
-                node.ApplyGradient(node.Era);
+                TakeGradient(node);
             }
             Deliver();
         }
@@ -59,12 +57,31 @@ internal sealed class LiveRehearsal : IMessageSender, IDisposable
             node.Dispose();
     }
 
+    private static void TakeGradient(LiveNode node)
+    {
+        node.NextGradient().Invoke();
+        node.ApplyGradient(node.Era);
+    }
+
+    /// <summary>Delivers all messages, and takes the gradients that the start of an era asks for.</summary>
     private void Deliver()
     {
-        while (_messages.TryDequeue(out Arrival? arrival))
+        while (true)
         {
-            Nodes[arrival.Header.To].Receive(arrival, now: 0);
-            arrival.Return();
+            if (_messages.TryDequeue(out Arrival? arrival))
+            {
+                Nodes[arrival.Header.To].Receive(arrival, now: 0);
+                arrival.Return();
+            }
+            else if (Nodes.FirstOrDefault(node => !node.AskedPoint.IsEmpty) is { } asked)
+            {
+                asked.Rows.Store.Write(WorkVector.Point, asked.AskedPoint);
+                TakeGradient(asked);
+            }
+            else
+            {
+                return;
+            }
         }
     }
 }

@@ -21,6 +21,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// <summary>What a network with a server begins with.</summary>
     public const string Server = FirstMethod.Server;
 
+    /// <summary>The limit of a run that ends by itself, where nobody has chosen a time.</summary>
+    private const double UsualLimit = 20_000;
+
     private static readonly JsonSerializerOptions s_plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>The name of a method of any family; null for the one that suits the data and the network.</summary>
@@ -30,6 +33,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// Keys that the file gets, as for <c>--set</c>: <c>problem.loss=softmax</c>. They also decide how the data are read.
     /// </summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
+
+    /// <summary>Whether nobody has chosen <see cref="Time"/>.</summary>
+    internal bool HasUsualTime { get; init; }
 
     private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
 
@@ -60,17 +66,34 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         );
         MethodOptions? asked = FirstMethod.Find(Method);
         string loss = asked is PeerMethod ? "torch" : problem.Loss;
-        List<(string, string)> lines = Lines(
-            path,
-            problem,
-            loss,
-            FirstMethod.For(draft, DataInspection.Read(draft, reading), Network, Time, asked),
-            asked
-        );
-        string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
-        string text = $"# Run it with: gossip run {path}\n{keys}";
+        PreparedTables tables = DataInspection.Read(draft, reading);
+        FirstMethod method = FirstMethod.For(draft, tables, Network, Time, asked);
+        string text = TextOf(method.Measuring(tables, HasUsualTime ? UsualLimit : Time));
+        // Adaptive constants do not go with all keys, such as privacy or a penalty.
+        if (!Parses(text, path))
+            text = TextOf(method);
         if (asked is not null || Changes.Count > 0) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
         return (text, [.. problem.Decisions(loss)]);
+
+        string TextOf(FirstMethod chosen)
+        {
+            List<(string, string)> lines = Lines(path, problem, loss, chosen, asked);
+            string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
+            return $"# Run it with: gossip run {path}\n{keys}";
+        }
+    }
+
+    private static bool Parses(string text, string path)
+    {
+        try
+        {
+            _ = Experiment.Parse(text, path);
+            return true;
+        }
+        catch (InputException)
+        {
+            return false;
+        }
     }
 
     /// <summary>

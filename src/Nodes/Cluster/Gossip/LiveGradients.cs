@@ -4,7 +4,6 @@ using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Engines.Machines;
-using Gossip.Objectives.Losses;
 
 namespace Gossip.Nodes.Live;
 
@@ -151,8 +150,7 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
         _spans.Delays = _pacer.Delays;
         (_begun, _age) = (new(node.Era, node.Time, now, IsIdle: node.Memory?.RoundsLeft == 0), _spans.Last);
         Due = _pacer.AwaitsGradients || _spans.IsCheap ? EndOfSpan() : double.PositiveInfinity;
-        (long draw, Pooling pooling) = (node.Gradients, node.Epoch.Pooling);
-        compute(new(WorkKind.Gradient, node.Id, () => node.Rows.Differentiate(draw, pooling)) { Speed = around.Speed });
+        compute(new(WorkKind.Gradient, node.Id, node.NextGradient()) { Speed = around.Speed });
     }
 
     /// <summary>A gradient under way: the era and the logical time of its point, and the seconds of the wall clock then.</summary>

@@ -307,7 +307,7 @@ public sealed class LiveHost : ProcessHost
         LinearMethod method = definition.Method(1, 1);
         long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
         if (numbers >= Array.MaxLength - 1 - TreeMean.Head) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
-        int ofMeans = Math.Max((int)numbers + 1, CensusEntry.Length * definition.Graph.Nodes) + TreeMean.Head;
+        int ofMeans = Math.Max((int)numbers + 1, CensusEntry.LengthFor(method) * definition.Graph.Nodes) + TreeMean.Head;
         return Math.Max(ofMeans, method.Compression?.Words(definition.Dimension) ?? 0);
     }
 }

@@ -98,6 +98,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
             {
                 Head = _saved,
                 Weight = node.Weight,
+                Stage = node.Stage,
                 Share = _savedShare is null ? null : node.SaveShare(_savedShare),
             };
         }
@@ -119,6 +120,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
             Busy = _gradients.Busy.At(_now),
             IsStarting = !node.HasStarted,
             TimeWithAll = node.TimeWithAll,
+            ExcessLoss = node.HasStarted ? node.Stage?.Excess : null,
             GradientsInAbsences = node.InAbsences.Gradients,
             ExchangesInAbsences = node.InAbsences.Exchanges,
         };
@@ -192,7 +194,10 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     private void TakeSnapshot()
     {
         // Like a simulation, it measures the rows of the last event, which lie in the node's set.
-        NodeSnapshot own = new(node.Gradients, node.Exchanges, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray());
+        NodeSnapshot own = new(node.Gradients, node.Exchanges, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray())
+        {
+            ExcessLoss = node.Stage?.Excess,
+        };
         around.Snapshots!.Add(node.Time, node.Epoch.Id, node.Id, own);
         _nextSnapshot = around.Snapshots.After(node.Time);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Core;
+using Gossip.Methods.Linear;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Node;
@@ -47,7 +48,7 @@ internal enum ShareSource
 /// <param name="Weight">The weight of its <see cref="Lineage"/>.</param>
 internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
 {
-    /// <summary>The numbers of an entry.</summary>
+    /// <summary>The numbers of an entry, without its <see cref="Stage"/>.</summary>
     public const int Length = 9;
 
     public ShareSource Share { get; init; }
@@ -67,6 +68,9 @@ internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
     /// <inheritdoc cref="LiveNode.TimeWithAll"/>
     public double TimeWithAll { get; init; }
 
+    /// <summary>The <see cref="LiveStages.Entry"/>, where the constants are measured; else empty.</summary>
+    public double[] Stage { get; init; } = [];
+
     public static CensusEntry Of(double[] numbers) =>
         new(HasLearned: numbers[0] > 0.5, Name: (int)Math.Round(numbers[1]), Weight: numbers[2])
         {
@@ -76,16 +80,20 @@ internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
             Radius = numbers[6],
             HasDrifted = numbers[7] > 0.5,
             TimeWithAll = numbers[8],
+            Stage = numbers[Length..],
         };
+
+    /// <summary>The numbers of an entry for a method.</summary>
+    public static int LengthFor(LinearMethod method) => Length + (method.Adaptation is null ? 0 : LiveStages.Numbers);
 
     /// <summary>The entry at its node's place in a vector for all nodes. A sum of these vectors has all entries.</summary>
     public double[] Placed(int node, int nodes)
     {
-        double[] own = [HasLearned ? 1 : 0, Name, Weight, (int)Share, SavedAt, Peak, Radius, HasDrifted ? 1 : 0, TimeWithAll];
-        double[] all = new double[Length * nodes];
+        double[] own = [HasLearned ? 1 : 0, Name, Weight, (int)Share, SavedAt, Peak, Radius, HasDrifted ? 1 : 0, TimeWithAll, .. Stage];
+        double[] all = new double[own.Length * nodes];
         // A vector that is not finite would count as none, and a float32 must be able to hold the sum.
-        for (int k = 0; k < Length; k++)
-            all[Length * node + k] = Math.Abs(own[k]) < 1e30 ? own[k] : 0;
+        for (int k = 0; k < own.Length; k++)
+            all[own.Length * node + k] = Math.Abs(own[k]) < 1e30 ? own[k] : 0;
         return all;
     }
 }
@@ -105,10 +113,11 @@ internal sealed class Census
     public Census(MembershipView epoch, TreeMean mean)
     {
         int nodes = epoch.Incarnations.Length;
-        double[] totals = new double[CensusEntry.Length * nodes];
+        int length = CensusEntry.LengthFor(epoch.Kernel.Method);
+        double[] totals = new double[length * nodes];
         for (int k = 0; k < Math.Min(totals.Length, mean.Mean.Length); k++)
             totals[k] = mean.Mean[k] * mean.Vectors;
-        _entries = [.. totals.Chunk(CensusEntry.Length).Select(CensusEntry.Of)];
+        _entries = [.. totals.Chunk(length).Select(CensusEntry.Of)];
 
         IEnumerable<int> trained = epoch.Members.Where(node => _entries[node].HasLearned);
         int[] best = [.. trained.GroupBy(node => _entries[node].Name).MaxBy(RankOf)?.AsEnumerable() ?? []];

@@ -100,6 +100,9 @@ internal sealed class DriftWatch(LiveRows rows)
         return drifted;
     }
 
+    /// <summary>The stage's constants have turned out unsafe during an absence, in which they cannot change.</summary>
+    public void Trip() => HasDrifted = true;
+
     /// <summary>To be called after each gradient.</summary>
     public void Follow()
     {

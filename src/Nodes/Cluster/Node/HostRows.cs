@@ -30,6 +30,7 @@ internal sealed unsafe class HostRows : IRowStore
     /// <summary>The work vectors, each made at its first use.</summary>
     private readonly AlignedBuffer?[] _work = new AlignedBuffer?[4];
     private AlignedBuffer _entries = new(0);
+    private SecantMeter? _secants;
 
     /// <summary>The step that the rows have yet to take, and the entries of its flow.</summary>
     private (LinearKernel Kernel, double Time, double Weight)? _step;
@@ -130,6 +131,18 @@ internal sealed unsafe class HostRows : IRowStore
     {
         _objective.Gradient(Vector(WorkVector.Point), draw, Vector(WorkVector.Gradient));
         pooling.Correct(Vector(WorkVector.Point), Vector(WorkVector.Gradient));
+    }
+
+    public Secant Differentiate(long draw, Pooling pooling, Whitening? whitening, bool mayOverflow)
+    {
+        Span<double> x = Vector(WorkVector.Point);
+        Span<double> gradient = Vector(WorkVector.Gradient);
+        if (mayOverflow)
+            Adaptation.TryGradient(_objective, x, draw, gradient);
+        else
+            _objective.Gradient(x, draw, gradient);
+        pooling.Correct(x, gradient);
+        return (_secants ??= new(_dimension, whitening)).Take(x, gradient);
     }
 
     public void Step(Lapse lapse, double time, double weight, IProximal? term)

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using Gossip.Core;
+using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Nodes.Live;
 
@@ -58,6 +60,7 @@ internal sealed class LiveNode(
     private const double Asleep = 1;
 
     private readonly Dictionary<int, Link> _links = [];
+    private readonly LiveStages? _stages = alone.Kernel.Method.Adaptation is null ? null : new();
     private EraMeans? _means;
     private Census? _census;
     private IEraStart? _start;
@@ -108,6 +111,9 @@ internal sealed class LiveNode(
 
     /// <inheritdoc cref="Lineage.Weight"/>
     public double Weight => _lineage.Weight;
+
+    /// <summary>The present stage, where the constants are measured. Other threads may read it.</summary>
+    public AdaptiveStage? Stage => _stages?.Stage;
 
     /// <summary>The next tick of its gradient clock or of one of its edges.</summary>
     public Event NextTick { get; private set; }
@@ -169,13 +175,19 @@ internal sealed class LiveNode(
     public int? Awaited => IsStarting ? _means!.Awaited ?? Unrated.FirstOrDefault()?.Peer : Exchange.Link?.Peer;
 
     /// <summary>The point at which the start of the era asks for a gradient; empty where it asks for none.</summary>
-    public ReadOnlySpan<double> AskedPoint => _start is Restart restart ? restart.AskedPoint : [];
+    public ReadOnlySpan<double> AskedPoint => _start is IRestart restart ? restart.AskedPoint : [];
 
     private DriftWatch Drift => field ??= new(Rows);
 
     private IEnumerable<Link> Unrated => _links.Values.Where(link => link.Rate is null);
 
     private bool HasDualRows => Rows.Method.Rest is not null;
+
+    /// <summary>Whether its rows keep the pull of nodes that are away.</summary>
+    private bool KeepsPull => !Epoch.Away.IsEmpty && _lineage.Objective is not null;
+
+    /// <summary>The epoch's method, with the constants of the stage.</summary>
+    private LinearKernel Kernel => Stage is { } stage ? Epoch.Kernel.For(stage) : Epoch.Kernel;
 
     private IProximal? PooledTerm => Term is null ? null : Epoch.Pooling.Scaled(Term);
 
@@ -201,6 +213,8 @@ internal sealed class LiveNode(
         _lineage = new(Lineage.OfCheckpoints, saved.Weight);
         if (HasDualRows)
             _checkpoint = (LongVectors.Copy(saved.X.AsSpan(0, Dimension)), saved.Share);
+        _stages?.Join(saved.Stage, isOwn: false);
+        Rows.Rebase(Kernel, Time);
         Rows.Reset(saved.X);
     }
 
@@ -239,6 +253,18 @@ internal sealed class LiveNode(
         return false;
     }
 
+    /// <summary>What computes the gradient at the point of its rows, on another thread.</summary>
+    public Action NextGradient()
+    {
+        long draw = Gradients;
+        Pooling pooling = Epoch.Pooling;
+        if (_stages is null)
+            return () => Rows.Differentiate(draw, pooling);
+        bool mayOverflow = _start is not IRestart { MayOverflow: false };
+        double[]? asked = AskedPoint.IsEmpty ? null : Padding.Copy(AskedPoint);
+        return () => Rows.Measure(draw, pooling, mayOverflow, asked);
+    }
+
     /// <summary>Takes the gradient that its rows have computed.</summary>
     /// <param name="era">The era in which its point was taken.</param>
     /// <param name="weight">The factor of the step's length.</param>
@@ -252,8 +278,13 @@ internal sealed class LiveNode(
             return;
         if (HasDualRows && IsStarting)
         {
-            ((Restart)_start!).GiveGradient(Screened(Rows[WorkVector.Gradient]));
+            ((IRestart)_start!).GiveGradient(Screened(Rows[WorkVector.Gradient]));
             FollowStart();
+            return;
+        }
+        if (_stages?.Admits(Rows.Secant) == false)
+        {
+            CutStage();
             return;
         }
         _isAtRest = false;
@@ -265,7 +296,7 @@ internal sealed class LiveNode(
             return;
         Drift.Follow();
         // The census of a new era tells all members.
-        if (Drift.HasDrifted)
+        if (Drift.HasDrifted || (_stages?.IsDue(Time) == true && !KeepsPull))
             BeginEra(Epoch, Era + 1);
     }
 
@@ -362,6 +393,17 @@ internal sealed class LiveNode(
         NextTick = tick with { Time = EraTime + tick.Time };
     }
 
+    /// <summary>A secant was too steep. While a pull is kept, no stage can end, so the members wait instead.</summary>
+    private void CutStage()
+    {
+        if (!IsTicking)
+            return;
+        if (KeepsPull)
+            Drift.Trip();
+        _hasLearned = true;
+        BeginEra(Epoch, Era + 1);
+    }
+
     private void FinishExchange(double now)
     {
         // At rest, messages differ by rounding alone, which says nothing of usual lengths.
@@ -405,9 +447,9 @@ internal sealed class LiveNode(
     private void SkipTo(double time)
     {
         if (_lineage.Objective is null)
-            Rows.Rebase(Epoch.Kernel, time);
+            Rows.Rebase(Kernel, time);
         else
-            Rows.Skip(Epoch.Kernel, time);
+            Rows.Skip(Kernel, time);
         Time = time;
     }
 
@@ -419,7 +461,7 @@ internal sealed class LiveNode(
         bool isAnew = HasDualRows ? _lineage.Objective is not null && epoch.IsSafe != Epoch.IsSafe : _hasLearned;
         (double[] x, double[] share) = (isAnew ? Estimate() : [], isAnew && HasDualRows ? Rows.Share() : []);
         (Epoch, Era) = (epoch, era);
-        Rows.Rebase(epoch.Kernel, Time);
+        Rows.Rebase(Kernel, Time);
         if (x.Length > 0)
         {
             Memory?.Begin(x = Padding.Copy(x));
@@ -453,6 +495,7 @@ internal sealed class LiveNode(
             Radius = hasRows ? Drift.Radius() : 0,
             HasDrifted = hasRows && Drift.HasDrifted,
             TimeWithAll = TimeWithAll,
+            Stage = _stages?.Entry() ?? [],
         };
     }
 
@@ -494,6 +537,7 @@ internal sealed class LiveNode(
         {
             Become(NodeState.Starting);
             _census = new(Epoch, _means[EraMean.Census]);
+            _stages?.Join(LiveStages.StageOf(_census), isOwn: _census.Current.Contains(Id));
             SkipTo(_means.Time);
             _start = BeginStart(_census);
         }
@@ -508,7 +552,7 @@ internal sealed class LiveNode(
             }
             _start = BeginRestart(_census!);
         }
-        if (_start is Restart restart)
+        if (_start is IRestart restart)
             TakeModel(restart.PresentMean);
         if (_start?.Advance() == false || Unrated.Any())
             return;
@@ -540,17 +584,21 @@ internal sealed class LiveNode(
             return SharesModel && !areAlike ? new SharedModel(_means!, Rows, census.Current.Contains(Id)) : null;
         }
         // A model that has drifted is compared with the one before the loss, which needs the gradients of all nodes.
-        if (!census.HasRows || (census.HasDrifted && Epoch.Away.IsEmpty))
+        // The end of a stage keeps the momentum, so a method with stages keeps its rows only for an absence.
+        if (!census.HasRows || ((census.HasDrifted || _stages is not null) && Epoch.Away.IsEmpty))
             return BeginRestart(census);
         return new KeptRows(Id, Lineage.NameOf(Epoch, Era), Epoch, _means!, census, Rows, _lineage, _checkpoint.Share?.Numbers ?? []);
     }
 
     /// <summary>The rows stay as they are until the end, in case another era comes first.</summary>
-    private Restart BeginRestart(Census census)
+    private IRestart BeginRestart(Census census)
     {
-        bool isCurrent = census.Current.Contains(Id);
+        // The first stage needs the sums at the mean of the starting points.
+        bool isCurrent = census.Current.Contains(Id) || (_stages is not null && census.Current.IsEmpty);
         double[] x = isCurrent ? Estimate() : [];
-        Restart restart = new(_means!, Rows, PooledTerm) { GoesByLoss = census.HasDrifted };
+        IRestart restart = _stages is null
+            ? new Restart(_means!, Rows, PooledTerm) { GoesByLoss = census.HasDrifted }
+            : new StageEnd(_means!, Rows, Epoch, census, _stages);
         if (!isCurrent)
             restart.Begin([], Screened(_checkpoint.Estimate), SecondPoint.Checkpoint);
         else if (_beforeLoss.Members.SequenceEqual(Epoch.Members))
@@ -574,11 +622,11 @@ internal sealed class LiveNode(
         if (!HasDualRows)
             return;
         Drift.Begin(hasAllShares ? Epoch.Away : [], census.Radius, census.HasDrifted);
-        if (start is Restart)
+        if (start is IRestart)
             _growth = new();
         else if (census.Current.Count < Epoch.Members.Length + Epoch.Away.Length)
             _growth.Arm(census.Largest(entry => entry.Peak));
-        _isAtRest |= start is Restart && _hasLearned;
+        _isAtRest |= start is IRestart && _hasLearned;
         // A code is exact to a share of what it carries, so it must carry no more than the change of the message.
         foreach (Link link in _links.Values)
             link.Coded?.Reset(1, agreed.Message);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Core.Messages;
 using Gossip.Methods.Kernels;
@@ -18,6 +19,7 @@ namespace Gossip.Nodes.Cluster.Node;
 internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDisposable
 {
     private readonly Lock _differentiating = new();
+    private readonly Whitening? _whitening = kernel.Method.Adaptation?.Whitening;
     private LinearKernel _whole = kernel;
     private int _stage;
     private bool _isDisposed;
@@ -29,6 +31,12 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
 
     /// <summary>The method of the present stage.</summary>
     public LinearMethod Method => Kernel.Method;
+
+    /// <summary>The secant of the last gradient, where the constants are measured.</summary>
+    public Secant Secant { get; private set; }
+
+    /// <summary>The pooled loss at the last point that the start of an era has asked for, where the constants are measured.</summary>
+    public double Value { get; private set; }
 
     /// <summary>d.</summary>
     public int Dimension => _whole.Dimension;
@@ -92,25 +100,17 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
     }
 
     /// <summary>The node's <see cref="RestState.Share"/>, of length d.</summary>
-    public double[] Share()
-    {
-        double[] share = LongVectors.New(Dimension);
-        ReadShare(share);
-        return share;
-    }
+    public double[] Share() => Combination(Method.Rest!.Share);
 
     /// <summary>The same into a buffer of the caller.</summary>
-    public void ReadShare(Span<double> share)
+    public void ReadShare(Span<double> share) => Combine(Method.Rest!.Share, share);
+
+    /// <summary>weightsᵀ·rows, of length d.</summary>
+    public double[] Combination(ImmutableArray<double> weights)
     {
-        using MessageBuffer buffer = MessagePool.Shared.Rent(Dimension, isSingle: false);
-        Span<double> row = buffer.Doubles;
-        share.Clear();
-        foreach ((int r, double weight) in Method.Rest!.Share.Index().Where(each => each.Item != 0))
-        {
-            Store.Read(r, row);
-            for (int c = 0; c < share.Length; c++)
-                share[c] += weight * row[c];
-        }
+        double[] sum = LongVectors.New(Dimension);
+        Combine(weights, sum);
+        return sum;
     }
 
     /// <summary>Changes the share, and leaves the estimate and the message as they are.</summary>
@@ -128,6 +128,13 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
     {
         Store.Write(WorkVector.Spare, imbalance);
         Store.Add(Method.Rest!.Balance, WorkVector.Spare);
+    }
+
+    /// <summary>Gives the rows of a common point a momentum.</summary>
+    public void Push(ReadOnlySpan<double> momentum)
+    {
+        Store.Write(WorkVector.Spare, momentum);
+        Store.Add(Method.Rest!.Push, WorkVector.Spare);
     }
 
     /// <summary>Sets the rows that belong to a point, and to the deviation of the node's gradient there if that is known.</summary>
@@ -186,6 +193,23 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
         }
     }
 
+    /// <summary>The same where the constants are measured. It sets <see cref="Secant"/>.</summary>
+    /// <param name="draw">The number of the gradient.</param>
+    /// <param name="pooling">What the gradient goes through.</param>
+    /// <param name="mayOverflow">Whether an error of the user's code gives NaN.</param>
+    /// <param name="asked">The point, padded, if its <see cref="Value"/> is wanted too; else null.</param>
+    public void Measure(long draw, Pooling pooling, bool mayOverflow, double[]? asked)
+    {
+        lock (_differentiating)
+        {
+            if (_isDisposed)
+                return;
+            Secant = Store.Differentiate(draw, pooling, _whitening, mayOverflow);
+            if (asked is not null)
+                Value = pooling.Correct(asked, Adaptation.ValueOf(objective, asked));
+        }
+    }
+
     /// <summary>Applies that gradient, with a step that is <paramref name="weight"/> times as long, and the proximal step of a term.</summary>
     public void Step(double time, double weight, IProximal? term) => Store.Step(Advance(time), time, weight, term);
 
@@ -216,6 +240,19 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
         _isDisposed = true;
         _differentiating.Exit();
         Store.Dispose();
+    }
+
+    private void Combine(ImmutableArray<double> weights, Span<double> sum)
+    {
+        using MessageBuffer buffer = MessagePool.Shared.Rent(Dimension, isSingle: false);
+        Span<double> row = buffer.Doubles;
+        sum.Clear();
+        foreach ((int r, double weight) in weights.Index().Where(each => each.Item != 0))
+        {
+            Store.Read(r, row);
+            for (int c = 0; c < sum.Length; c++)
+                sum[c] += weight * row[c];
+        }
     }
 
     /// <summary>Ends the stages that are over before a time, and returns the flow from there to that time.</summary>

@@ -2,12 +2,13 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Core.Messages;
+using Gossip.Methods.Linear;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>
 /// What a node's next life starts from: its estimate x, length d, for a new life begins an era, and behind it what its objective
-/// remembers. Version 4 adds the model's weight and the node's share. On disk a <see cref="ChecksummedFile"/> per node.
+/// remembers. Version 4 adds the model's weight, the node's share, and any stage. On disk a <see cref="ChecksummedFile"/> per node.
 /// </summary>
 internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, long Gradients, double[] X)
 {
@@ -24,6 +25,9 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
 
     /// <summary>The node's share; null where it is not saved.</summary>
     public SavedShare? Share { get; init; }
+
+    /// <summary>The stage, where the constants are measured.</summary>
+    public AdaptiveStage? Stage { get; init; }
 
     /// <summary>The newest whole checkpoint of a node in a folder, of so many numbers; null where there is none. One of another experiment is an <see cref="InputException"/>.</summary>
     public static NodeCheckpoint? Find(string folder, int node, int numbers, ReadOnlySpan<byte> digest)
@@ -47,6 +51,7 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         NodeCheckpoint found = new(id, incarnation, time, gradients, Read(from, count));
         if (mark == EarlierMark) return found;
         found = found with { Weight = from.ReadDouble() };
+        if (from.ReadBoolean()) found = found with { Stage = AdaptiveStage.Of(Read(from, AdaptiveStage.Numbers)) };
         int shared = from.ReadInt32();
         if (shared < 0 || shared > count) throw InputException.At(path, $"a share of {shared} numbers", $"at most {count}");
         return shared == 0 ? found : found with { Share = new(from.ReadUInt64(), from.ReadDouble(), Read(from, shared)) };
@@ -85,6 +90,8 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
             }
             Write(to, X);
             to.Write(Weight);
+            to.Write(Stage is not null);
+            Write(to, Stage?.ToArray() ?? []);
             to.Write(Share?.Numbers.Length ?? 0);
             if (Share is null) return;
             to.Write(Share.Objective);

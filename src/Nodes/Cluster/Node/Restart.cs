@@ -12,6 +12,28 @@ internal enum SecondPoint
 
     /// <summary>Its estimate when the same members last ran together.</summary>
     BeforeLoss,
+
+    /// <summary>The first point of the stage, where the constants are measured.</summary>
+    StartOfStage,
+}
+
+/// <summary>A start of an era that puts all members at one point, and needs their gradients there.</summary>
+internal interface IRestart : IEraStart
+{
+    /// <summary>The mean of the estimates that go on; empty until it is known, and where nobody has learned.</summary>
+    ReadOnlySpan<double> PresentMean { get; }
+
+    /// <summary>The point at which the node is to take a gradient now; empty for none.</summary>
+    ReadOnlySpan<double> AskedPoint { get; }
+
+    /// <summary>Whether that gradient may fail without ending the run.</summary>
+    bool MayOverflow => false;
+
+    /// <summary>Gives the node's present estimate, and its second point. An empty estimate counts as none.</summary>
+    void Begin(ReadOnlySpan<double> present, ReadOnlySpan<double> saved, SecondPoint source);
+
+    /// <summary>Takes the gradient at <see cref="AskedPoint"/>. An empty one counts as none.</summary>
+    void GiveGradient(ReadOnlySpan<double> gradient);
 }
 
 /// <summary>
@@ -26,17 +48,15 @@ internal enum SecondPoint
 /// <param name="means">The members' means.</param>
 /// <param name="rows">The node's rows.</param>
 /// <param name="term">The node's penalty or set; null for none.</param>
-internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : IEraStart
+internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : IRestart
 {
     private static readonly EraMean[] s_points = [EraMean.Present, EraMean.Saved];
 
     /// <summary>Whether the loss alone decides between the points, since the second is the later one: a drift that was undone.</summary>
     public bool GoesByLoss { get; init; }
 
-    /// <summary>The mean of the estimates that go on; empty until it is known, and where nobody has learned.</summary>
     public ReadOnlySpan<double> PresentMean => means[EraMean.Present].IsKnown ? means[EraMean.Present].Mean : [];
 
-    /// <summary>The point at which the node is to take a gradient now; empty for none.</summary>
     public ReadOnlySpan<double> AskedPoint => NextPoint is { } point ? means[point].Mean : [];
 
     private bool HasPoints => Array.TrueForAll(s_points, point => means[point].IsKnown);
@@ -45,14 +65,12 @@ internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : 
 
     private EraMean? NextPoint => HasPoints ? Points.Where(point => !GradientAt(point).HasOwn).Cast<EraMean?>().FirstOrDefault() : null;
 
-    /// <summary>Gives the node's present estimate, and its second point. An empty estimate counts as none.</summary>
     public void Begin(ReadOnlySpan<double> present, ReadOnlySpan<double> saved, SecondPoint source)
     {
         means[EraMean.Present].Give(present);
         means[EraMean.Saved].Give(saved, (int)source);
     }
 
-    /// <summary>Takes the gradient at <see cref="AskedPoint"/>. An empty one counts as none.</summary>
     public void GiveGradient(ReadOnlySpan<double> gradient) => GradientAt(NextPoint!.Value).Give(gradient);
 
     /// <summary>Nodes may have different sets, and so judge the two points differently: the majority decides.</summary>
@@ -77,8 +95,7 @@ internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : 
         double[] x = [.. means[point].Mean];
         rows.Reset(x, GradientAt(point).Deviation());
         LinearMethod method = rows.Method;
-        double share = method.Message.Zip(method.Rest!.Point).Sum(row => row.First * row.Second);
-        return AgreedStart.Plain with { Message = method.Compression is null ? [] : Array.ConvertAll(x, number => share * number) };
+        return AgreedStart.Plain with { Message = method.Compression is null ? [] : method.Rest!.MessageAt(method, x) };
     }
 
     private TreeMean GradientAt(EraMean point) => means[point == EraMean.Present ? EraMean.PresentGradient : EraMean.SavedGradient];

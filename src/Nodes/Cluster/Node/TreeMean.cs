@@ -17,7 +17,7 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     /// <summary>The numbers of a message before its vector.</summary>
     public const int Head = 2;
 
-    private const int Rank = 0,
+    private const int OfRank = 0,
         Count = 1;
 
     private readonly SortedDictionary<int, double[]> _below = [];
@@ -39,6 +39,9 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
 
     /// <summary>How many vectors are in the mean.</summary>
     public int Vectors => (int)_total![Count];
+
+    /// <summary>Their rank.</summary>
+    public int Rank => (int)_total![OfRank];
 
     /// <summary>Gives this node's vector, with a rank above 0. An empty vector, or one that is not finite, counts as none.</summary>
     public void Give(ReadOnlySpan<double> vector, int rank = 1)
@@ -140,9 +143,9 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
 
     private static double[] Add(double[] sum, double[] part)
     {
-        if (part[Rank] > sum[Rank])
+        if (part[OfRank] > sum[OfRank])
             return [.. part];
-        if (part[Rank] == sum[Rank] && part.Length == sum.Length)
+        if (part[OfRank] == sum[OfRank] && part.Length == sum.Length)
             for (int c = Count; c < sum.Length; c++)
                 sum[c] += part[c];
         return sum;

@@ -42,6 +42,11 @@ public sealed record NodeReport(
     /// <inheritdoc cref="LiveNode.TimeWithAll"/>
     internal double TimeWithAll { get; init; }
 
+    /// <summary>The <see cref="Methods.Linear.AdaptiveStage.Excess"/> of its stage; null where it has none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal double? ExcessLoss { get; set; }
+
     /// <summary>Those of its gradients in this life that it took while some node was away.</summary>
     [JsonInclude]
     internal long GradientsInAbsences { get; set; }

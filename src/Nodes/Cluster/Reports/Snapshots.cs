@@ -3,10 +3,18 @@ using Gossip.Nodes.Live;
 namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>A node's counts, its estimate and all its rows at a logical time.</summary>
-internal sealed record NodeSnapshot(long Gradients, long Exchanges, double[] Estimate, double[] Rows);
+internal sealed record NodeSnapshot(long Gradients, long Exchanges, double[] Estimate, double[] Rows)
+{
+    /// <inheritdoc cref="NodeReport.ExcessLoss"/>
+    public double? ExcessLoss { get; init; }
+}
 
 /// <summary>A logical time that all nodes of a process have passed: its seconds then, and what it has done since.</summary>
-internal sealed record Snapshot(double Time, double Seconds, long BytesSince, long GradientsSince, long ExchangesSince);
+internal sealed record Snapshot(double Time, double Seconds, long BytesSince, long GradientsSince, long ExchangesSince)
+{
+    /// <inheritdoc cref="NodeReport.ExcessLoss"/>
+    public double? ExcessLoss { get; init; }
+}
 
 /// <summary>
 /// The estimates of a process's nodes at the times of measurements, until a launcher fetches them. Nodes pass a logical time at different
@@ -65,7 +73,10 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
             Entry entry = _entries[time];
             long gradients = report.Nodes.Sum(node => node.Gradients - entry.Nodes[node.Node].Gradients);
             long exchanges = report.Nodes.Sum(node => node.Exchanges - entry.Nodes[node.Node].Exchanges);
-            return new(time, Math.Round(entry.Read.Seconds, 6), report.BytesSent - entry.Read.Bytes, gradients, exchanges);
+            return new(time, Math.Round(entry.Read.Seconds, 6), report.BytesSent - entry.Read.Bytes, gradients, exchanges)
+            {
+                ExcessLoss = entry.Nodes.Values.Max(node => node.ExcessLoss),
+            };
         }
     }
 
@@ -88,7 +99,14 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
         if (report.Snapshots is not [_, ..] all)
             return report;
         int first = report.Dimension * (1 + Array.IndexOf(all, snapshot));
-        return report with { Nodes = [.. report.Nodes.Select(node => node with { Rows = node.Rows[first..(first + report.Dimension)] })] };
+        return report with { Nodes = [.. report.Nodes.Select(Then)] };
+
+        NodeReport Then(NodeReport node) =>
+            node with
+            {
+                Rows = node.Rows[first..(first + report.Dimension)],
+                ExcessLoss = snapshot is null ? node.ExcessLoss : snapshot.ExcessLoss,
+            };
     }
 
     private NodeReport WithEstimates(NodeReport node, double[] times)

@@ -46,7 +46,8 @@ public sealed class ClusterRuntime : VirtualRuntime, IClusterRuntime
     /// <param name="stop">Gives up.</param>
     /// <exception cref="RunFailedException">A process cannot be reached or has failed, a node is missing, or the starts differ.</exception>
     public static ClusterRuntime Connect(RunDefinition definition, NodeStates state, IReadOnlyList<PeerAddress> processes, TransportOptions options, TimeSpan? deadline = null, CancellationToken stop = default) =>
-        new(definition, state, ProcessDriver.Connect(state.On(definition.Clocks()), definition.Objectives, VirtualEventRun.Of(definition, default).Fingerprint(), processes, options, deadline, stop));
+        Connected(definition.Staged(), state, (objectives, fingerprint) =>
+            ProcessDriver.Connect(state.On(definition.Clocks()), objectives, fingerprint, processes, options, deadline, stop));
 
     /// <inheritdoc/>
     public void Abort(string line) => _driver.Abort(line);
@@ -57,6 +58,10 @@ public sealed class ClusterRuntime : VirtualRuntime, IClusterRuntime
         _driver.Dispose();
         base.Dispose();
     }
+
+    private static ClusterRuntime Connected(
+        RunDefinition definition, NodeStates state, Func<IReadOnlyList<Objectives.IObjective>, string, ProcessDriver> connect) =>
+        new(definition, state, connect(definition.Objectives, VirtualEventRun.Of(definition, default).Fingerprint()));
 
     private protected override (long Gradients, long Exchanges) Run(double until)
     {

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.State;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
@@ -19,6 +20,9 @@ internal sealed class EventNodes : ProcessNodes
     private readonly IObjective[] _objectives;
     private readonly HashSet<int> _put = [];
 
+    /// <summary>The time at which it last took rows. That happens when a run is resumed, and when a stage ends.</summary>
+    private double _loadedAt = double.NegativeInfinity;
+
     /// <summary>Prepares the nodes; <paramref name="lost"/> is told of a process that is out of reach for longer than <paramref name="patience"/>.</summary>
     public EventNodes(VirtualEventRun definition, IEnumerable<HostedNode> own, ITransport lane, uint incarnation, ActorOptions options, TimeSpan patience, Action<RemoteProcess> lost)
     {
@@ -31,7 +35,8 @@ internal sealed class EventNodes : ProcessNodes
         _objectives = [.. nodes.Select(o => o.Objective)];
         ClockTable all = new(definition.Schedule, definition.Seed, definition.Method.TakesGradients), clocks = all.Renumber(numbers);
         Graph graph = new(definition.Nodes, definition.Schedule.Union.Edges.Select(e => new Edge(numbers[e.I], numbers[e.J])));
-        Partition partition = new(graph, options.NodesPerActor(_objectives, definition.Dimension), nodes.Length);
+        int nodesPerActor = options.NodesPerActor([.. _objectives.Select(StagedObjective.PlainOf)], definition.Dimension);
+        Partition partition = new(graph, nodesPerActor, nodes.Length);
         _state = NodeStates.Of(definition.Method, definition.Dimension, [.. nodes.Select(o => o.Start)]).On(clocks);
         EdgeEnds ends = new(clocks, partition.ShardOf, definition.Dimension);
         Edges = new(ends, global, definition.Dimension, lane, incarnation, patience, lost);
@@ -77,7 +82,8 @@ internal sealed class EventNodes : ProcessNodes
     /// <inheritdoc/>
     public override void Put(int node, ReadOnlySpan<double> rows, double time, long gradients)
     {
-        if (Time > 0 || !_own.TryGetValue(node, out int k) || rows.Length != _state.NumbersOf(k) + _objectives[k].MemoryLength()) return;
+        if (time <= _loadedAt || (Time > 0 && time != Time)) return;
+        if (!_own.TryGetValue(node, out int k) || rows.Length != _state.NumbersOf(k) + _objectives[k].MemoryLength()) return;
         _state.Put(k, rows, time, gradients);
         _objectives[k].Recall(rows);
         _put.Add(node);
@@ -86,10 +92,12 @@ internal sealed class EventNodes : ProcessNodes
     /// <inheritdoc/>
     public override int SkipTo(double time)
     {
-        if (Time == time) return 0;
+        if (_loadedAt == time) return 0;
         if (_put.Count < _own.Count) return _own.Count - _put.Count;
+        _put.Clear();
+        if (_objectives[0] is StagedObjective { Stage: { } stage }) _state.Kernel = _state.Kernel.For(stage);
         _supervisor.SkipTo(time);
-        Time = time;
+        Time = _loadedAt = time;
         return 0;
     }
 

@@ -27,7 +27,7 @@ internal abstract class ProcessNodes : IDisposable
     /// <summary>A node's estimate, length d; between slices only.</summary>
     public abstract double[] Estimate(int node);
 
-    /// <summary>Sets what a node had reached in an earlier run, as <see cref="Of"/> gave it; before the first slice.</summary>
+    /// <summary>Sets what a node had reached in an earlier run, as <see cref="Of"/> gave it; or its rows for the next stage.</summary>
     public abstract void Put(int node, ReadOnlySpan<double> rows, double time, long gradients);
 
     /// <summary>Goes on from the time of an earlier run, once <see cref="Put"/> has set all nodes; returns how many are missing.</summary>

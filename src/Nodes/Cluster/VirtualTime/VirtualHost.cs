@@ -72,6 +72,8 @@ public sealed class VirtualHost : ClusterHost
     public static async Task<VirtualHost> Start(VirtualRun definition, IReadOnlyList<HostedNode> own, HostOptions options, ActorOptions actors = default, TimeSpan? patience = null)
     {
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: virtual time keeps every bit");
+        if (definition is VirtualEventRun { Method: var method })
+            own = [.. own.Select(node => node with { Objective = Engines.State.StagedObjective.Of(node.Objective, method) })];
         VirtualHost host = new(definition, own, options, actors, patience ?? TimeSpan.FromSeconds(10), definition.Numbers + own[0].Objective.MemoryLength(), IncarnationAfter(0, options));
         return await Started(host).ConfigureAwait(false);
     }

@@ -15,7 +15,7 @@ public sealed class ActorRuntime : VirtualRuntime
     {
         Partition partition = new(definition.Schedule.Union, options.NodesPerActor(definition.Objectives, definition.Dimension), definition.Nodes);
         EdgeEnds ends = new(Clocks, partition.ShardOf, state.Dimension);
-        _supervisor = new(partition, [.. definition.Objectives], state, Clocks,
+        _supervisor = new(partition, [.. Definition.Objectives], state, Clocks,
             EventSources.Split(Clocks, definition.Recorded?.Bind(Clocks), partition.ShardOf, partition.Nodes.Length, definition.Machines), ends, options.ThreadCount, definition.Outbox);
     }
 

@@ -11,7 +11,9 @@ public sealed class SequentialRuntime : VirtualRuntime
     public SequentialRuntime(RunDefinition definition, NodeStates state) : base(definition, state)
     {
         int[] nodes = [.. Enumerable.Range(0, definition.Nodes)];
-        _shard = new Shard(0, nodes, [.. definition.Objectives], state, Clocks, EventSources.Whole(definition, Clocks), new int[definition.Nodes], nodes, ends: null, spins: 0, definition.Outbox);
+        IEventSource events = EventSources.Whole(definition, Clocks);
+        _shard = new Shard(0, nodes, [.. Definition.Objectives], state, Clocks, events, new int[definition.Nodes], nodes,
+            ends: null, spins: 0, definition.Outbox);
     }
 
     /// <inheritdoc/>

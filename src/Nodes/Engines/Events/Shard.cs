@@ -155,13 +155,14 @@ internal sealed unsafe class Shard : IDisposable
         }
     }
 
-    /// <summary>Takes the events before a time as done, and the nodes' times from the state.</summary>
+    /// <summary>Takes the events before a time as done, and the nodes' times and the constants from the state.</summary>
     public void SkipTo(double time)
     {
         while (!_source.Next(time, int.MaxValue).IsEmpty)
         {
         }
-        while (_state.Kernel.EndOf(_stage) < time) Enter(_stage + 1);
+        while (_state.Kernel.EndOf(_stage) < time) _stage++;
+        Enter(_stage);
         ReadState();
     }
 

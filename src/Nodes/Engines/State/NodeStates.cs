@@ -17,7 +17,7 @@ public sealed unsafe class NodeStates : StateVectors
         : base(kernel.Method.Rows, kernel.Method.Estimate, kernel.Dimension, kernel.Stride, nodes) => (Kernel, _duals) = (kernel, duals);
 
     /// <summary>The method compiled for this dimension.</summary>
-    public LinearKernel Kernel { get; }
+    public LinearKernel Kernel { get; internal set; }
 
     /// <summary>The gradients under way; null where gradients take no time.</summary>
     internal StartedGradients? Started { get; set; }

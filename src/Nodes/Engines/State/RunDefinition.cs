@@ -37,6 +37,10 @@ public sealed record RunDefinition
     /// <summary>Dimension d of the problem.</summary>
     public int Dimension => Objectives[0].Dimension;
 
+    /// <summary>The same run with the objectives that its method takes gradients from.</summary>
+    internal RunDefinition Staged() => Method.Adaptation is null ? this
+        : this with { Objectives = [.. Objectives.Select(objective => Engines.State.StagedObjective.Of(objective, Method))] };
+
     /// <summary>All its clocks.</summary>
     internal ClockTable Clocks()
     {

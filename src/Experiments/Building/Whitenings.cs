@@ -1,0 +1,120 @@
+using System.Runtime.InteropServices;
+using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
+using Gossip.Methods.Federated;
+using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Losses;
+using Gossip.Objectives.Programs;
+using Gossip.Objectives.Shares;
+
+namespace Gossip.Experiments.Building;
+
+/// <summary>From <c>problem.whiten</c> to the <see cref="Whitening"/> of all nodes' rows.</summary>
+internal static class Whitenings
+{
+    /// <summary>The topic of the set-up in which sites add up their Gram matrices.</summary>
+    public const string Topic = "sums of products of features";
+
+    /// <summary>Typical second derivatives of a row's loss. A good classifier is sure of most rows, where its loss is flat.</summary>
+    private const double OfNumbers = 2,
+        OfClasses = 0.01;
+
+    /// <summary>The problem whose curvature has the whitening, and for a method with a server the L that belongs to it.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="problem">The problem of this process's nodes.</param>
+    /// <param name="nodes">The number of all nodes.</param>
+    /// <param name="options">Who the other processes are.</param>
+    /// <param name="whole">Reads the problem of all nodes, for a process that has all files.</param>
+    public static Problem For(Experiment experiment, Problem problem, int nodes, SetupOptions options, Func<Problem> whole)
+    {
+        if (experiment.Problem.Whiten != true || WhyNot(experiment, problem.Features?.Width) is not null)
+            return problem;
+        options.Begin("whitening the columns");
+        IRowHessians[] here = RowsOf(experiment, problem);
+        bool hasAll = here.Length == nodes;
+        ISites? sites = hasAll || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is null ? null : options.Sites;
+        if (!hasAll && sites is null)
+            here = RowsOf(experiment, whole());
+        double[] gram = sites is null ? Whitening.GramOf(here) : Total(sites, here);
+        double typical = problem.OfRows!.Labels is Labels.Signs or Labels.Classes ? OfClasses : OfNumbers;
+        Whitening whitening = new(gram, typical / nodes, here[0]);
+        // Adaptive constants need no L.
+        double l = experiment.Profile.HasServer ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
+        return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });
+
+        double Steepest() => here.Max(whitening.SmoothnessOf);
+    }
+
+    /// <summary>The objectives that clients take their local steps on.</summary>
+    public static IReadOnlyList<IObjective> ObjectivesOf(IReadOnlyList<IObjective> plain, Curvature curvature) =>
+        curvature.Whitening is { } whitening
+            ? [.. plain.Select(objective => objective is RemoteObjective ? objective : new WhitenedObjective(objective, whitening))]
+            : plain;
+
+    /// <summary>Whitening changes no result, so a run that cannot take it only says so.</summary>
+    public static IEnumerable<string> Notes(Experiment experiment, Problem problem) =>
+        experiment.Problem.Whiten == true && WhyNot(experiment, problem.Features?.Width) is { } why
+            ? [$"problem.whiten has no effect {why}"]
+            : [];
+
+    /// <summary>Whether a run sums the products of its columns, unless its table is too wide.</summary>
+    public static bool IsAsked(Experiment experiment) =>
+        experiment.Problem.Whiten == true && WhyNot(experiment, columns: null) is null;
+
+    /// <summary>Why a run with so many columns cannot be whitened; null where it can.</summary>
+    public static string? WhyNot(Experiment experiment, int? columns) =>
+        !(experiment.IsAdaptive || experiment.Method is AsyncFedAvg) ? "here; it serves dadao with constants: adaptive, and async-fedavg"
+        : KeyOfLengths(experiment) is { } key ? $"with {key}"
+        : columns > Whitening.MostColumns ? $"on {columns} columns; the widest table has {Whitening.MostColumns}"
+        : null;
+
+    /// <summary>A key that measures lengths or noise in the model's own coordinates; null for none.</summary>
+    private static string? KeyOfLengths(Experiment e) =>
+        AdaptiveRules.KeyOfNoise(e)
+        ?? Terms.KeyOf(e)
+        ?? Rule.FirstGiven(
+            ("problem.perturbation", e.Problem.Perturbation is not null),
+            ("exchange.bits", e.Exchange.Bits is not null),
+            ("messages", e.Messages is not (null or Methods.Messages.SinglePrecision)),
+            ("problem.l", e.Problem.L is not null && e.Profile.HasServer),
+            ("method.local.step-size", e.Profile.Local?.Rate is not null),
+            ("method.local.optimizer", e.Profile.Local is { Optimizer: not Sgd }),
+            ("method.local.clip", e.Profile.Local?.Clip is not null)
+        );
+
+    private static IRowHessians[] RowsOf(Experiment experiment, Problem problem)
+    {
+        IObjective[] here = [.. problem.Objectives.Where(objective => objective is not RemoteObjective)];
+        return problem.OfRows is not null && Array.TrueForAll(here, objective => objective is IRowHessians)
+            ? [.. here.Cast<IRowHessians>()]
+            : throw experiment.Refusal("problem.whiten", "false: only a linear model of a table's rows has columns to whiten");
+    }
+
+    /// <summary>The first node of each process tells the sum of its nodes. Only the total is stored.</summary>
+    private static double[] Total(ISites sites, IRowHessians[] here)
+    {
+        IReadOnlyList<NodeShare<byte[]>> total = sites.Gather<byte[]>(
+            Topic,
+            node => node == sites.Own[0] ? BytesOf(Whitening.GramOf(here)) : [],
+            kept: all => [new("", -1, BytesOf(Sum(all))), .. all.Select(share => share with { Value = [] })]
+        );
+        return Sum(total);
+
+        static byte[] BytesOf(double[] numbers) => [.. MemoryMarshal.AsBytes(numbers.AsSpan())];
+
+        static double[] Sum(IReadOnlyList<NodeShare<byte[]>> shares)
+        {
+            double[] sum = new double[shares.Max(share => share.Value.Length) / sizeof(double)];
+            foreach (NodeShare<byte[]> share in shares)
+            {
+                ReadOnlySpan<double> part = MemoryMarshal.Cast<byte, double>(share.Value);
+                for (int k = 0; k < part.Length; k++)
+                    sum[k] += part[k];
+            }
+            return sum;
+        }
+    }
+}

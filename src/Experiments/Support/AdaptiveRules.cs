@@ -1,0 +1,83 @@
+using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Support.Contracts;
+using Gossip.Methods;
+using Gossip.Methods.Linear;
+using Gossip.Objectives;
+
+namespace Gossip.Experiments.Support;
+
+/// <summary>What DADAO's adaptive constants refuse, and where a run takes these constants unasked.</summary>
+internal static class AdaptiveRules
+{
+    private const string Adaptive = "method.constants=adaptive";
+    private const string Instead = "tuned, and no stop.excess-loss";
+
+    public static IReadOnlyList<Rule> All { get; } =
+    [
+        new Rule<Dadao>("adaptive-with-noise", Reason.Unsound)
+        {
+            Example = Example.Graph(Adaptive, "problem.batch=2"),
+            Check = (e, method) =>
+                method.IsAdaptive && KeyOfNoise(e) is { } key
+                    ? new("method.constants", $"{Instead}: the noise of {key} would swamp the secants that tell L")
+                    : null,
+        },
+        new Rule<Dadao>("adaptive-with-terms", Reason.NotBuilt)
+        {
+            Example = Example.Graph(Adaptive, "problem.regulariser={ l1: 0.1 }"),
+            Check = (e, method) =>
+                method.IsAdaptive && Terms.KeyOf(e) is { } key
+                    ? new("method.constants", $"{Instead}: adaptive constants take no proximal steps for {key}")
+                    : null,
+        },
+        new Rule<Dadao>("adaptive-without-convexity", Reason.Unsound)
+        {
+            Example = Example.Network("method={ name: dadao, constants: adaptive }"),
+            Check = (e, method) =>
+                method.IsAdaptive && !IsConvex(e)
+                    ? new("method", "a method for any loss, such as a2cid2 or ad-psgd: adaptive constants need a smooth, convex loss")
+                    : null,
+        },
+        new Rule<Dadao>("adaptive-with-falling-mu", Reason.NoEffect)
+        {
+            Example = Example.Graph(Adaptive, "method.falling-mu=true"),
+            Check = (_, method) =>
+                method is { IsAdaptive: true, FallingMu: true }
+                    ? new("method.falling-mu", "no falling-mu: adaptive constants lower mu by themselves")
+                    : null,
+        },
+        new Rule<MethodOptions>("excess-loss-without-stages", Reason.NoEffect)
+        {
+            Example = Example.Graph("method=extra", "stop.excess-loss=0.001"),
+            Check = (e, _) =>
+                e.Stop.Asks(Columns.ExcessLoss) && !e.IsAdaptive
+                    ? new("stop.excess-loss", "another goal, such as stop.time: only dadao with constants: adaptive estimates it")
+                    : null,
+        },
+    ];
+
+    /// <summary>The experiment with adaptive constants, if it asks for no proof and its objective has no μ or no L.</summary>
+    public static Experiment WhereNeeded(Experiment experiment, Curvature curvature)
+    {
+        bool hasConstants = curvature is { Mu: > 0, L: < double.PositiveInfinity };
+        if (hasConstants || experiment.Method is not Dadao { Constants: null or DadaoConstantSet.Tuned } dadao)
+            return experiment;
+        Experiment adaptive = experiment with { Method = dadao with { Constants = DadaoConstantSet.Adaptive, FallingMu = null } };
+        return All.All(rule => rule.Ask(adaptive) is null) ? adaptive : experiment;
+    }
+
+    /// <summary>Whether the file itself asks for adaptive constants.</summary>
+    public static bool AreNamed(Experiment experiment) => experiment.Source.Found("method.constants") == "'adaptive'";
+
+    private static bool IsConvex(Experiment e) => e.Problem is { Network: null, OfRows: not NonlinearLoss, IsDispatch: false };
+
+    /// <summary>A key that makes gradients noisy; null for none.</summary>
+    public static string? KeyOfNoise(Experiment e) =>
+        Rule.FirstGiven(
+            ("problem.batch", e.Problem.Batch is not null),
+            ("method.local.batch", e.Profile.Local?.Batch is not null),
+            ("privacy", e.Privacy is not null),
+            ("nodes.attack", e.Nodes.Attack is not null)
+        );
+}

@@ -1,0 +1,60 @@
+using Gossip.Core;
+using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Losses;
+
+namespace Gossip.Methods.Linear;
+
+/// <summary>What a runtime needs for a method whose constants follow <see cref="AdaptiveStage"/>.</summary>
+/// <param name="MethodOf">The method for a μ and an L.</param>
+internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
+{
+    /// <summary>The numbers of <see cref="Tally"/>.</summary>
+    public const int TallyLength = 3;
+
+    /// <summary>The coordinates in which the method runs; null for the model's own.</summary>
+    public Whitening? Whitening { get; init; }
+
+    /// <summary>Whether gradients or messages are float32.</summary>
+    public bool IsSingle { get; init; }
+
+    /// <summary>The relative error of a gradient, with that of its sum over the rows.</summary>
+    private double Rounding => IsSingle ? 1e-6 : 1e-13;
+
+    /// <summary>The gradient at a point where it may overflow. There, the error of a user's code gives NaN, and ends no run.</summary>
+    public static void TryGradient(IObjective objective, ReadOnlySpan<double> x, long draw, Span<double> gradient)
+    {
+        if (objective is IUserObjective own)
+            own.ProbeGradient(x, draw, gradient);
+        else
+            objective.Gradient(x, draw, gradient);
+    }
+
+    /// <summary>The loss of a node; NaN where its code has none. A device computes its own.</summary>
+    public static double ValueOf(IObjective objective, ReadOnlySpan<double> x)
+    {
+        if (DeviceObjective.Behind(objective) is not { } rows)
+            return objective is IUserObjective own ? own.ProbeValue(x) : objective.Value(x);
+        double penalty = rows.L2 / 2 * Vectors.Dot(x, x) - FreeIntercepts.Of(objective).Penalty(x);
+        return WeightedRows.Split(objective).Weight * rows.Device.Score(x).Loss + penalty;
+    }
+
+    /// <summary>What a node adds to the sum at a common point beside its preconditioned gradient: its loss, and the gradient's length.</summary>
+    public double[] Tally(double value, ReadOnlySpan<double> gradient) =>
+        [double.IsFinite(value) ? value : 0, double.IsFinite(value) ? 0 : 1, Vectors.Norm(Turned(gradient))];
+
+    /// <summary>The sums at a point, from the means of the nodes' preconditioned gradients and of their <see cref="Tally"/>.</summary>
+    public PooledPoint Pooled(ReadOnlySpan<double> x, ReadOnlySpan<double> gradient, ReadOnlySpan<double> tally) =>
+        new(Turned(x), Turned(gradient), tally[1] > 0 ? double.NaN : tally[0], tally[2], Rounding);
+
+    /// <summary>The first point of a stage, of which only the loss is remembered.</summary>
+    public PooledPoint Remembered(ReadOnlySpan<double> x, AdaptiveStage stage) => new(Turned(x), [], stage.Value, 0, Rounding);
+
+    /// <summary>A padded copy of a vector, in the coordinates in which the method runs.</summary>
+    public double[] Turned(ReadOnlySpan<double> vector)
+    {
+        double[] turned = Padding.Copy(vector);
+        Whitening?.Turn(turned);
+        return turned;
+    }
+}

@@ -1,0 +1,257 @@
+namespace Gossip.Methods.Linear;
+
+/// <summary>
+/// The rule by which DADAO measures L and μ as it runs (docs/methods/dadao.md). The run goes in stages, and each is plain DADAO with the
+/// tuned factors. A stage ends with the pooled loss and gradient at the nodes' mean. If the loss has fallen, the next stage starts there,
+/// and else where this one started. L follows the secants of the nodes' own gradients, and μ the pooled curvature along the stage's step.
+/// <para>The rule takes only square roots and the four operations, so all machines get the same bits from the same sums.</para>
+/// </summary>
+internal sealed record AdaptiveStage
+{
+    /// <summary>The length of <see cref="ToArray"/>.</summary>
+    public const int Numbers = 15;
+
+    /// <summary>L over the steepest secant of the last two stages.</summary>
+    private const double Margin = 1.1;
+
+    /// <summary>A stage lasts so many √(L/μ) units of time.</summary>
+    private const double Stretch = 1.4;
+
+    /// <summary>A secant of so many L ends the stage at once.</summary>
+    private const double Cut = 2;
+
+    /// <summary>The factors by which one stage may change the constants.</summary>
+    private const double MostRiseOfL = 4,
+        MostFallOfL = 3,
+        MostFallOfMu = 4;
+
+    /// <summary>The margin grows by this factor after a stage that failed although no secant was above L.</summary>
+    private const double Wariness = 1.25;
+
+    /// <summary>A gradient may change so many times more than the excess loss explains, as squares. Beyond that, the rows diverge.</summary>
+    private const double MostGrowth = 1e3;
+
+    /// <summary>The first steps are this share of the model's length, or of 1. They only show secants.</summary>
+    private const double ProbeStep = 1e-4;
+    private const double ProbeLength = 3;
+
+    /// <summary>The factor by which a probe's steps change if they were far too long, or too short to show a secant.</summary>
+    private const double ProbeJump = 1e3;
+
+    /// <summary>All numbers stay within the range of float32, in which they may travel.</summary>
+    private const double Largest = 1e24,
+        LargestCondition = 1e12;
+
+    public required double L { get; init; }
+
+    public required double Mu { get; init; }
+
+    /// <summary>The time at which it began.</summary>
+    public double Start { get; init; }
+
+    /// <summary>The units of time that it lasts, unless it is cut short.</summary>
+    public double Length { get; init; }
+
+    /// <summary>The pooled loss at its first point; NaN where that is not known.</summary>
+    public double Value { get; init; }
+
+    /// <summary>Whether it began with the momentum of the stage before.</summary>
+    public bool HasMomentum { get; init; }
+
+    public double End => Start + Length;
+
+    /// <summary>The estimated excess loss at its first point, as a share of that at the start of the run.</summary>
+    public double Excess => IsAtRest ? 0 : Left / (Fallen + Left);
+
+    /// <summary>Whether no secant has told L yet.</summary>
+    private bool IsProbe => LeastL == 0;
+
+    /// <summary>Whether rounding explains the pooled gradient at its first point.</summary>
+    private bool IsAtRest { get; init; }
+
+    /// <summary>The steepest secant of the stage before.</summary>
+    private double Steepest { get; init; }
+
+    /// <summary>What failed stages have made of <see cref="Margin"/>.</summary>
+    private double Caution { get; init; } = Margin;
+
+    /// <summary>The least L so far; 0 during the probe. Noise can only raise L, so this one is safe to judge the result by.</summary>
+    private double LeastL { get; init; }
+
+    /// <summary>How much the pooled loss has fallen since the start of the run.</summary>
+    private double Fallen { get; init; }
+
+    /// <summary>The estimated excess loss.</summary>
+    private double Left { get; init; }
+
+    /// <summary>A change of a node's gradient below this length is rounding.</summary>
+    private double Noise { get; init; }
+
+    /// <summary>A change of the pooled loss below this size is rounding.</summary>
+    private double Blur { get; init; }
+
+    /// <summary>The first stage of a run.</summary>
+    public static AdaptiveStage First(PooledPoint at, double time)
+    {
+        double l = Vectors.Norm(at.Gradient) / (ProbeStep * Math.Max(1, Vectors.Norm(at.X)));
+        return new AdaptiveStage { L = l > 0 ? l : 1, Mu = Largest }.From(at, time);
+    }
+
+    /// <summary>Reads what <see cref="ToArray"/> gave, also after rounding.</summary>
+    public static AdaptiveStage Of(ReadOnlySpan<double> numbers) =>
+        new()
+        {
+            L = numbers[0],
+            Mu = numbers[1],
+            Start = numbers[2],
+            Length = numbers[3],
+            Value = numbers[4] > 0.5 ? numbers[5] : double.NaN,
+            HasMomentum = numbers[6] > 0.5,
+            IsAtRest = numbers[7] > 0.5,
+            Steepest = numbers[8],
+            Caution = numbers[9],
+            LeastL = numbers[10],
+            Fallen = numbers[11],
+            Left = numbers[12],
+            Noise = numbers[13],
+            Blur = numbers[14],
+        };
+
+    public double[] ToArray()
+    {
+        bool hasValue = Math.Abs(Value) < Largest;
+        double[] flags = [hasValue ? 1 : 0, hasValue ? Value : 0, HasMomentum ? 1 : 0, IsAtRest ? 1 : 0];
+        return [L, Mu, Start, Length, .. flags, Steepest, Caution, LeastL, Fallen, Left, Noise, Blur];
+    }
+
+    /// <summary>What a secant says of L. For a convex function, |Δg|²/⟨Δg, Δx⟩ is at most L. Diverging rows count as a steep secant.</summary>
+    public double SteepnessOf(Secant secant)
+    {
+        if (!double.IsFinite(secant.Square + secant.Inner))
+            return ProbeJump * L;
+        if (secant.Square <= Noise * Noise)
+            return 0;
+        double steepness = secant.Inner > 0 ? Math.Min(secant.Square / secant.Inner, ProbeJump * L) : 0;
+        return secant.Square > MostGrowth * 2 * L * Left ? Math.Max(steepness, Margin * Cut * L) : steepness;
+    }
+
+    /// <summary>Whether a secant is too steep for this stage. Its gradient must not move any row.</summary>
+    public bool IsCutBy(double steepness) => steepness > Cut * L;
+
+    /// <summary>Whether the values alone show that the loss has fallen, so that <see cref="Next"/> needs no gradient at the first point.</summary>
+    public bool IsClearlyAbove(PooledPoint end) => end.IsFinite && end.Value < Value - Blur;
+
+    /// <summary>The stage after this one, and whether it starts at <paramref name="start"/>, because this one is undone.</summary>
+    /// <param name="start">The first point. Its gradient may be empty where <see cref="IsClearlyAbove"/> holds.</param>
+    /// <param name="end">The nodes' mean.</param>
+    /// <param name="momentum">The mean of x̃ − x, in the coordinates of the points.</param>
+    /// <param name="steepest">The largest <see cref="SteepnessOf"/> at any node.</param>
+    /// <param name="time">The time now.</param>
+    public (AdaptiveStage Stage, bool IsUndone) Next(PooledPoint start, PooledPoint end, double[] momentum, double steepest, double time)
+    {
+        double[] step = [.. end.X];
+        Vectors.Add(-1, start.X, step);
+        double slopeAtEnd = Vectors.Dot(end.Gradient, step);
+        double rise = end.Value - start.Value;
+        // The trapezoid rule ties the two slopes to the rise. It is exact for a quadratic, and so near the optimum, where values blur.
+        double slopeAtStart = start.Gradient.Length == 0 ? 2 * rise - slopeAtEnd : Vectors.Dot(start.Gradient, step);
+        bool isBlurred = !(Math.Abs(rise) > Blur && rise >= slopeAtStart && rise <= slopeAtEnd);
+        if (isBlurred && start.Gradient.Length > 0)
+            rise = (slopeAtStart + slopeAtEnd) / 2;
+        bool hasOverflown = !end.IsFinite || (double.IsNaN(end.Value) && !double.IsNaN(start.Value));
+        // A change of members may end a stage before it has shown anything.
+        bool isTelling = IsCutBy(steepest) || time - Start > Length / 2;
+        if (hasOverflown || !(rise < 0))
+            return ((isTelling ? AfterFailure(steepest) : this).From(start, time), true);
+
+        double length = Vectors.Norm(step);
+        double curvature = (slopeAtEnd - slopeAtStart) / length / length;
+        AdaptiveStage next = isTelling ? AfterSuccess(steepest, length, curvature) : this;
+        next = (next with { Fallen = Fallen - rise }).From(end, time, curvature);
+        // What the last stage has gained counts as left. So a flat direction has one more stage to show itself.
+        double left = Math.Max(next.Left, isTelling ? -rise : Left + rise);
+        return (next with { Left = left, HasMomentum = !IsProbe && Vectors.Dot(end.Gradient, momentum) < 0 }, false);
+    }
+
+    /// <summary>A stage with these constants, which starts at rest from a point. It estimates the excess loss as |∇F|²/(2μ).</summary>
+    /// <param name="at">The point.</param>
+    /// <param name="time">The time now.</param>
+    /// <param name="curvature">The pooled curvature along the step that has led there, if there was one.</param>
+    public AdaptiveStage From(PooledPoint at, double time, double curvature = double.PositiveInfinity)
+    {
+        double l = Math.Clamp(L, 1 / Largest, Largest);
+        double μ = Math.Clamp(Mu, l / LargestCondition, l / LongStepConstants.LeastCondition);
+        double leastL = IsProbe ? 0 : Math.Min(LeastL, l);
+        double flattest = Math.Clamp(curvature / 2, l / LargestCondition, μ);
+        if (!IsProbe)
+            flattest = Math.Min(flattest, leastL / LongStepConstants.LeastCondition);
+        double gradient = Vectors.Norm(at.Gradient);
+        double size = Vectors.Norm(at.X);
+        bool isAtRest = gradient <= at.Rounding * (at.Spread + leastL * size);
+        double length =
+            isAtRest ? 2 * Math.Max(Length, ProbeLength)
+            : IsProbe ? ProbeLength
+            : Math.Round(Stretch * Math.Sqrt(l / μ));
+        return this with
+        {
+            L = l,
+            Mu = μ,
+            LeastL = leastL,
+            Start = time,
+            Length = length,
+            Value = at.Value,
+            HasMomentum = false,
+            IsAtRest = isAtRest,
+            Left = gradient * gradient / (2 * flattest),
+            Noise = 100 * at.Rounding * (at.Spread + l * size),
+            Blur = 10 * at.Rounding * ((double.IsNaN(at.Value) ? 0 : Math.Abs(at.Value)) + l * size * size),
+        };
+    }
+
+    private AdaptiveStage AfterSuccess(double steepest, double step, double curvature)
+    {
+        if (IsProbe)
+            return AfterProbe(steepest);
+        steepest = Math.Min(steepest, MostRiseOfL * L);
+        // Steps within the noise show no secants, however steep the objectives are.
+        double leastL = L * step > 100 * Noise ? L / MostFallOfL : L;
+        return this with
+        {
+            L = Math.Max(Caution * Math.Max(steepest, Steepest), leastL),
+            Mu = IsAtRest ? Mu : Math.Max(curvature / 2, Mu / MostFallOfMu),
+            Steepest = steepest,
+        };
+    }
+
+    private AdaptiveStage AfterFailure(double steepest)
+    {
+        if (IsProbe)
+            return AfterProbe(steepest);
+        steepest = Math.Min(steepest, MostRiseOfL * L);
+        // Momentum may overshoot, and at rest the loss cannot fall. Any other failure says that the steps were too long.
+        bool hasOtherCause = HasMomentum || IsAtRest;
+        double caution = hasOtherCause || steepest >= L ? Caution : Wariness * Caution;
+        return this with { L = Math.Max(caution * steepest, hasOtherCause ? L : Wariness * L), Caution = caution, Steepest = steepest };
+    }
+
+    private AdaptiveStage AfterProbe(double steepest) =>
+        steepest == 0 ? this with { L = IsAtRest ? L : L / ProbeJump, Mu = Largest }
+        : IsCutBy(steepest) ? this with { L = Margin * steepest, Mu = Largest }
+        : this with { L = Margin * steepest, Mu = Largest, LeastL = Margin * steepest, Steepest = steepest };
+}
+
+/// <summary>How a node's gradient g has changed between two points.</summary>
+/// <param name="Square">|Δg|².</param>
+/// <param name="Inner">⟨Δg, Δx⟩.</param>
+internal readonly record struct Secant(double Square, double Inner);
+
+/// <summary>What the sums at a common point have told. Vectors are padded, and in the coordinates in which the method runs.</summary>
+/// <param name="X">The point.</param>
+/// <param name="Gradient">The mean of the nodes' gradients.</param>
+/// <param name="Value">The mean of their losses; NaN where one has none that is finite.</param>
+/// <param name="Spread">The mean length of their gradients.</param>
+/// <param name="Rounding">The relative error of these numbers.</param>
+internal sealed record PooledPoint(double[] X, double[] Gradient, double Value, double Spread, double Rounding)
+{
+    public bool IsFinite => double.IsFinite(Spread);
+}

@@ -1,0 +1,241 @@
+using System.Buffers;
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
+using Gossip.Core;
+
+namespace Gossip.Objectives.Losses;
+
+/// <summary>
+/// The coordinates u that whiten the pooled columns of a linear model: x = Sᵀu for each output, where SᵀS is the inverse of
+/// M = c·G + the penalty's Hessian, and G is the Gram matrix. The steps of a method are linear in its vectors. So it runs in u if it
+/// keeps x and takes M⁻¹∇f for the gradient. Then models, measures and checkpoints need no conversion.
+/// </summary>
+internal sealed unsafe class Whitening
+{
+    /// <summary>The widest table. Its matrix takes 134 MB.</summary>
+    public const int MostColumns = 4096;
+
+    /// <summary>This share of the largest diagonal entry is added to all, since columns may depend on each other.</summary>
+    private const double Ridge = 1e-9;
+
+    /// <summary>The rows that are multiplied at once.</summary>
+    private const int Panel = 256;
+
+    private const int PowerSteps = 30;
+
+    /// <summary>S, a lower triangle.</summary>
+    private readonly AlignedMatrix _s;
+
+    /// <param name="gram">The lower triangle of G, row after row.</param>
+    /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
+    /// <param name="objective">One of the nodes' objectives, for its shape and its penalty.</param>
+    public Whitening(double[] gram, double curvature, IRowHessians objective)
+    {
+        Width = objective.Width;
+        Outputs = objective.Dimension / Width;
+        _s = new(Width, Width);
+        double ridge = Ridge * Enumerable.Range(0, Width).Max(i => curvature * gram[PlaceOf(i, i)] + objective.L2);
+        double[] column = new double[_s.Stride];
+        for (int i = 0; i < Width; i++)
+        {
+            for (int j = 0; j < i; j++)
+                column[j] = curvature * gram[PlaceOf(i, j)];
+            AddRow(i, column, curvature * gram[PlaceOf(i, i)] + PenaltyOf(objective, i) + ridge, ridge);
+        }
+    }
+
+    /// <summary>The number of columns.</summary>
+    public int Width { get; }
+
+    /// <summary>The model's outputs, which share the matrix.</summary>
+    public int Outputs { get; }
+
+    /// <summary>The lower triangle of Σ w·AᵀA/rows over some nodes, where w is a node's weight.</summary>
+    public static double[] GramOf(IReadOnlyList<IRowHessians> nodes)
+    {
+        double[] gram = new double[PlaceOf(nodes[0].Width, 0)];
+        foreach (IRowHessians node in nodes)
+        {
+            double scale = WeightedRows.Split(node).Weight / node.Rows;
+            if (node.Features is { } dense)
+                AddDense(dense, scale, gram);
+            else
+                AddSparse(node, scale, gram);
+        }
+        return gram;
+    }
+
+    /// <summary>S, row after row.</summary>
+    public double[] ToArray()
+    {
+        double[] all = new double[Width * Width];
+        for (int i = 0; i < Width; i++)
+            _s[i].CopyTo(all.AsSpan(i * Width));
+        return all;
+    }
+
+    /// <summary>g ← M⁻¹g.</summary>
+    public void Precondition(Span<double> g)
+    {
+        int stride = _s.Stride;
+        double[] room = ArrayPool<double>.Shared.Rent(2 * Outputs * stride);
+        room.AsSpan(0, 2 * Outputs * stride).Clear();
+        for (int k = 0; k < Outputs; k++)
+            g.Slice(k * Width, Width).CopyTo(room.AsSpan(k * stride));
+        fixed (double* from = room)
+            AddProducts(Width, Outputs, from, from + Outputs * stride);
+        for (int k = 0; k < Outputs; k++)
+            room.AsSpan((Outputs + k) * stride, Width).CopyTo(g[(k * Width)..]);
+        ArrayPool<double>.Shared.Return(room);
+    }
+
+    /// <summary>Turns a model, or a preconditioned gradient, into the coordinates u.</summary>
+    public void Turn(Span<double> x)
+    {
+        double[] room = new double[_s.Stride];
+        for (int k = 0; k < Outputs; k++)
+        {
+            Span<double> u = x.Slice(k * Width, Width);
+            u.CopyTo(room);
+            fixed (double* rest = room)
+                for (int i = Width - 1; i >= 0; i--)
+                {
+                    u[i] = rest[i] / _s[i][i];
+                    Gram.AddScaled(-u[i], _s.Row(i), rest, 0, i);
+                }
+        }
+    }
+
+    /// <summary>L of a node's objective in the coordinates u, by the power method, which approaches it from below.</summary>
+    public double SmoothnessOf(IRowHessians node)
+    {
+        if (!double.IsFinite(node.MaxCurvature))
+            return double.PositiveInfinity;
+        double[] v = new double[_s.Stride];
+        double[] row = new double[_s.Stride];
+        for (int i = 0; i < Width; i++)
+            v[i] = _s[i][i] * ((CounterStream.Mix(CounterStream.Golden + (ulong)i) >> 11) / (double)(1L << 52) - 1);
+        double l = 0;
+        for (int step = 0; step < PowerSteps; step++)
+        {
+            double[] curved = [.. v.Select((entry, i) => PenaltyOf(node, i) * entry)];
+            double[] next = new double[v.Length];
+            fixed (double* a = row, from = v, hv = curved, to = next)
+            {
+                for (int r = 0; r < node.Rows; r++)
+                {
+                    node.CopyRow(r, row);
+                    Gram.AddScaled(node.MaxCurvature / node.Rows * Lanes.Dot(a, from, v.Length), a, hv, 0, Width);
+                }
+                AddProducts(Width, 1, hv, to);
+                l = Lanes.Dot(hv, to, v.Length) / Lanes.Dot(hv, from, v.Length);
+            }
+            if (!(l > 0))
+                return 0;
+            v = Array.ConvertAll(next, entry => entry / l);
+        }
+        return l;
+    }
+
+    private static int PlaceOf(int row, int column) => row * (row + 1) / 2 + column;
+
+    private static double PenaltyOf(IRowHessians objective, int column) =>
+        column == objective.Width - 1 && !FreeIntercepts.Of(objective).AreNone ? 0 : objective.L2;
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void AddDense(AlignedMatrix a, double scale, double[] gram)
+    {
+        AlignedMatrix columns = new(a.Columns, Panel, brief: true);
+        double** eight = stackalloc double*[8];
+        for (int first = 0; first < a.Rows; first += Panel)
+        {
+            int count = Padding.Of(Math.Min(Panel, a.Rows - first));
+            for (int r = 0; r < count; r++)
+            for (int i = 0; i < a.Columns; i++)
+                columns.Row(i)[r] = a.Row(Math.Min(first + r, a.Rows))[i];
+            for (int j = 0; j < a.Columns; j += 8)
+            {
+                for (int lane = 0; lane < 8; lane++)
+                    eight[lane] = columns.Row(Math.Min(j + lane, a.Columns));
+                for (int i = j; i < a.Columns; i++)
+                {
+                    Vector512<double> products = EightRows.Dot(eight, columns.Row(i), count);
+                    for (int lane = 0; lane < Math.Min(8, i + 1 - j); lane++)
+                        gram[PlaceOf(i, j + lane)] += scale * products[lane];
+                }
+            }
+        }
+        GC.KeepAlive(columns);
+    }
+
+    private static void AddSparse(IRowHessians node, double scale, double[] gram)
+    {
+        double[] row = new double[node.Width];
+        List<int> filled = [];
+        for (int r = 0; r < node.Rows; r++)
+        {
+            node.CopyRow(r, row);
+            filled.Clear();
+            for (int i = 0; i < row.Length; i++)
+            {
+                if (row[i] == 0)
+                    continue;
+                filled.Add(i);
+                foreach (int j in filled)
+                    gram[PlaceOf(i, j)] += scale * row[i] * row[j];
+            }
+        }
+    }
+
+    /// <summary>Row i of S is the unit vector less its projection on the earlier rows, with the length 1 under M.</summary>
+    private void AddRow(int i, double[] column, double diagonal, double least)
+    {
+        double* row = _s.Row(i);
+        double rest;
+        fixed (double* m = column)
+        {
+            AddProducts(i, 1, m, row);
+            rest = diagonal - Lanes.Dot(m, row, Padding.Of(i));
+        }
+        row[i] = -1;
+        double scale = -1 / Math.Sqrt(Math.Max(rest, least));
+        foreach (ref double entry in _s[i])
+            entry *= scale;
+    }
+
+    /// <summary>to ← to + SᵀS·from, with the first rows of S, for some vectors that lie a stride apart.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddProducts(int rows, int vectors, double* from, double* to)
+    {
+        double** eight = stackalloc double*[8];
+        for (int first = 0; first < rows; first += 8)
+        {
+            for (int lane = 0; lane < 8; lane++)
+                eight[lane] = _s.Row(first + lane < rows ? first + lane : Width);
+            for (int k = 0; k < vectors; k++)
+            {
+                Vector512<double> u = EightRows.Dot(eight, from + k * _s.Stride, first + 8);
+                EightRows.Add(eight, u, to + k * _s.Stride, first + 8);
+            }
+        }
+        GC.KeepAlive(this);
+    }
+}
+
+/// <summary>An objective whose gradients are preconditioned, so that plain steps along them are those in whitened coordinates.</summary>
+internal sealed class WhitenedObjective(IObjective plain, Whitening whitening) : IObjective
+{
+    public int Dimension => plain.Dimension;
+
+    public double Mu => plain.Mu;
+
+    public double L => plain.L;
+
+    public double Value(ReadOnlySpan<double> x) => plain.Value(x);
+
+    public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+    {
+        plain.Gradient(x, draw, gradient);
+        whitening.Precondition(gradient);
+    }
+}
