@@ -1,8 +1,9 @@
-"""Races DADAO on real processes against Nesterov's method on gloo's all-reduce: python benchmarks/race.py [--runs 3] [RACE ...]
+"""Races DADAO on real processes against Nesterov's method and L-BFGS on gloo: python benchmarks/race.py [--runs 3] [RACE ...]
 
-Both fit the logistic regression of the breast-cancer table, with l2 = 0.01, to a relative squared distance of 1e-8. Each node is a process.
-A dear gradient is the same function on both sides, which sleeps until its duration is over: so two cores can stand for many machines.
-A cheap one is Gossip's kernel or numpy, and gloo's time leaves numpy out. It needs numpy and PyTorch, and Linux for the loopback device.
+All fit the logistic regression of the breast-cancer table, with l2 = 0.01, to a relative squared distance of 1e-8. Each node is a process.
+The race `probe` fits 20 classes on correlated embeddings instead, with real gradients, and DADAO whitens the columns.
+A dear gradient is the same function on all sides, which sleeps until its duration is over: so two cores can stand for many machines.
+A cheap one is Gossip's kernel or numpy, and gloo's time leaves numpy out. It needs numpy, pandas, SciPy, PyTorch and Linux.
 """
 
 import argparse
@@ -22,12 +23,16 @@ from pathlib import Path
 os.environ["OMP_NUM_THREADS"] = "1"
 
 import numpy as np
+from adaptive import embeddings
 from ahead import compiled_ahead
 from numpy.typing import NDArray
+from scipy.optimize import minimize
+from scipy.special import logsumexp, softmax
 
 Vector = NDArray[np.float64]
 ROOT = Path(__file__).resolve().parent.parent
 L2, GOAL, SLOWER = 0.01, 1e-8, 5
+PROBE_ROWS, CLASSES = 4000, 20
 
 
 @dataclass(frozen=True)
@@ -36,7 +41,8 @@ class Race:
     seconds: float
     """Of a fast node's gradient; 0 for cheap ones."""
     slowdown: Callable[[int], float] = lambda node: 1
-    constants: str = "tuned"
+    constants: str = "adaptive"
+    is_probe: bool = False
 
     @property
     def nodes(self) -> int:
@@ -55,6 +61,8 @@ def slow_at_random(node: int) -> float:
 RACES = {
     "cheap": Race("complete:2", 0),
     "equal": Race("complete:4", 0.02),
+    "probe": Race("complete:2", 0, is_probe=True),
+    "tuned": Race("complete:4", 0.02, constants="tuned"),
     "paper": Race("complete:4", 0.02, constants="paper"),
     "straggler": Race("complete:4", 0.02, first_is_slow),
     "certified": Race("complete:4", 0.02, constants="certified"),
@@ -65,19 +73,22 @@ RACES = {
 }
 
 
-def shares(nodes: int) -> list[Vector]:
-    """Each node's rows: standardised features, a one, and the label ±1."""
-    table = np.loadtxt(ROOT / "examples/data/breast_cancer.csv", delimiter=",", skiprows=1)
+def shares(race: Race) -> list[Vector]:
+    """Each node's rows: standardised features, a one, and the class or the label ±1."""
+    if race.is_probe:
+        table = np.column_stack(embeddings(PROBE_ROWS, 96, CLASSES))
+    else:
+        table = np.loadtxt(ROOT / "examples/data/breast_cancer.csv", delimiter=",", skiprows=1)
     features = (table[:, :-1] - table[:, :-1].mean(0)) / table[:, :-1].std(0)
-    rows = np.column_stack([features, np.ones(len(table)), 2 * table[:, -1] - 1])
-    return [rows[node::nodes] for node in range(nodes)]
+    rows = np.column_stack([features, np.ones(len(table)), table[:, -1] if race.is_probe else 2 * table[:, -1] - 1])
+    return [rows[node :: race.nodes] for node in range(race.nodes)]
 
 
 class Logistic:
     """One node's loss. With a folder in `log`, gradients last as long as the race says, and are listed there."""
 
     def __init__(self, race: Race, node: int, log: str | None = None) -> None:
-        rows = shares(race.nodes)[node]
+        rows = shares(race)[node]
         self.a = rows[:, :-1] * rows[:, -1:]
         self.mu, self.l = L2, float(np.linalg.norm(self.a, 2) ** 2 / len(rows) / 4 + L2)
         self.race, self.node, self.log = race, node, log
@@ -94,52 +105,90 @@ class Logistic:
                 print(began, time.monotonic(), file=times)
         return gradient
 
-    def measure(self, x: Vector) -> float:
-        """Gossip knows no optimum of a program's loss, so the error takes the place of the loss."""
-        optimum = optimum_of(self.race)
-        return float((x - optimum) @ (x - optimum) / (optimum @ optimum))
+    def value(self, x: Vector) -> float:
+        return float(np.logaddexp(0, -self.a @ x).mean() + L2 / 2 * x @ x)
+
+    def measure(self, x: Vector) -> dict[str, float]:
+        """Gossip knows no optimum of a program's loss, so the error takes the place of the test loss."""
+        return {"loss": self.value(x), "test_loss": error_of(self.race, x)}
 
 
-def nesterov(losses: list[Logistic], gradient: Callable[[Vector], Vector], ends: Callable[[Vector, int], bool]) -> tuple[Vector, int]:
-    smoothness = statistics.mean(loss.l for loss in losses)
-    q = np.sqrt(L2 / smoothness)
-    x = y = losses[0].start()
-    rounds = 0
-    while not ends(x, rounds):
-        x, before = y - gradient(y) / smoothness, x
-        y = x + (1 - q) / (1 + q) * (x - before)
-        rounds += 1
-    return x, rounds
+class Probe:
+    """One node's loss of many classes, with l2 = 1/N."""
+
+    def __init__(self, race: Race, node: int) -> None:
+        rows = shares(race)[node]
+        self.a, self.y = rows[:, :-1], np.eye(CLASSES)[rows[:, -1].astype(int)]
+        self.mu = 1 / PROBE_ROWS
+        self.l = float(np.linalg.norm(self.a, 2) ** 2 / len(rows) / 2 + self.mu)
+
+    def start(self) -> Vector:
+        return np.zeros(CLASSES * self.a.shape[1])
+
+    def gradient(self, x: Vector) -> Vector:
+        slopes = softmax(self.a @ x.reshape(CLASSES, -1).T, 1) - self.y
+        gradient: Vector = (slopes.T @ self.a).ravel() / len(self.a) + self.mu * x
+        return gradient
+
+    def value(self, x: Vector) -> float:
+        t = self.a @ x.reshape(CLASSES, -1).T
+        return float((logsumexp(t, 1) - (t * self.y).sum(1)).mean() + self.mu / 2 * x @ x)
+
+
+def loss_of(race: Race, node: int, log: str | None = None) -> Logistic | Probe:
+    return Probe(race, node) if race.is_probe else Logistic(race, node, log)
 
 
 @functools.cache
 def optimum_of(race: Race) -> Vector:
-    losses = [Logistic(race, node) for node in range(race.nodes)]
-    return nesterov(losses, lambda x: np.mean([loss.gradient(x) for loss in losses], 0), lambda _, rounds: rounds == 1000)[0]
+    losses = [loss_of(race, node) for node in range(race.nodes)]
+
+    def oracle(x: Vector) -> tuple[float, Vector]:
+        return sum(loss.value(x) for loss in losses), np.sum([loss.gradient(x) for loss in losses], 0)
+
+    optimum: Vector = minimize(oracle, losses[0].start(), jac=True, method="L-BFGS-B", options={"ftol": 0, "gtol": 0, "maxcor": 50}).x
+    return optimum
 
 
-def rank_of_gloo(race: Race, rank: int, folder: str) -> None:
+def error_of(race: Race, x: Vector) -> float:
+    optimum = optimum_of(race)
+    return float((x - optimum) @ (x - optimum) / (optimum @ optimum))
+
+
+def rank_of_gloo(race: Race, rank: int, folder: str, opponent: str) -> None:
     import torch
     import torch.distributed as dist
 
-    losses = [Logistic(race, node) for node in range(race.nodes)]
-    optimum = optimum_of(race)
-    own = Logistic(race, rank, folder if race.seconds else None)
-    computing = 0.0
+    smoothness = statistics.mean(loss_of(race, node).l for node in range(race.nodes))
+    own = loss_of(race, rank, folder if race.seconds else None)
+    optimum_of(race)
+    computing, rounds = 0.0, 0
 
-    def gradient(x: Vector) -> Vector:
-        nonlocal computing
+    def oracle(x: Vector) -> tuple[float, Vector]:
+        nonlocal computing, rounds
         began = time.perf_counter()
-        total = own.gradient(x)
+        total = np.append(own.gradient(x), own.value(x) if opponent == "L-BFGS" else 0)
         computing += time.perf_counter() - began
+        rounds += 1
         dist.all_reduce(torch.from_numpy(total))
-        return total / race.nodes
+        return total[-1] / race.nodes, total[:-1] / race.nodes
+
+    def end_at_goal(x: Vector) -> None:
+        if error_of(race, x) < GOAL:
+            raise StopIteration
 
     dist.init_process_group("gloo", f"file://{folder}/ranks", rank=rank, world_size=race.nodes)
     dist.barrier()
     began = time.perf_counter()
-    _, rounds = nesterov(losses, gradient, lambda x, _: bool((x - optimum) @ (x - optimum) < GOAL * optimum @ optimum))
-    print(json.dumps({"seconds": time.perf_counter() - began - (0 if race.seconds else computing), "steps": rounds}))
+    x = y = own.start()
+    if opponent == "L-BFGS":
+        x = minimize(oracle, x, jac=True, method="L-BFGS-B", callback=end_at_goal, options={"ftol": 0, "gtol": 0}).x
+        assert error_of(race, x) < GOAL
+    q = np.sqrt(own.mu / smoothness)
+    while error_of(race, x) >= GOAL:
+        x, before = y - oracle(y)[1] / smoothness, x
+        y = x + (1 - q) / (1 + q) * (x - before)
+    print(json.dumps({"seconds": time.perf_counter() - began - (0 if race.seconds or race.is_probe else computing), "steps": rounds}))
     dist.destroy_process_group()
 
 
@@ -150,8 +199,8 @@ def busy_share(folder: str, node: int) -> float:
     return float((times[:, 1] - times[:, 0]).sum() / (times[-1, 1] - times[0, 0]))
 
 
-def run_gloo(name: str, folder: str) -> dict[str, float]:
-    command = [sys.executable, __file__, name, "--folder", folder, "--rank"]
+def run_gloo(name: str, folder: str, opponent: str) -> dict[str, float]:
+    command = [sys.executable, __file__, name, "--folder", folder, "--opponent", opponent, "--rank"]
     variables = os.environ | {"GLOO_SOCKET_IFNAME": "lo"}
     ranks = [subprocess.Popen([*command, str(rank)], env=variables, stdout=subprocess.PIPE) for rank in range(RACES[name].nodes)]
     figures: list[dict[str, float]] = [json.loads(rank.communicate()[0]) for rank in ranks]
@@ -161,15 +210,16 @@ def run_gloo(name: str, folder: str) -> dict[str, float]:
 def run_dadao(name: str, folder: str, gossip: str) -> dict[str, float]:
     race = RACES[name]
     Path(folder, "rows").mkdir()
-    for node, rows in enumerate(shares(race.nodes)):
+    for node, rows in enumerate(shares(race)):
         np.save(f"{folder}/rows/node-{node:02}.npy", rows)
     served = {"loss": "process", "command": [sys.executable, str(Path(__file__).resolve()), name, "--folder", folder, "--serve"]}
+    read = {"loss": "softmax", "l2": 1 / PROBE_ROWS, "whiten": True} if race.is_probe else {"loss": "logistic", "l2": L2}
     experiment = {
-        "problem": served if race.seconds else {"data": "rows", "loss": "logistic", "l2": L2},
+        "problem": served if race.seconds else {"data": "rows", **read},
         "graph": race.graph,
         "method": {"name": "dadao", "constants": race.constants},
-        "stop": {"loss" if race.seconds else "error": GOAL, "time": 20000},
-        "record": {"every": 5},
+        "stop": {"test-loss" if race.seconds else "error": GOAL, "time": 20000},
+        "record": {"every": 20 if race.is_probe else 5, "optimum": "auto" if race.seconds else "always"},
     }
     Path(folder, "run.yaml").write_text(json.dumps(experiment))
     command = [gossip, "cluster", f"{folder}/run.yaml", "--processes", str(race.nodes), "--out", f"{folder}/out"]
@@ -182,18 +232,26 @@ def run_dadao(name: str, folder: str, gossip: str) -> dict[str, float]:
 
 
 def report(name: str, runs: int, gossip: str) -> None:
-    """Both sides take turns, and each figure is a median."""
-    ours, theirs = [], []
+    """The sides take turns, and each figure is a median."""
+    ours = []
+    others: dict[str, list[dict[str, float]]] = {"Nesterov": [], "L-BFGS": []}
     for _ in range(runs):
-        with tempfile.TemporaryDirectory() as one, tempfile.TemporaryDirectory() as other:
-            ours.append(run_dadao(name, one, gossip))
-            theirs.append(run_gloo(name, other))
+        with tempfile.TemporaryDirectory() as folder:
+            ours.append(run_dadao(name, folder, gossip))
+        for opponent, theirs in others.items():
+            with tempfile.TemporaryDirectory() as folder:
+                theirs.append(run_gloo(name, folder, opponent))
+    for opponent, theirs in others.items():
+        compare(name, ours, opponent, theirs)
+
+
+def compare(name: str, ours: list[dict[str, float]], opponent: str, theirs: list[dict[str, float]]) -> None:
     dadao, gloo = ({key: statistics.median(run[key] for run in side) for key in side[0]} for side in (ours, theirs))
     ratios = sorted(one["seconds"] / other["seconds"] for one, other in zip(ours, theirs, strict=True))
     busy = f"; node 1 is busy for {dadao['busy']:.0%} and {gloo['busy']:.0%}" if RACES[name].seconds else ""
     print(
         f"{name}: DADAO {dadao['seconds']:.2f} s, {dadao['steps']:.0f} units of {dadao['unit']:.2f} ms;",
-        f"all-reduce {gloo['seconds']:.2f} s, {gloo['steps']:.0f} rounds;",
+        f"{opponent} {gloo['seconds']:.2f} s, {gloo['steps']:.0f} rounds;",
         f"ratio {statistics.median(ratios):.2f} ({ratios[0]:.2f} to {ratios[-1]:.2f}){busy}",
         flush=True,
     )
@@ -205,6 +263,7 @@ def main() -> None:
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--gossip", help="the program; by default that of this clone, compiled ahead")
     parser.add_argument("--folder", help=argparse.SUPPRESS)
+    parser.add_argument("--opponent", help=argparse.SUPPRESS)
     parser.add_argument("--rank", type=int, help=argparse.SUPPRESS)
     parser.add_argument("--serve", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
@@ -213,7 +272,7 @@ def main() -> None:
 
         gossip.serve(lambda node: Logistic(RACES[options.races[0]], node, options.folder))
     elif options.rank is not None:
-        rank_of_gloo(RACES[options.races[0]], options.rank, options.folder)
+        rank_of_gloo(RACES[options.races[0]], options.rank, options.folder, options.opponent)
     else:
         for name in options.races:
             report(name, options.runs, options.gossip or str(compiled_ahead()))

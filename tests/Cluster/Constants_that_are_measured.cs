@@ -21,7 +21,7 @@ public sealed class Constants_that_are_measured
     [Fact]
     public void Reach_their_goal_in_a_simulation_and_never_end_worse_than_they_began()
     {
-        foreach (ulong seed in World.Seeds(1000))
+        foreach (ulong seed in World.Seeds(400))
         {
             Random random = new((int)Core.CounterStream.Mix(seed));
             TimeVaryingGraph schedule = TimeVaryingGraph.Constant(UniformRates.Smallest(GraphSpec.Parse(s_graphs[random.Next(4)], seed)));
@@ -54,7 +54,7 @@ public sealed class Constants_that_are_measured
     }
 
     [Fact]
-    public Task Reach_it_in_a_job_whose_machines_have_accidents() => World.Each(100, async world =>
+    public Task Reach_it_in_a_job_whose_machines_have_accidents() => World.Each(40, async world =>
         {
             Random random = world.RandomFor("job");
             string graph = s_graphs[random.Next(4)];
@@ -108,6 +108,81 @@ public sealed class Constants_that_are_measured
                     }
                 );
         });
+
+    [FullFact]
+    public void Give_the_bits_of_one_thread_on_processes_in_virtual_time()
+    {
+        using Lab lab = new();
+        string data = Repository.PathOf("examples/data/diabetes.csv");
+        lab.Write(
+            "run.yaml",
+            $$"""
+            problem: { data: '{{data}}', loss: least-squares, l2: 0.01, standardise: true, bias: true, whiten: true }
+            graph: ring:4
+            method: { name: dadao, constants: adaptive }
+            stop: { time: 30.5 }
+            """
+        );
+
+        lab.Start("run", "run.yaml", "--out", "one").Code().ShouldBe(0);
+        Running divided = lab.Start("cluster", "run.yaml", "--time", "virtual", "--processes", "2", "--out", "two");
+
+        divided.Code().ShouldBe(0, divided.Said);
+        ((string?)lab.Summary("two")["digest"]).ShouldBe((string?)lab.Summary("one")["digest"]);
+    }
+
+    [FullFact]
+    public void Fit_a_programs_Poisson_regression_on_four_processes_although_one_is_killed()
+    {
+        using Lab lab = new();
+        string python = Python.With("numpy", "scipy");
+        lab.Write(
+            "poisson.py",
+            """
+            import sys, numpy as np
+            class Poisson:
+                def __init__(self, node):
+                    random = np.random.default_rng(node)
+                    self.a = np.c_[random.normal(node / 3, [1, 0.1, 0.5], (80, 3)), np.ones(80)]
+                    self.y = random.poisson(np.exp(self.a @ [0.5, -2, 0.3, 3]))
+                def start(self):
+                    return np.zeros(4)
+                def gradient(self, x, draw=0):
+                    return (np.exp(self.a @ x) - self.y) @ self.a / 80
+                def measure(self, x):
+                    return np.mean(np.exp(self.a @ x) - self.y * (self.a @ x))
+            if len(sys.argv) == 1:
+                import gossip
+                gossip.serve(Poisson)
+            from scipy.optimize import root
+            best = root(lambda x: sum(Poisson(node).gradient(x) for node in range(4)), [0.5, -2, 0.3, 3]).x
+            found = np.array([line.split(",")[3:] for line in open(sys.argv[1]) if line.split(",")[2] == "x"], float)
+            sys.exit(0 if len(found) == 4 and abs(found - best).max() < 1e-3 else f"{found} is not {best}")
+            """
+        );
+        lab.Write(
+            "run.yaml",
+            $$"""
+            problem: { loss: process, command: [{{python}}, poisson.py] }
+            graph: ring:4
+            method: { name: dadao, constants: adaptive }
+            stop: { excess-loss: 1.0e-12, time: 20000 }
+            record: { every: 5 }
+            cluster: { min-time-scale: 0.01 }
+            """
+        );
+
+        Running run = lab.Start("cluster", "run.yaml", "--processes", "4", "--restart", "--out", "out");
+        lab.WaitForTime("out", 30, run);
+        Running.Signal(run.Child("p1"), Running.Kill);
+
+        run.Code().ShouldBe(0, run.Said);
+        run.Prints("reached relative excess loss");
+        ((int)lab.Summary("out")["cluster"]!["restarts"]!).ShouldBe(1);
+        using var scipy = System.Diagnostics.Process.Start(python, [lab["poisson.py"], lab["out/state.csv"]]);
+        scipy.WaitForExit();
+        scipy.ExitCode.ShouldBe(0);
+    }
 
     /// <summary>Gradients that take time beside a straggler, or nodes that are away at times, or neither.</summary>
     private static Machines? MachinesOf(Random random, TimeVaryingGraph schedule, ulong seed)

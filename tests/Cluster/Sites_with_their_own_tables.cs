@@ -15,6 +15,21 @@ public class Sites_with_their_own_tables
 
     private const string FedAvg = Logistic + "method: fedavg\nclients: { count: 3, weights: samples }\nstop: { error: 1.0e-6 }\n";
 
+    private const string Whitened = """
+        problem: { data: tables, target: benign, loss: logistic, l2: 0.01, standardise: true, bias: true, whiten: true }
+        graph: complete:3
+        method: { name: dadao, constants: adaptive }
+        clients: { weights: samples }
+        stop: { excess-loss: 1.0e-9, time: 400 }
+        """;
+
+    private const string WhitenedClients = """
+        problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true, whiten: true }
+        method: { name: async-fedavg, combine: latest-models, local: { steps: 1 } }
+        clients: { count: 3, weights: samples }
+        stop: { error: 1.0e-6 }
+        """;
+
     private const string Endless =
         Logistic + "graph: complete:3\nstop: { time: 1.0e9 }\ncluster: { min-time-scale: 0.05, wait-for-return: 3000 }\n";
 
@@ -28,6 +43,7 @@ public class Sites_with_their_own_tables
     /// <summary>Two models within the error of one optimum are within four times the error of each other. Learners have no optimum.</summary>
     [FullTheory]
     [InlineData(Dadao, 4.1e-6), InlineData(FedAvg, 4.1e-6), InlineData(Learner, 0.1)]
+    [InlineData(Whitened, 1e-6), InlineData(WhitenedClients, 4.1e-6)]
     public Task End_with_the_model_of_a_run_on_all_tables(string experiment, double tolerance) => World.Each(10, async world =>
         {
             Study sites = new(world);

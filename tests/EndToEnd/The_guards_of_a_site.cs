@@ -217,6 +217,8 @@ public sealed class The_guards_of_a_site : IDisposable
         ShouldRefuse("in all rows but 2 among those with x=a", "--min-count", "3");
         Invite([.. formula, "method=dadao", "problem.l2=0.1"]);
         DryRun("--min-count", "3");
+        Invite([.. formula, "method={ name: dadao, constants: adaptive }", "problem.whiten=true"]);
+        ShouldRefuse("in all rows but 2 among those with x=a", "--min-count", "3");
     }
 
     [Fact]

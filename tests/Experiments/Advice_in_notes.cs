@@ -104,7 +104,6 @@ public sealed class Advice_in_notes : IDisposable
     [InlineData("zeros may be wrong; raise", "problem.standardise", "problem.data=sizes.csv;method=extra;stop.time=400;" + Lasso)]
     [InlineData("the run is short", "problem.standardise", "problem.data=sizes.csv;stop.time=400")]
     [InlineData("the model is far", "method", "problem.data=sizes.csv")]
-    [InlineData("will probably end far", "method", "problem.data=sizes.csv;stop.time=100")]
     [InlineData(
         "the model is far",
         "method",

@@ -259,21 +259,19 @@ public sealed class Fits_of_pooled_rows : IDisposable
         Should.Throw<InputException>(() => Run(changes)).Message.ShouldContain(message);
 
     [Theory]
-    [InlineData("method=dadao", "the model is far from the optimum, with error")]
+    [InlineData("method=dadao", "the model is far from the optimum, whose loss is lower by")]
     [InlineData("method={ name: dadao, falling-mu: true }", "the model is far from the optimum")]
     [InlineData("method=dgd;record.optimum=never;method.step-size=1e-4;clients.weights=samples", "whose loss is lower by at least")]
     [InlineData("method=dgd;method.step-size=1e-4;clients=null", "this method has a bias")]
     public void Are_named_by_a_run_that_ends_far_from_its_optimum(string method, string advice)
     {
         string plain = $"{Sick};problem.reference=null;problem.free-intercept=null;problem.l2=1e-6;stop.time=100";
-        List<string> notes = [];
 
-        Summary far = Runner.Run(_bench.Read($"{plain};{method}".Split(';')), new() { Folder = _bench["out"], Notice = notes.Add }).Summary;
+        Summary far = Run($"{plain};{method}");
 
         far.Advice!.ShouldContain(advice);
         far.Advice!.Contains("method: newton reaches the optimum", StringComparison.Ordinal)
             .ShouldBe(!method.EndsWith("=null", StringComparison.Ordinal));
-        notes.Any(note => note.Contains("will probably end far", StringComparison.Ordinal)).ShouldBe(method == "method=dadao");
         Run(plain).StopReason.ShouldBe(StopReason.Error);
         Run($"{plain};method=dadao;problem.l2=0.1;stop.time=400").Advice.ShouldBeNull();
     }

@@ -231,22 +231,16 @@ public sealed partial class One_table_gives_one_model : IDisposable
         Distance(table, experiment, Train(experiment).Model!).ShouldBeLessThan(Alike / 10);
     }
 
-    /// <summary>The intercept of a rare class is most of the optimum, so the error is small before the slopes are right.</summary>
     [Fact]
-    public void And_slopes_that_are_too_small_get_advice_although_the_error_is_small()
+    public void And_advice_only_while_the_loss_is_a_percent_above_the_least()
     {
-        DrawnTable table = Draw(1, classes: 2);
-        DrawnTable.Row[] rows = [.. table.Rows];
+        Draw(1, classes: 2);
 
-        TrainingResult early = Train(New("fedavg", "problem.test=null", "stop.time=200"));
-        TrainingResult late = Train(New("fedavg", "problem.test=null"));
+        Summary[] runs = [.. ((int[])[20, 200, 1000]).Select(time => Train(New("fedavg", "problem.test=null", $"stop.time={time}")).Summary)];
 
-        (Spread(DrawnTable.Scores(early.Model!, rows)[0]) / Spread(table.PooledScores(rows)[0])).ShouldBeInRange(0.85, 0.92);
-        early.Summary.Error.ShouldBeLessThan(FarFromOptimum.Far);
-        early.Summary.Advice.ShouldNotBeNull().ShouldContain("% off; method: newton");
-        late.Summary.Advice.ShouldBeNull();
-
-        static double Spread(Vector<double> scores) => (scores - scores.Average()).L2Norm();
+        runs.Select(run => run.Advice is not null).ShouldBe(runs.Select(run => run.Suboptimality > 0.01 * run.Loss));
+        runs[0].Advice!.ShouldContain("; method: newton");
+        runs[^1].Advice.ShouldBeNull();
     }
 
     [Fact]

@@ -68,10 +68,16 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         string loss = asked is PeerMethod ? "torch" : problem.Loss;
         PreparedTables tables = DataInspection.Read(draft, reading);
         FirstMethod method = FirstMethod.For(draft, tables, Network, Time, asked);
-        string text = TextOf(method.Measuring(tables, HasUsualTime ? UsualLimit : Time));
-        // Adaptive constants do not go with all keys, such as privacy or a penalty.
-        if (!Parses(text, path))
+        string text;
+        try
+        {
+            text = TextOf(method.Measuring(tables, HasUsualTime ? UsualLimit : Time));
+        }
+        catch (InputException)
+        {
+            // Adaptive constants do not go with all keys, such as privacy or a penalty.
             text = TextOf(method);
+        }
         if (asked is not null || Changes.Count > 0) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
         return (text, [.. problem.Decisions(loss)]);
 
@@ -80,19 +86,6 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             List<(string, string)> lines = Lines(path, problem, loss, chosen, asked);
             string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
             return $"# Run it with: gossip run {path}\n{keys}";
-        }
-    }
-
-    private static bool Parses(string text, string path)
-    {
-        try
-        {
-            _ = Experiment.Parse(text, path);
-            return true;
-        }
-        catch (InputException)
-        {
-            return false;
         }
     }
 

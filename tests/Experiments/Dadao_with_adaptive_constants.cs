@@ -1,0 +1,188 @@
+using Gossip.Core;
+using Gossip.Experiments.Inspection;
+using Gossip.Experiments.Running;
+
+namespace Gossip.Experiments.Tests;
+
+/// <summary>Six unlike sites. Errors and excess losses refer to the optimum that Newton's method finds.</summary>
+public sealed class Dadao_with_adaptive_constants : IDisposable
+{
+    private const string Whiten = "problem.whiten=true";
+    private const string ByExcess = "stop={ excess-loss: 1.0e-9, time: 20000 }";
+    private const string Radius = "problem.loss=least-squares;problem.target=worst_radius;problem.l2=0.002;problem.free-intercept=true";
+
+    private static readonly string s_data = Repository.PathOf("examples/data/breast_cancer.csv");
+    private readonly Bench _bench = new(
+        $$"""
+        problem: { loss: logistic, l2: 0.01, data: '{{s_data}}', split: sorted, standardise: true, bias: true }
+        graph: ring:6
+        method: { name: dadao, constants: adaptive }
+        stop: { error: 1.0e-8, time: 20000 }
+        record: { every: 5 }
+        """
+    );
+
+    public void Dispose() => _bench.Dispose();
+
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData(Whiten)]
+    [InlineData("exchange.bits=2")]
+    [InlineData("problem.dtype=float32")]
+    [InlineData("clients.weights=[0.5, 0.1, 0.1, 0.1, 0.1, 0.1]")]
+    [InlineData("graph={ schedule: [ring:6, star:6, path:6], every: 5 }")]
+    [InlineData("nodes={ timed-gradients: true, speed: { 3: 0.2 } }")]
+    [InlineData("nodes.downtime={ fraction: 0.2, mean-duration: 3 }")]
+    public void Need_fewer_gradients_than_the_tuned_ones(string change)
+    {
+        Summary tuned = _bench.Run("method.constants=tuned", change);
+        Summary adaptive = _bench.Run(change);
+
+        adaptive.StopReason.ShouldBe(StopReason.Error);
+        adaptive.Gradients.ShouldBeLessThan((long)(0.9 * tuned.Gradients));
+        adaptive.ProvenRate.ShouldBeNull();
+    }
+
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData(Radius)]
+    [InlineData($"{Radius};{Whiten};problem.standardise=false")]
+    public void End_when_their_estimate_meets_the_goal_and_so_does_the_true_excess_loss(string changes)
+    {
+        Summary run = _bench.Run([ByExcess, .. changes.Split(';')]);
+
+        run.StopReason.ShouldBe(StopReason.Goal);
+        double[] excess = _bench.Column("metrics.csv", "suboptimality");
+        (excess[^1] / excess[0]).ShouldBeInRange(1e-16, 1e-8);
+    }
+
+    [Fact]
+    public void End_at_once_where_they_start_at_the_optimum()
+    {
+        _bench.Run("method=newton", "stop=null");
+        File.Copy(_bench["out/model.json"], _bench["fit.json"]);
+
+        Summary run = _bench.Run(ByExcess, Whiten, "start.from=fit.json");
+
+        run.StopReason.ShouldBe(StopReason.Goal);
+        run.Time.ShouldBeLessThan(1000);
+    }
+
+    [Theory]
+    [InlineData("always", "whose loss is lower by")]
+    [InlineData("never", "of its first excess loss")]
+    public void Say_that_a_run_has_ended_short_of_its_goal(string optimum, string advice)
+    {
+        Summary run = _bench.Run("stop={ excess-loss: 1.0e-9, time: 12.5 }", $"record.optimum={optimum}");
+
+        run.Outcome.ShouldContain("instead of 1.00e-09");
+        run.Advice!.ShouldContain(advice);
+    }
+
+    [Theory]
+    [InlineData("problem.loss=poisson;problem.target=counts")]
+    [InlineData("problem.loss=huber;problem.target=counts;problem.l2=0")]
+    [InlineData("problem.loss=logistic;problem.target=sick;problem.l2=0;method={ name: dadao, constants: tuned, falling-mu: true }")]
+    public void Are_taken_unasked_where_an_objective_lacks_a_constant(string changes)
+    {
+        Random random = new(1);
+        IEnumerable<double> doses = Enumerable.Range(0, 120).Select(_ => random.NextDouble());
+        IEnumerable<string> rows = doses.Select(dose => $"{Key.Text(dose)},{random.Next((int)(40 * dose) + 2)},{random.Next(2)}");
+        _bench.Write("doses.csv", string.Join('\n', rows.Prepend("dose,counts,sick")));
+        string[] all = ["method=dadao", "problem.data=doses.csv", "problem.split=iid", .. changes.Split(';')];
+        List<string> notes = [];
+
+        Summary run = Runner.Run(_bench.Read(all), new() { Folder = _bench["out"], Notice = notes.Add }).Summary;
+
+        run.StopReason.ShouldBe(StopReason.Error);
+        notes.ShouldContain(note => note.Contains("so the run measures them", StringComparison.Ordinal));
+        Should
+            .Throw<InputException>(() => _bench.Run([.. all, "method={ name: dadao, constants: certified }"]))
+            .Message.ShouldContain("expected adaptive, or problem.");
+    }
+
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData(Whiten)]
+    [InlineData("exchange.bits=4")]
+    [InlineData("nodes.timed-gradients=true")]
+    public void Give_the_same_bits_on_actors_and_after_a_cut_at_any_time(string change)
+    {
+        string[] changes = [change, "stop={ time: 40 }"];
+        using GossipSetup sequential = GossipSetup.Of(_bench.Read(changes));
+        using GossipSetup actors = GossipSetup.Of(_bench.Read([.. changes, "runtime={ kind: actors, threads: 2 }", "actors.nodes-per-actor=1"]));
+        using Runnable whole = sequential.Begin();
+        whole.Advance(40);
+
+        foreach (double cut in (double[])[0, 3, 7.3, 21])
+        {
+            using Runnable before = actors.Begin();
+            using Runnable after = sequential.Begin();
+            using MemoryStream saved = new();
+            before.Advance(cut);
+            before.Save(new(saved));
+            saved.Position = 0;
+            after.Load(new(saved));
+            after.Advance(40);
+
+            (after.Digest, after.Events).ShouldBe((whole.Digest, whole.Events), $"cut at {cut}");
+        }
+    }
+
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData("graph=null;clients={ count: 6, round-times: F50 };method={ name: async-fedavg, combine: latest-models, local: { steps: 1 } }")]
+    public void On_whitened_columns_a_method_reaches_the_same_optimum_far_sooner(string method)
+    {
+        string[] changes = [.. Radius.Split(';'), "problem.split=iid", .. method.Split(';'), "stop.error=1e-6"];
+
+        Summary plain = _bench.Run(changes);
+        Summary whitened = _bench.Run([.. changes, Whiten]);
+
+        whitened.StopReason.ShouldBe(StopReason.Error);
+        whitened.Time.ShouldBeLessThan(plain.Time / 5);
+    }
+
+    [Fact]
+    public void A_sparse_table_is_whitened_like_its_dense_twin_unless_it_is_too_wide()
+    {
+        Random random = new(2);
+        double[][] rows = [.. Enumerable.Range(0, 90).Select(_ => Row(random.Next(2) * random.NextDouble(), random.NextDouble()))];
+        _bench.Write("dense.csv", rows);
+        IEnumerable<string> lines = rows.Select(row => FormattableString.Invariant($"{row[2]} 1:{row[0]} 2:{row[1]}"));
+        _bench.Write("sparse.svm", string.Join('\n', lines));
+        _bench.Write("wide.svm", string.Join('\n', lines) + " 5000:1");
+        List<string> notes = [];
+
+        Summary dense = RunOn("dense.csv", "stop={ time: 20 }");
+        Summary sparse = RunOn("sparse.svm", "stop={ time: 20 }");
+        RunOn("wide.svm", "stop={ time: 1 }");
+
+        sparse.Loss!.Value.ShouldBe(dense.Loss!.Value, 1e-8);
+        notes.Where(note => note.Contains("whiten", StringComparison.Ordinal))
+            .ShouldHaveSingleItem()
+            .ShouldContain("no effect on 5000 columns; the widest table has 4096");
+
+        static double[] Row(double a, double b) => [a, 100 * a + b, a + b * b];
+
+        Summary RunOn(string file, string stop)
+        {
+            Experiment experiment = _bench.Read($"problem={{ loss: least-squares, data: {file}, l2: 0.01, whiten: true }}", stop);
+            return Runner.Run(experiment, new() { Folder = _bench["out"], Notice = notes.Add }).Summary;
+        }
+    }
+
+    [Theory]
+    [InlineData("seed=2", true)]
+    [InlineData("problem.batch=8", false)]
+    [InlineData("problem.regulariser.l1=0.01", false)]
+    [InlineData("method.constants=certified", false)]
+    public void Are_written_into_a_first_experiment_wherever_they_apply(string change, bool apply)
+    {
+        FirstExperiment first = new(s_data, "benign", "ring:4", 500) { Method = "dadao", Changes = [change] };
+
+        Experiment experiment = Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"]);
+
+        (experiment.IsAdaptive, experiment.Problem.Whiten == true, experiment.Stop.Asks("excess_loss")).ShouldBe((apply, apply, apply));
+    }
+}
