@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cluster.Tests;
@@ -137,6 +138,53 @@ public sealed class After_an_absence
         Fleet.Distance(fleet.Result!, fleet.OptimumOf([0, 1, 2])).ShouldBeLessThan(1e-8);
     }
 
+    /// <summary>All rows of a node are equal, so any two may be held out. Node 1 shares its process with node 0.</summary>
+    [Theory]
+    [InlineData("least-squares", "data: nodes")]
+    [InlineData("least-squares", "data: all.csv, client-column: node")]
+    [InlineData("logistic", "data: nodes")]
+    public async Task A_job_measures_no_held_out_rows_of_excluded_nodes(string loss, string data)
+    {
+        using World world = new();
+        using Lab lab = new();
+        foreach (int node in Lab.All)
+            lab.Write($"nodes/node-{node}.csv", "a,y\n" + TenTimes(RowOf(node)));
+        lab.Write("all.csv", "node,a,y\n" + string.Concat(Lab.All.Select(node => TenTimes($"{node},{RowOf(node)}"))));
+        string problem = $"problem={{ loss: {loss}, {data}, target: y, l2: 4, test: 0.2 }}";
+        Experiment experiment = lab.Read(problem, "problem.mu=4", "problem.l=140", "graph=complete:8", "stop={ time: 400 }");
+        Process[] all = [.. Enumerable.Range(0, 4).Select(p => world.Start(experiment, OptionsOf(p)))];
+        await all[0].Measures();
+
+        await (await world.Visit("p0")).Order(OperatorCommand.Exclude([1, 2, 3]));
+        await world.ShouldAllEndWell(all[0]);
+
+        JsonNode summary = JsonNode.Parse(File.ReadAllText(all[0]["out/summary.json"]))!;
+        int[] counted = [0, 4, 5, 6, 7];
+        double w = all[0].Model[0];
+        if (loss == "logistic")
+        {
+            double expected = counted.Average(node => Math.Log(1 + Math.Exp((1 - 2 * (node % 2)) * w * (node + 1))));
+            ((double)summary["test_loss"]!).ShouldBe(expected, 1e-9);
+            summary["confusion_matrix"]!.AsArray().Select(row => row!.AsArray().Sum(count => (int)count!)).ShouldBe([6, 4]);
+            return;
+        }
+        double squares = counted.Average(node => Math.Pow(w * (node + 1) - node % 2, 2));
+        ((double)summary["test_loss"]!).ShouldBe(squares, 1e-9);
+        ((double)summary["test_r2"]!).ShouldBe(1 - squares / (0.4 * 0.6), 1e-9);
+
+        static string RowOf(int node) => $"{node + 1},{node % 2}\n";
+
+        static string TenTimes(string line) => string.Concat(Enumerable.Repeat(line, 10));
+
+        static GossipNodeOptions OptionsOf(int p) =>
+            new()
+            {
+                Name = $"p{p}",
+                Nodes = [2 * p, 2 * p + 1],
+                Folder = "out",
+            };
+    }
+
     [Fact]
     public async Task A_process_with_two_nodes_gets_their_shares_from_its_checkpoint_and_the_method_does_not_restart()
     {
@@ -175,6 +223,25 @@ public sealed class After_an_absence
         Regex.Count(report, @"node \d for \d+ s").ShouldBe(1);
         report.ShouldMatch("node 2 for 1[2-7] s");
         report.ShouldContain(">seconds</text>");
+    }
+
+    [Theory, InlineData(15, 0), InlineData(29, 0, 1, 3)]
+    public async Task The_report_of_a_job_counts_each_absence_once_although_processes_start_again(double at, params int[] victims)
+    {
+        using World world = new();
+        string keys = "graph: ring:4\n" + Dadao + "stop: { time: 200 }\ncluster: { min-time-scale: 0.1 }";
+        Fleet fleet = new(world, keys, processes: 4, κ: 1e3, isJob: true);
+        await fleet.Trains();
+        new Accident(Mishap.Kill, Victim: 2, Seconds: 30).Strike(world, fleet);
+        await world.Run(at);
+
+        foreach (int victim in victims)
+            new Accident(Mishap.Kill, victim, Seconds: 1).Strike(world, fleet);
+        await world.Run(20);
+        await world.ShouldAllEndWell(fleet.All);
+
+        string report = File.ReadAllText(fleet.All[0]["out/report.html"]);
+        Regex.Match(report, @"node 2 for \d+ s").Value.ShouldMatch("for (2[6-9]|3[0-5]) s", world.Story);
     }
 
     [LongFact]

@@ -208,6 +208,25 @@ public sealed class No_machine_stops_the_run
             fleet.Error.ShouldBeLessThan(1e-12);
         });
 
+    [Fact]
+    public async Task A_launcher_counts_no_work_of_an_absence_in_the_snapshots_before_it()
+    {
+        using World world = new();
+        Fleet fleet = new(world, Paced, processes: 4, κ: 10, isLaunched: true);
+        await fleet.Trains();
+        Launcher launcher = await Launcher.Of(world, end: 1e6);
+        await launcher.Follow(seconds: 1);
+        long before = launcher.Counters.Gradients;
+
+        Strike(world, fleet, victim: 2, "hang", seconds: 6);
+        await launcher.Follow(seconds: 9);
+
+        RunCounters[] counts = await launcher.AtSnapshots();
+        launcher.Counters.InAbsences.Gradients.ShouldBeGreaterThan(50);
+        counts.Where(then => then.Gradients <= before).Select(then => then.InAbsences).Distinct().ShouldBe([default]);
+        counts[^1].InAbsences.ShouldBe(launcher.Counters.InAbsences);
+    }
+
     [Theory, InlineData("{ name: dadao, constants: tuned }", true), InlineData("{ name: ad-psgd, step-size: 0.01 }", false)]
     public async Task Launched_processes_train_or_wait_as_a_job_does_until_they_hear_that_a_node_is_lost(string method, bool trainsOn)
     {
@@ -407,14 +426,23 @@ public sealed class No_machine_stops_the_run
         public int[] NeverReturning(Experiment experiment) =>
             AbsenceRules.NeverReturning(experiment, _reports, client.Platform.GetUtcNow());
 
+        /// <summary>The counts at each snapshot that all processes have, in order.</summary>
+        public async Task<RunCounters[]> AtSnapshots()
+        {
+            client.LastSnapshot = 0;
+            ProcessReport[] answers = await Ask();
+            Counters.Take(answers);
+            IEnumerable<Snapshot[]> byTime = answers
+                .SelectMany(answer => answer.Snapshots!)
+                .GroupBy(each => each.Time, (_, all) => all.ToArray());
+            return [.. byTime.Where(all => all.Length == answers.Length).Select(Counters.At)];
+        }
+
         public async Task Follow(double seconds)
         {
             for (double until = world.Now + seconds; world.Now < until; await world.Run(0.2))
             {
-                IEnumerable<Task<ProcessReport?>> asked = Enumerable
-                    .Range(0, 4)
-                    .Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
-                ProcessReport[] answers = [.. (await world.Await(Task.WhenAll(asked))).OfType<ProcessReport>()];
+                ProcessReport[] answers = await Ask();
                 if (_clock.Last == ClockReading.None)
                     _clock.Continue(0, new(0, 0));
                 _clock.Take(ClockReading.Of(answers));
@@ -423,6 +451,14 @@ public sealed class No_machine_stops_the_run
                 client.News = new(_clock.Uncounted, Lost);
                 Times = [.. _reports.SelectMany(report => report.Nodes).Select(node => node.Time)];
             }
+        }
+
+        private async Task<ProcessReport[]> Ask()
+        {
+            IEnumerable<Task<ProcessReport?>> asked = Enumerable
+                .Range(0, 4)
+                .Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
+            return [.. (await world.Await(Task.WhenAll(asked))).OfType<ProcessReport>()];
         }
     }
 }

@@ -53,6 +53,32 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
         Directory.Exists(_lab[$"{kept}/checkpoints"]).ShouldBeFalse();
     }
 
+    /// <summary>The others keep the pull of the absent nodes. So they stay at the optimum of all, which is far from their own.</summary>
+    [FullFact]
+    public void When_it_is_interrupted_during_an_absence_it_tells_the_error_of_all_and_remembers_the_absence()
+    {
+        Running first = Cluster("--set=stop.error=null --set=stop.time=1e6");
+        _lab.WaitForTime("out", 60, first);
+        Running.Signal(first.Child("p1"), Running.Freeze);
+        first.Tells("4 of 8 nodes train on");
+        first.Signal(Running.Interrupt);
+        first.Tells("^waiting for ");
+        Running.Signal(first.Child("p1"), Running.Thaw);
+
+        first.Code().ShouldBe(130, first.Said);
+        first.Tells(@"interrupted .*\(without nodes 4-7\)");
+        JsonNode summary = _lab.Summary("out");
+        double error = summary["relative_squared_distance"]!.GetValue<double>();
+        error.ShouldBeLessThan(0.05, first.Said);
+        error.ShouldBe(summary["cluster"]!["relative_squared_distance_of_all"]!.GetValue<double>());
+        File.ReadAllText(_lab["out/report.html"]).ShouldNotContain("their own optimum");
+
+        Running resumed = _lab.Start("run", "--resume", "out", $"--set=stop.time={Math.Ceiling(_lab.Time("out")) + 20}");
+        resumed.Code().ShouldBe(0, resumed.Said);
+        File.ReadAllText(_lab["out/report.html"]).ShouldMatch(@"node 7 for \d+ s");
+        Directory.Exists(_lab["out/checkpoints"]).ShouldBeFalse();
+    }
+
     [FullFact]
     public void When_gradients_take_far_longer_than_the_first_unit_of_time()
     {

@@ -8,10 +8,13 @@ internal static class NodeCheckpoints
     /// <summary>The ending of the file with the identity that a member's checkpoints belong to.</summary>
     public const string Identity = ".gossip-identity";
 
+    /// <summary>The ending of the file with the seconds for which a member has seen each node away.</summary>
+    public const string Absences = ".gossip-absences";
+
     /// <summary>The name under which <c>gossip cluster</c> stores the identity of all its processes.</summary>
     public const string Launcher = "gossip-cluster";
 
-    private static readonly string[] s_all = ["node-*.checkpoint*", "server-*.checkpoint*", Launcher + Identity, ".*.lock"];
+    private static readonly string[] s_all = ["node-*.checkpoint*", "server-*.checkpoint*", Launcher + Identity, "*" + Absences, ".*.lock"];
 
     /// <summary>Whether a folder has the state of a node or of a server.</summary>
     public static bool AreIn(string folder) => StatesIn(folder).Length > 0;

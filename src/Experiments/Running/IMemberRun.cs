@@ -52,6 +52,9 @@ internal interface IMemberContext
     /// <summary>Whether the files in <see cref="Folder"/> are those of an earlier start of this run.</summary>
     bool Continues { get; }
 
+    /// <summary>The member's file with some ending in its folder of checkpoints; null without such a folder.</summary>
+    string? CheckpointFile(string ending);
+
     /// <summary>Takes the output folder over. A run calls this when it trains, and when no mistake in the input can end it any more.</summary>
     void BeginOutput();
 

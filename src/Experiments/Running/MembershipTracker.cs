@@ -19,7 +19,7 @@ internal sealed class MembershipTracker(int all)
         IReadOnlyList<int> members = Members(epoch[0], nodes);
         string paused = epoch.All(r => r.Paused.Length > 0) ? epoch[0].Paused : "";
         ClusterState state = new(members.Count, all, reports.Count, double.NaN, epoch.Max(r => r.Unit), epoch.Min(r => r.Margin), paused);
-        return new(epoch[0].Epoch, nodes, members, state, nodes.Length == epoch[0].Members);
+        return new(epoch[0].Epoch, nodes, members, state, nodes.Length == epoch[0].Members, [.. epoch[0].Away.Keys.Order()]);
     }
 
     /// <summary>All nodes of the epoch: known when as many have been heard of as it has.</summary>
@@ -37,5 +37,6 @@ internal sealed class MembershipTracker(int all)
     /// <param name="Members">All its nodes, as far as they are known.</param>
     /// <param name="State">Where the cluster stands, but for errors.</param>
     /// <param name="IsWhole">Whether all have been heard of.</param>
-    internal sealed record Count(ulong Epoch, NodeReport[] Nodes, IReadOnlyList<int> Members, ClusterState State, bool IsWhole);
+    /// <param name="Away">The nodes that it has set aside.</param>
+    internal sealed record Count(ulong Epoch, NodeReport[] Nodes, IReadOnlyList<int> Members, ClusterState State, bool IsWhole, int[] Away);
 }

@@ -55,6 +55,9 @@ internal sealed class RunCounters
         Gradients = Gradients - snapshots.Sum(each => each.GradientsSince),
         _exchanges = _exchanges - snapshots.Sum(each => each.ExchangesSince),
         BytesSent = BytesSent - snapshots.Sum(each => each.BytesSince),
+        InAbsences = new(
+            InAbsences.Gradients - snapshots.Sum(each => each.GradientsInAbsencesSince),
+            InAbsences.Exchanges - snapshots.Sum(each => each.ExchangesInAbsencesSince) / 2.0),
         Resends = Resends,
     };
 

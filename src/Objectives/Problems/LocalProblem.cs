@@ -20,18 +20,31 @@ public sealed record LocalProblem(IReadOnlyList<IObjective> Objectives, double M
     internal RowsLoss? OfRows { get; init; }
 
     /// <summary>The loss of the test rows that count here; null where there are none. Test rows that every process has count at node 0.</summary>
-    internal IObjective? Test { get; init; }
+    internal TestSet? Test { get; init; }
 
     /// <summary>The rows of all nodes that have told them; null where none has.</summary>
     internal IReadOnlyDictionary<int, long>? RowsByNode { get; init; }
 
     /// <summary>The problem of these nodes by themselves, with the constants of the whole.</summary>
-    internal Problem ToProblem() => new(Objectives, Mu, L, curvature: Curvature) { Start = Start, Notes = Notes, Features = Features, OfRows = OfRows, Test = Test };
+    internal Problem ToProblem() =>
+        new(Objectives, Mu, L, curvature: Curvature) { Start = Start, Notes = Notes, Features = Features, OfRows = OfRows, TestSet = Test };
 
     /// <summary>d.</summary>
     public int Dimension => Objectives[0].Dimension;
 
     /// <summary>The part of a whole problem that belongs to some nodes.</summary>
     public static LocalProblem Of(Problem whole, IReadOnlyList<int> own) =>
-        new([.. own.Select(node => whole.Objectives[node])], whole.Mu, whole.L, whole.Start is { } x0 ? [.. own.Select(node => x0[node])] : null, whole.Notes) { RowsByNode = WeightedRows.RowsOf(whole.Objectives), Curvature = whole.Curvature, Features = whole.Features, OfRows = whole.OfRows, Test = own.Contains(0) ? whole.TestRows : null };
+        new(
+            [.. own.Select(node => whole.Objectives[node])],
+            whole.Mu,
+            whole.L,
+            whole.Start is { } x0 ? [.. own.Select(node => x0[node])] : null,
+            whole.Notes)
+        {
+            RowsByNode = WeightedRows.RowsOf(whole.Objectives),
+            Curvature = whole.Curvature,
+            Features = whole.Features,
+            OfRows = whole.OfRows,
+            Test = own.Contains(0) ? whole.TestSet : null,
+        };
 }

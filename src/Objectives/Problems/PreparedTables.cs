@@ -65,6 +65,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
             notes.Add($"the nodes are {WordList.Of(moved, 3)}, in natural order{columns.Contrast(Editions.SiteOrder)}");
         if (columns.ClientColumn is not null && options.NodeNames is { } nodes) tables = AtNodes(tables, nodes);
         if (options.TestShare is { } share) (tables, test) = HeldOut.Of(tables, share, options.Seed, own);
+        // Rows that are held out before one file is split belong to no node.
+        if (isOneFile) test?.Keys = test.Keys with { Nodes = null };
         if (isAll && !isOneFile && options.HasLabels) notes.AddRange(CompareClasses(tables, source, options));
         if (tables[0].Keys.Clusters is not null && columns.ClientColumn is not null) notes.AddRange(RequireWholeClusters(tables, columns, loss));
         NodeShare<FirstTable>[] described = isAll && columns.IsOfFit ? Describe(tables, source, read, options) : [];

@@ -60,10 +60,17 @@ public sealed class Problem
     public IReadOnlyList<string?>? Owners { get; init; }
 
     /// <summary>The loss of rows that no node learns from, without the quadratic term; null where there are none.</summary>
-    public IObjective? Test { get => TestRows is null ? null : Losses.DeviceObjective.OnHost(TestRows); init => TestRows = value; }
+    public IObjective? Test
+    {
+        get => TestRows is null ? null : Losses.DeviceObjective.OnHost(TestRows);
+        init => TestSet = value is null ? null : new(value);
+    }
 
     /// <summary><see cref="Test"/> with its device, if it has one.</summary>
-    internal IObjective? TestRows { get; private init; }
+    internal IObjective? TestRows => TestSet?.All;
+
+    /// <summary><see cref="TestRows"/> with the nodes at which they were held out.</summary>
+    internal TestSet? TestSet { get; init; }
 
     /// <summary>The tasks that the model has learned before this one, the first one first.</summary>
     public IReadOnlyList<EarlierTask> Earlier { get; private set; } = [];
@@ -197,7 +204,11 @@ public sealed class Problem
     }
 
     private Problem Copy(IReadOnlyList<double>? weights, IProximal? term, Curvature? curvature = null) =>
-        new(Objectives, Mu, L, weights, curvature ?? Curvature) { Earlier = Earlier, IsLegacy = IsLegacy, Term = term, Start = Start, Notes = Notes, Owners = Owners, Test = TestRows, Features = Features, OfRows = OfRows, Measures = Measures };
+        new(Objectives, Mu, L, weights, curvature ?? Curvature)
+        {
+            Earlier = Earlier, IsLegacy = IsLegacy, Term = term, Start = Start, Notes = Notes, Owners = Owners, TestSet = TestSet,
+            Features = Features, OfRows = OfRows, Measures = Measures,
+        };
 
     /// <summary>Of the optima of softmax with free intercepts, the one that methods reach. Rounding moves Newton's steps along the others.</summary>
     private Optimum Centred(Optimum optimum)

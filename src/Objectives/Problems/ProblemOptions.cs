@@ -174,7 +174,8 @@ public sealed record ProblemOptions
         double l2 = L2 ?? (loss == "logistic" && facts?.Task == "logistic" ? facts.Mu : null) ?? 0;
         if (loss == "quadratic" && (Test is not null || TestShare is not null)) throw InputException.At("test", Test ?? $"{TestShare}", "no test: a quadratic has no rows to hold out");
         PreparedTables? tables = loss == "quadratic" ? null : PreparedTables.Of(this, source, LossOfRows(loss), null, reading);
-        (IObjective[] objectives, IObjective? test, double[]? model) = tables is null ? (Quadratics(source, reading), null, null) : FromTables(tables, loss, l2, notes, null);
+        (IObjective[] objectives, TestSet? test, double[]? model) =
+            tables is null ? (Quadratics(source, reading), null, null) : FromTables(tables, loss, l2, notes, null);
         bool apply = facts is not null && Describes(facts, loss, l2);
         if (facts is not null && !apply)
             notes.Add($"mu and L of {ProblemFacts.FileName} are ignored: they belong to other settings");
@@ -186,7 +187,7 @@ public sealed record ProblemOptions
             Notes = notes,
             IsLegacy = !Table.Follows(Editions.FreshHessians),
             Owners = ClientColumn is null ? null : tables?.Nodes.Select(table => table.Owner).ToArray(),
-            Test = test,
+            TestSet = test,
             Features = FeaturesOf(tables, loss),
             OfRows = loss == "quadratic" ? null : LinearLoss(loss),
         };
@@ -258,7 +259,7 @@ public sealed record ProblemOptions
 
         List<string> notes = [];
         if (PreparedTables.Of(this, mine, LossOfRows(loss), own, reading) is not { } tables) return null;
-        (IObjective[] objectives, IObjective? test, double[]? model) = FromTables(tables, loss, l2, notes, own);
+        (IObjective[] objectives, TestSet? test, double[]? model) = FromTables(tables, loss, l2, notes, own);
         mu = Mu ?? AssumedMu(tables) ?? mu;
         if (loss == Network) (mu, l) = (mu ?? objectives[0].Mu, l ?? objectives[0].L);
         double[][]? start = Bias || Gates is not null || HasClasses(loss) ? null : facts?.Start;
@@ -272,7 +273,7 @@ public sealed record ProblemOptions
     /// <summary>The objectives of some nodes' tables, without μ and L of the whole, unless a network fixes these.</summary>
     internal LocalProblem Part(PreparedTables tables, double l2, List<string> notes, IReadOnlyList<int> own)
     {
-        (IObjective[] objectives, IObjective? test, double[]? model) = FromTables(tables, Loss!, l2, notes, own);
+        (IObjective[] objectives, TestSet? test, double[]? model) = FromTables(tables, Loss!, l2, notes, own);
         (double mu, double l) = Loss == Network ? (objectives[0].Mu, objectives[0].L) : (double.NaN, double.NaN);
         return new(objectives, mu, l, model is null ? null : [.. own.Select(_ => model)], notes) { Features = FeaturesOf(tables, Loss!), OfRows = LinearLoss(Loss!), Test = test };
     }
@@ -322,7 +323,8 @@ public sealed record ProblemOptions
     private RowsLoss? LossOfRows(string loss) => loss == Network ? null : OfRows ?? RowsLoss.Named(loss);
 
     /// <summary>The nodes' objectives, that of the test set, and the point that a model starts from; of some nodes alone where <paramref name="own"/> says which.</summary>
-    private (IObjective[] Objectives, IObjective? Test, double[]? Start) FromTables(PreparedTables data, string loss, double l2, List<string> notes, IReadOnlyList<int>? own)
+    private (IObjective[] Objectives, TestSet? Test, double[]? Start) FromTables(
+        PreparedTables data, string loss, double l2, List<string> notes, IReadOnlyList<int>? own)
     {
         RowsLoss? rows = LossOfRows(loss);
         IModel? model = loss != Network ? null
@@ -330,19 +332,26 @@ public sealed record ProblemOptions
         notes.AddRange(data.Notes);
         IObjective[] objectives = [.. data.Nodes.Select((table, k) => Sampled(Weighted(OfNode(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, Node(k)), Node(k), data), Node(k)))];
         notes.AddRange(model?.Notes ?? Devices?.Notes ?? []);
-        return (objectives, data.Test is null ? null : OnDevice(Objective(data.Test, 0, 0), data.Test, Node(0)), model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed) ?? MeanModel(data, l2));
+        TestSet? test = data.Test is { } held ? TestOf(held, rows, model, data.Classes, Node(0)) : null;
+        return (objectives, test, model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed) ?? MeanModel(data, l2));
 
         int Node(int k) => own?[k] ?? k;
 
-        IFiniteSum OfNode(Table table, int node) => OnDevice(Objective(table, l2, node), table, node);
+        IFiniteSum OfNode(Table table, int node) =>
+            OnDevice(Objective(table, rows, model, data.Classes, l2, node), table, rows, data.Classes, node);
+    }
 
-        IFiniteSum OnDevice(IFiniteSum host, Table table, int node) => DeviceObjective.Of(host, rows is null ? null : Devices?.Hold(new(table, rows, data.Classes), node));
+    /// <summary>Apart from <see cref="FromTables"/>, so that the test set does not keep the nodes' tables in memory.</summary>
+    private TestSet TestOf(Table held, RowsLoss? rows, IModel? model, int classes, int node) =>
+        new(held, table => OnDevice(Objective(table, rows, model, classes, l2: 0, node: 0), table, rows, classes, node));
 
-        IFiniteSum Objective(Table table, double weight, int node)
-        {
-            IFiniteSum plain = rows?.Of(table, weight, data.Classes) ?? model!.Objective(table, weight, node);
-            return Perturbation?.Of(plain, table, table.Width - (Bias ? 1 : 0)) ?? plain;
-        }
+    private IFiniteSum OnDevice(IFiniteSum host, Table table, RowsLoss? rows, int classes, int node) =>
+        DeviceObjective.Of(host, rows is null ? null : Devices?.Hold(new(table, rows, classes), node));
+
+    private IFiniteSum Objective(Table table, RowsLoss? rows, IModel? model, int classes, double l2, int node)
+    {
+        IFiniteSum plain = rows?.Of(table, l2, classes) ?? model!.Objective(table, l2, node);
+        return Perturbation?.Of(plain, table, table.Width - (Bias ? 1 : 0)) ?? plain;
     }
 
     /// <summary>The least-squares model of standardised rows that has only intercepts; null where the run starts at the origin.</summary>

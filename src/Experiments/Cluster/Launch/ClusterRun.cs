@@ -3,6 +3,7 @@ using Gossip.Experiments.Cluster.Launch;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
@@ -26,7 +27,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
     private readonly Columns _columns = ColumnsOf(setup);
     private readonly List<Row> _points = [];
-    private readonly HashSet<int> _excluded = [], _missing = [];
+    private readonly HashSet<int> _excluded = [];
     private readonly ClusterPoller _watch = new(client) { FirstSlack = ClusterClient.TimeFor(setup.Dimension) };
     private readonly RunCounters _counters = new();
     private readonly RunClock _clock = new(setup.Experiment.Stop.Time ?? double.PositiveInfinity);
@@ -47,6 +48,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
     private Action<Row> _record = _ => { };
     private ClusterFile _states = null!;
+    private AbsenceFile _absences = null!;
 
     public Row Start => _points[0];
 
@@ -67,8 +69,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     public static Columns ColumnsOf(Setup setup) => new([.. setup.Columns.Names, .. AbsentWork.ColumnsOf(setup.Experiment)]);
 
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
-    public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
+    public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier, AbsenceFile absences)
     {
+        _absences = absences;
+        _timeAway.Recall(absences.Earlier);
         await using (_watch.ConfigureAwait(false))
         {
             using RowFile metrics = new(folder[RunFolder.Metrics], _columns, earlier);
@@ -85,7 +89,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             using ClusterFile states = _states = new(folder[RunFolder.Cluster], continues: _isResumed = earlier.Count > 0);
             _points.AddRange(earlier);
             if (earlier.Count > 0) _counters.Continue(earlier[^1]);
-            else Add(Accounted(meter.Start), seconds: 0);
+            else Add(Accounted(meter.Start, _counters), seconds: 0);
             _clock.Continue(_counters.Time, new(0, 0));
             launch.Seen?.Invoke(Sight([]) with { Point = meter.Start });
             Task<Outcome> ending = Finish(await new RunFollower(_experiment, setup.Data).Follow(this).ConfigureAwait(false));
@@ -107,7 +111,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         int[] living = [.. supervisor.Expected];
         client.LastSnapshot = _ending?.Counts.Time + _clock.Uncounted;
         IReadOnlyList<ProcessReport> reports = [.. (await _watch.Rows().ConfigureAwait(false)).Select(_clock.InRunTime)];
-        Measurement? final = Accounted(meter.End(reports, _counters)), end = _ending?.Reading ?? final;
+        Measurement? final = Accounted(meter.End(reports, _counters), _counters), end = _ending?.Reading ?? final;
         if (reason is StopReason.Time or StopReason.Error or StopReason.Goal or StopReason.Budget or StopReason.Stalled && (launch.Checkpoint ?? _experiment.Cluster.Checkpoint) is not null
             && !await client.ShareMean(Present(_watch.Latest(Fresh)), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
         if (end is not null)
@@ -191,14 +195,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             || client.Platform.GetElapsedTime(_reachedAt).TotalSeconds > AbsencePolicy.ShortWait;
     }
 
-    /// <summary>A measurement with the spent privacy, and with the work during absences.</summary>
-    private Row Accounted(Row point)
+    /// <summary>A measurement with the privacy that is spent by now, and with the work during absences among its own counts.</summary>
+    private Row Accounted(Row point, RunCounters counts)
     {
         Row spent = setup.Account?.Count(node => meter.Releases(node, _counters)).AddTo(point) ?? point;
-        return _columns.Row([.. spent.Columns.Names.Zip(spent.Values), .. _counters.InAbsences.Cells]);
+        return _columns.Row([.. spent.Columns.Names.Zip(spent.Values), .. counts.InAbsences.Cells]);
     }
 
-    private Measurement? Accounted(Measurement? reading) => reading is null ? null : reading with { Point = Accounted(reading.Point) };
+    private Measurement? Accounted(Measurement? reading, RunCounters counts) =>
+        reading is null ? null : reading with { Point = Accounted(reading.Point, counts) };
 
     private void Add(Row point, double seconds)
     {
@@ -211,20 +216,29 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     /// <summary>The nodes that do not take part.</summary>
     private int[] Absent() => _reading is null ? [] : [.. Enumerable.Range(0, setup.Nodes).Except(_reading.Members)];
 
+    /// <summary>Those of them whose rows no longer count.</summary>
+    private int[] Lost() => [.. Absent().Except(_reading?.Away ?? [])];
+
     /// <summary>Who was missing at the end, in words; empty where nobody was.</summary>
     private string Missing()
     {
-        int[] absent = Absent();
-        return absent.Length == 0 ? "" : $"without {NodeList.Named(absent, setup.Words.Node)}{(setup.KnowsOptimum ? $": {NumberFormat.Number(_reading!.State.ErrorOfAll)} from the optimum of all {setup.Nodes}" : "")}";
+        if (Absent() is not [_, ..] absent) return "";
+        string without = $"without {NodeList.Named(absent, setup.Words.Node)}";
+        return setup.KnowsOptimum && Lost().Length > 0
+            ? $"{without}: {NumberFormat.Number(_reading!.State.ErrorOfAll)} from the optimum of all {setup.Nodes}"
+            : without;
     }
 
     /// <summary>What the reader should know, a sentence each.</summary>
     private IEnumerable<string> Warnings()
     {
-        int[] absent = Absent();
+        int[] absent = Lost();
         yield return $"the run was in real time: {meter.Cautions.RealTime}";
         if (supervisor.FirstEnd is not null) yield return $"{supervisor.Deaths} {(supervisor.Deaths == 1 ? "process" : "processes")} died, {supervisor.Left} left and {supervisor.Restarts} {(supervisor.Restarts == 1 ? "was" : "were")} restarted{meter.Cautions.Deaths}";
         if (absent.Length > 0) yield return $"at the end {NodeList.Named(absent, setup.Words.Node)} {(absent.Length == 1 ? "was" : "were")} missing: {meter.Cautions.Absence}";
+        if (_reading?.Away is [_, ..] away)
+            yield return $"at the end {NodeList.Named(away, setup.Words.Node)} {(away.Count == 1 ? "was" : "were")} away: "
+                + "the measures are of the others' models";
         if (_excluded.Count > 0) yield return $"excluded during the run: {NodeList.Text(_excluded)}";
         foreach (string doubt in meter.Doubts) yield return doubt;
     }
@@ -287,7 +301,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         IReadOnlyList<ProcessReport> reports = Present(answers);
         _counters.Take(reports, movesTime: !trainsOn || reports.All(report => report is { Away.Count: 0, IsStarting: false }));
         // to measure a large model takes seconds, and the same reports give the same numbers
-        if (!answers.SequenceEqual(_measured.Reports, ReferenceEqualityComparer.Instance)) _measured = (answers, Accounted(meter.Measure(reports, _counters)));
+        if (!answers.SequenceEqual(_measured.Reports, ReferenceEqualityComparer.Instance))
+            _measured = (answers, Accounted(meter.Measure(reports, _counters), _counters));
         Measurement? now = _measured.Reading;
         _excluded.UnionWith(reports.SelectMany(r => r.Excluded));
         if (now is null) return [];
@@ -295,7 +310,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
         _reading = now;
         Tell(now);
-        FollowAbsences(reports, now, lost);
+        TimeAbsences(now, lost);
         _hasPaused |= _isPaused = now.State.Paused.Length > 0;
         // snapshots wait to be fetched, and each question takes time from the nodes
         double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);
@@ -306,12 +321,11 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     }
 
     /// <summary>A node is missing from its loss until it is measured again. One that only answers late is not.</summary>
-    private void FollowAbsences(IReadOnlyList<ProcessReport> reports, Measurement now, int[] lost)
+    private void TimeAbsences(Measurement now, int[] lost)
     {
-        IEnumerable<int> away = reports.Where(report => report.Epoch == now.Epoch).SelectMany(report => report.Away.Keys);
-        _missing.UnionWith(_policy.HasSuspicion || supervisor.FirstEnd is null ? away.Concat(lost) : Absent());
-        _missing.ExceptWith(now.Members.Except(lost));
-        _timeAway.Take([.. Enumerable.Range(0, setup.Nodes).Select(node => _missing.Contains(node) ? 0u : 1u)], isFromOutside: true);
+        IEnumerable<int> missing = _policy.HasSuspicion || supervisor.FirstEnd is null ? now.Away.Concat(lost) : Absent();
+        _timeAway.TakeFromOutside(present: now.Members.Except(lost), missing);
+        _absences.Keep(_timeAway.Seconds(setup.Nodes));
     }
 
     private ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => _clock.InRunTime(Snapshots.Select(answer, null)))];
@@ -333,7 +347,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             double at = supervisor.FirstEnd is null && !_hasPaused
                 ? snapshots.Max(snapshot => snapshot.Seconds)
                 : seconds - members.Zip(snapshots).Min(pair => pair.First.Seconds - pair.Second.Seconds);
-            if (Accounted(meter.Measure(then, counts)) is { } reading) yield return Read(reading, counts, at);
+            if (Accounted(meter.Measure(then, counts), counts) is { } reading) yield return Read(reading, counts, at);
         }
         if (_counters.Time >= _agenda.After(_points[^1].Time) && now.Point.Time > _points[^1].Time && !IsAwaited(members, now)) yield return Read(now, _counters, seconds);
     }
@@ -387,14 +401,14 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private void Tell(Measurement reading)
     {
         (string members, string nodes, int all, bool knowsOptimum) = (NodeList.Text(reading.Members), $"{setup.Words.Node}s", setup.Nodes, setup.KnowsOptimum);
-        bool awaitsOthers = IsAnyAway && _measured.Reports.Any(report => report.Epoch == reading.Epoch && report.Away.Count > 0);
+        bool awaitsOthers = _policy.HasSuspicion && reading.Away.Count > 0;
         if ((members, awaitsOthers) != _told && (reading.IsWhole || !IsOnGraph))
         {
             if (awaitsOthers)
                 launch.Told($"{reading.Members.Count} of {all} {nodes} {(_policy.Mode == AbsenceMode.TrainOn ? "train on" : "wait")}, "
                     + $"without {NodeList.Text(Absent())}; the run's time stands still meanwhile");
             else if (_told.Members.Length > 0 || reading.Members.Count < all)
-                launch.Told((reading.Members.Count == all, knowsOptimum) switch
+                launch.Told((reading.Members.Count == all, knowsOptimum && reading.Away.Count == 0) switch
                 {
                     (true, true) => $"all {all} {nodes} take part again; the error refers to the optimum of all",
                     (true, false) => $"all {all} {nodes} take part again",

@@ -96,7 +96,8 @@ internal static class ClusterRunner
             {
                 client.Refused += launch.Told;
                 run = new(setup, meter, supervisor, client, processes, launch, options);
-                outcome = await run.Run(folder, earlier).ConfigureAwait(false);
+                AbsenceFile absences = new(stored.OwnFile(NodeCheckpoints.Absences), setup.Nodes, continues: options.Resume);
+                outcome = await run.Run(folder, earlier, absences).ConfigureAwait(false);
             }
         }
         outcome = run.WithProcesses(outcome);

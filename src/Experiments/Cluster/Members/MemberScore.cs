@@ -33,6 +33,9 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     /// <summary>The places of the own nodes that are not excluded.</summary>
     private IEnumerable<int> Counted => Enumerable.Range(0, problem.Nodes).Where(Counts);
 
+    /// <summary>The held-out rows that count here; null for none.</summary>
+    private IObjective? TestRows => problem.TestSet?.Without(Excluded);
+
     private IObjective First => Plain(0).Rows;
 
     /// <summary>The measures that a program adds.</summary>
@@ -93,7 +96,7 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     /// <param name="gradient">Where <see cref="Gradient"/> is added; empty for nowhere.</param>
     public void Add(NamedSums sums, double[] x, IReadOnlyList<double[]> estimates, double[] means, bool isLast, double[] gradient)
     {
-        (double testRows, ModelMetrics test) = problem.TestRows is IFiniteSum held ? (held.Rows, Metrics(held, x)) : (0, default);
+        (double testRows, ModelMetrics test) = TestRows is IFiniteSum held ? (held.Rows, Metrics(held, x)) : (0, default);
         sums.Add("test", testRows, testRows * test.Loss, testRows * test.Accuracy);
         if (means.Length > 0)
             sums.Add("test squares", TestSquares(x, means));
@@ -228,7 +231,7 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     private double[] TestSquares(double[] x, double[] means)
     {
         double[] sums = new double[3 * means.Length];
-        if (problem.Test is not IRegression rows)
+        if (TestRows is not { } test || DeviceObjective.OnHost(test) is not IRegression rows)
             return sums;
         foreach ((int output, double error) in Errors(rows, x).Index())
         {
@@ -252,10 +255,10 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     private double[] Confusion(double[] x, int classes)
     {
         double[] counts = new double[classes * classes];
-        bool countsElsewhere = model.Experiment.Problem.HeldOut is not null && problem.Test is null;
+        bool countsElsewhere = model.Experiment.Problem.HeldOut is not null && TestRows is null;
         if (countsElsewhere)
             return counts;
-        foreach (IObjective f in problem.TestRows is { } test ? [test] : Counted.Select(k => problem.Objectives[k]))
+        foreach (IObjective f in TestRows is { } test ? [test] : Counted.Select(k => problem.Objectives[k]))
         {
             if (DeviceOf(f) is { } device)
                 counts = [.. counts.Zip(device.Confusion(x), (a, b) => a + b)];

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Cluster.Agreements;
@@ -32,9 +33,13 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private readonly Ledger? _ledger;
     private readonly ITimer _limiter;
     private readonly RunClock _clock;
+    private readonly AbsenceFile _absences;
 
     /// <summary>What each own node had done at its last report. A node that is set aside is in no report, but goes on from there.</summary>
     private readonly SortedDictionary<int, RunCounts> _done = [];
+
+    /// <summary>Keeps the absences on disk, also while they last. No pulse is taken then.</summary>
+    private ITimer? _keeper;
     private RoundState _state = null!;
     private double _startLoss = double.NaN;
     private RunCounts _counts;
@@ -56,6 +61,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         (_model, _site, _meter, _record, _ledger) = (model, site, meter, record, ledger);
         _clock = new(model.Experiment.Stop.Time ?? double.PositiveInfinity);
+        _absences = new(site.Ends ? site.CheckpointFile(NodeCheckpoints.Absences) : null, model.Nodes, site.Continues);
         if (record.Rows is [.., var last])
         {
             _clock.Continue(last.Time, ClockReading.None);
@@ -186,6 +192,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     public void Dispose()
     {
         _limiter.Dispose();
+        _keeper?.Dispose();
         _record.Dispose();
     }
 
@@ -205,16 +212,27 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         double[] edition = [-StoredEdition.CountSharedRules(Experiment), -Experiment.Reading];
         double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll, .. edition];
         double[] counts = _counts.ToArray();
-        Tally total = await round.Sum(new() { Maxima = [.. own, .. counts, .. Host.TimeAway.Ended(_model.Nodes)] });
+        double[] absences = [_pulsedAt is null ? 0 : 1, .. Host.TimeAway.Ended(_model.Nodes), .. _absences.Earlier];
+        Tally total = await round.Sum(new() { Maxima = [.. own, .. counts, .. absences] });
         if (ends)
             StoredEdition.RequireShared(Experiment, (int)-total.Maxima[7], (int)-total.Maxima[8]);
         _clock.Continue(total.Maxima[2], new(total.Maxima[5], total.Maxima[6]));
         _seconds = total.Maxima[3];
         _counts = RunCounts.Of(total.Maxima[own.Length..]);
         _pulsedAt = Wall.GetTimestamp();
-        Host.TimeAway.Recall(total.Maxima[(own.Length + counts.Length)..]);
+        RecallAbsences(total.Maxima[^absences.Length..]);
         _startLoss = double.IsNegativeInfinity(total.Maxima[4]) ? double.NaN : total.Maxima[4];
         return (total.Maxima[0], total.Maxima[1]);
+    }
+
+    /// <summary>The files may hold an absence that a living member still times. So they count only if all members are new.</summary>
+    /// <param name="maxima">1 unless all are new, then the seconds of the ended absences, and then those in the files.</param>
+    private void RecallAbsences(double[] maxima)
+    {
+        Host.TimeAway.Recall(maxima[0] > 0 ? maxima[1..^_model.Nodes] : maxima[^_model.Nodes..]);
+        TimeSpan second = TimeSpan.FromSeconds(1);
+        if (_site.Ends)
+            _keeper ??= Wall.CreateTimer(_ => _absences.Keep(Host.TimeAway.Certain(_model.Nodes)), null, second, second);
     }
 
     /// <summary>Brings the time, the seconds and the counts of the run up to date.</summary>

@@ -63,6 +63,8 @@ internal sealed class MemberWork : IMemberContext
 
     public bool Ends => _request.Ends;
 
+    public string? CheckpointFile(string ending) => _request.Checkpoints?.OwnFile(ending);
+
     public void Notice(string line) => _request.Notice(line);
 
     public void Progress(string line) => _request.Progress(line);

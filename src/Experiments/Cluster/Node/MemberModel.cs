@@ -84,7 +84,7 @@ internal sealed record MemberModel(
             Start = all.Start?[..own.Count],
             Features = all.Features,
             OfRows = all.OfRows,
-            Test = testCounts ? all.TestRows : null,
+            TestSet = testCounts ? all.TestSet : null,
             Term = all.Term,
         };
         return new(setup.Experiment, setup.Nodes, own, setup.Dimension, (folder, x) => folder.WriteModel(mine, x))

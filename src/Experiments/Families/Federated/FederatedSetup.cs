@@ -293,7 +293,14 @@ public sealed class FederatedSetup : Setup
         // a client that the set-up went on without never sends an update, so any number of rows will do for it
         IObjective[] all = [.. Enumerable.Range(0, n).Select(client => new RemoteObjective(part.Dimension) { Rows = part.RowsByNode?.GetValueOrDefault(client, part.RowsByNode.Values.Min()) })];
         foreach ((int k, int client) in mine.Index()) all[client] = part.Objectives[k];
-        return new(all, part.Mu, part.L, curvature: part.Curvature) { Start = StartingPoints.Common(part.Start) is { } start ? [.. all.Select(_ => start)] : null, Notes = part.Notes, Features = part.Features, OfRows = part.OfRows, Test = part.Test };
+        return new(all, part.Mu, part.L, curvature: part.Curvature)
+        {
+            Start = StartingPoints.Common(part.Start) is { } start ? [.. all.Select(_ => start)] : null,
+            Notes = part.Notes,
+            Features = part.Features,
+            OfRows = part.OfRows,
+            TestSet = part.Test,
+        };
     }
 
     private static Problem Read(Experiment experiment, Graph? graph, SetupOptions options)

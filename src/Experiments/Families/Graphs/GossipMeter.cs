@@ -9,8 +9,8 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Processes;
 
 /// <summary>
-/// Measures nodes on a graph. Those that take part are those of the largest epoch; their error is the distance to the optimum of their own
-/// objectives, relative to the start of the run.
+/// Measures nodes on a graph. Those that take part are those of the largest epoch; their error is the distance to the optimum of all
+/// objectives that are not given up, relative to the start of the run.
 /// </summary>
 internal sealed class GossipMeter : ClusterMeter
 {
@@ -61,7 +61,7 @@ internal sealed class GossipMeter : ClusterMeter
         // the bound is that of the experiment's own rates
         _hasOtherRates |= reports.Any(r => r.Rates.Length > 0);
 
-        Recorder recorder = _last = Of(members);
+        Recorder recorder = _last = Of([.. members.Union(count.Away).Order()]);
         ModelOf estimate = (k, x) => nodes[k].Rows.CopyTo(x);
         Row point = recorder.Measure(nodes.Length, estimate, counters.Time, default, ("gradients", counters.Gradients), ("exchanges", counters.Communications), ("bytes", counters.BytesSent));
         if (members.Count < _setup.Nodes || _hasOtherRates) point = point.With("bound", double.NaN);
@@ -71,6 +71,7 @@ internal sealed class GossipMeter : ClusterMeter
         return _reading = new(point, count.State with { ErrorOfAll = ofAll }, members, count.Epoch, count.IsWhole)
         {
             Events = counters.Gradients + counters.Communications,
+            Away = count.Away,
             Largest = Divergence.Of([.. nodes.Select(node => Divergence.Of(node.Rows))]),
         };
     }

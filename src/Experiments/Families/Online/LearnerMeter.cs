@@ -39,7 +39,11 @@ internal sealed class LearnerMeter : ClusterMeter
         if (_census.Of(reports) is not { } count) return null;
         _learners.Take(count.Nodes);
         Row point = NetworkReport.Row(_setup, _learners, counters.Time, counters.Communications, counters.BytesSent);
-        return _reading = new(point, count.State, count.Members, count.Epoch, count.IsWhole) { Events = _learners.RoundsOfAll };
+        return _reading = new(point, count.State, count.Members, count.Epoch, count.IsWhole)
+        {
+            Events = _learners.RoundsOfAll,
+            Away = count.Away,
+        };
     }
 
     public override StopReason? Judge(Measurement reading) =>

@@ -15,22 +15,30 @@ internal sealed class TimeAway(Func<double> now)
     /// Takes the incarnation of each node that takes part, and 0 for the others. A minority may itself be what is away. So what it misses
     /// counts only if the node comes back in a new life.
     /// </summary>
-    /// <param name="lives">The incarnations.</param>
-    /// <param name="isFromOutside">Whether the observer reaches all processes, and so has no such doubt.</param>
-    public void Take(IReadOnlyList<uint> lives, bool isFromOutside = false)
+    public void Take(IReadOnlyList<uint> lives)
     {
-        bool isMinority = !isFromOutside && 2 * lives.Count(life => life != 0) < lives.Count;
+        bool isMinority = 2 * lives.Count(life => life != 0) < lives.Count;
         lock (_gate)
         {
             foreach ((int node, uint life) in lives.Index())
             {
                 if (life != 0)
                     Return(node, life);
-                else if (_missing.TryGetValue(node, out (double Since, bool IsDoubtful) gap))
-                    _missing[node] = gap with { IsDoubtful = gap.IsDoubtful || isMinority };
-                else if (_lives.ContainsKey(node))
-                    _missing[node] = (now(), isMinority);
+                else
+                    Miss(node, isMinority);
             }
+        }
+    }
+
+    /// <summary>Takes what an observer of all processes has heard, who has no such doubt. Other nodes stay as they are.</summary>
+    public void TakeFromOutside(IEnumerable<int> present, IEnumerable<int> missing)
+    {
+        lock (_gate)
+        {
+            foreach (int node in missing)
+                Miss(node, isDoubtful: false);
+            foreach (int node in present)
+                Return(node, life: 1);
         }
     }
 
@@ -41,6 +49,16 @@ internal sealed class TimeAway(Func<double> now)
             return [.. Enumerable.Range(0, nodes).Select(node => _seconds.GetValueOrDefault(node) + Lasting(node))];
     }
 
+    /// <summary>The same without the lasting absences that this process has seen from a minority.</summary>
+    public double[] Certain(int nodes)
+    {
+        lock (_gate)
+        {
+            double[] ended = Ended(nodes);
+            return [.. Seconds(nodes).Select((seconds, node) => _missing.GetValueOrDefault(node).IsDoubtful ? ended[node] : seconds)];
+        }
+    }
+
     /// <summary>The seconds of the absences that have ended.</summary>
     public double[] Ended(int nodes)
     {
@@ -48,7 +66,7 @@ internal sealed class TimeAway(Func<double> now)
             return [.. Enumerable.Range(0, nodes).Select(node => _seconds.GetValueOrDefault(node))];
     }
 
-    /// <summary>Takes what other processes have of <see cref="Ended"/>, since a new process has not seen the earlier absences.</summary>
+    /// <summary>Takes the seconds of earlier absences, which a new process has not seen.</summary>
     public void Recall(IReadOnlyList<double> ended)
     {
         lock (_gate)
@@ -59,6 +77,14 @@ internal sealed class TimeAway(Func<double> now)
     }
 
     private double Lasting(int node) => _missing.TryGetValue(node, out (double Since, bool) gap) ? now() - gap.Since : 0;
+
+    private void Miss(int node, bool isDoubtful)
+    {
+        if (_missing.TryGetValue(node, out (double Since, bool IsDoubtful) gap))
+            _missing[node] = gap with { IsDoubtful = gap.IsDoubtful || isDoubtful };
+        else if (_lives.ContainsKey(node))
+            _missing[node] = (now(), isDoubtful);
+    }
 
     private void Return(int node, uint life)
     {

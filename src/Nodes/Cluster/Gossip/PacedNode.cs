@@ -192,7 +192,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     private void TakeSnapshot()
     {
         // Like a simulation, it measures the rows of the last event, which lie in the node's set.
-        NodeSnapshot own = new(node.Gradients, node.Exchanges, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray());
+        NodeSnapshot own = new(node.Gradients, node.Exchanges, node.InAbsences, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray());
         around.Snapshots!.Add(node.Time, node.Epoch.Id, node.Id, own);
         _nextSnapshot = around.Snapshots.After(node.Time);
     }

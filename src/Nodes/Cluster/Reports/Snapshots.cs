@@ -3,10 +3,23 @@ using Gossip.Nodes.Live;
 namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>A node's counts, its estimate and all its rows at a logical time.</summary>
-internal sealed record NodeSnapshot(long Gradients, long Exchanges, double[] Estimate, double[] Rows);
+internal sealed record NodeSnapshot(
+    long Gradients,
+    long Exchanges,
+    (long Gradients, long Exchanges) InAbsences,
+    double[] Estimate,
+    double[] Rows
+);
 
 /// <summary>A logical time that all nodes of a process have passed: its seconds then, and what it has done since.</summary>
-internal sealed record Snapshot(double Time, double Seconds, long BytesSince, long GradientsSince, long ExchangesSince);
+internal sealed record Snapshot(double Time, double Seconds, long BytesSince, long GradientsSince, long ExchangesSince)
+{
+    /// <summary>The part of <see cref="GradientsSince"/> that was taken while some node was away.</summary>
+    public long GradientsInAbsencesSince { get; init; }
+
+    /// <summary>The part of <see cref="ExchangesSince"/> that happened while some node was away.</summary>
+    public long ExchangesInAbsencesSince { get; init; }
+}
 
 /// <summary>
 /// The estimates of a process's nodes at the times of measurements, until a launcher fetches them. Nodes pass a logical time at different
@@ -65,7 +78,11 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
             Entry entry = _entries[time];
             long gradients = report.Nodes.Sum(node => node.Gradients - entry.Nodes[node.Node].Gradients);
             long exchanges = report.Nodes.Sum(node => node.Exchanges - entry.Nodes[node.Node].Exchanges);
-            return new(time, Math.Round(entry.Read.Seconds, 6), report.BytesSent - entry.Read.Bytes, gradients, exchanges);
+            return new(time, Math.Round(entry.Read.Seconds, 6), report.BytesSent - entry.Read.Bytes, gradients, exchanges)
+            {
+                GradientsInAbsencesSince = report.Nodes.Sum(node => node.GradientsInAbsences - entry.Nodes[node.Node].InAbsences.Gradients),
+                ExchangesInAbsencesSince = report.Nodes.Sum(node => node.ExchangesInAbsences - entry.Nodes[node.Node].InAbsences.Exchanges),
+            };
         }
     }
 

@@ -15,6 +15,7 @@ internal static class HeldOut
     {
         var kept = new Table[tables.Count];
         var held = new List<Table>();
+        List<int> nodes = [];
         for (int k = 0; k < tables.Count; k++)
         {
             Table table = tables[k];
@@ -27,9 +28,12 @@ internal static class HeldOut
             Array.Sort(others);
             kept[k] = table.Part(others);
             if (count > 0) held.Add(table.Part(rows));
+            nodes.AddRange(rows.Select(_ => numbers?[k] ?? k));
         }
         if (held.Count == 0) throw InputException.At("test", $"{share}", "a file: every node has only one row");
-        return (kept, Joined(held));
+        Table test = Joined(held);
+        test.Keys = test.Keys with { Nodes = [.. nodes] };
+        return (kept, test);
     }
 
     /// <summary>Rows of files with the same columns as <paramref name="like"/>, as one table.</summary>

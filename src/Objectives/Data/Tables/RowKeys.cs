@@ -17,6 +17,9 @@ internal sealed record RowKeys
     /// <inheritdoc cref="RawData.OutcomeCodes"/>
     public double[]? OutcomeCodes { get; init; }
 
+    /// <summary>The node from which each held-out row was taken; null for other rows.</summary>
+    public int[]? Nodes { get; init; }
+
     /// <summary>The keys of the rows of several tables, which share no stratum. Such rows are only scored, so they need no other keys.</summary>
     public static RowKeys Joined(IReadOnlyList<(RowKeys Keys, int Rows)> parts)
     {
@@ -43,6 +46,7 @@ internal sealed record RowKeys
             Strata = Take(Strata, rows),
             Lacking = Take(Lacking, rows),
             OutcomeCodes = Take(OutcomeCodes, rows),
+            Nodes = Take(Nodes, rows),
         };
 
     private static T[]? Take<T>(T[]? all, ReadOnlySpan<int> rows) => all is null ? null : Array.ConvertAll(rows.ToArray(), row => all[row]);

@@ -67,7 +67,7 @@ public sealed class Table
     internal bool HasGaps { get; init; }
 
     /// <summary>The clusters, strata and other keys of the rows.</summary>
-    internal RowKeys Keys { get; init; } = RowKeys.None;
+    internal RowKeys Keys { get; set; } = RowKeys.None;
 
     /// <summary>Number of rows.</summary>
     public int Rows => Targets.Length / Outputs;
