@@ -194,7 +194,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     private void TakeSnapshot()
     {
         // Like a simulation, it measures the rows of the last event, which lie in the node's set.
-        NodeSnapshot own = new(node.Gradients, node.Exchanges, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray())
+        NodeSnapshot own = new(node.Gradients, node.Exchanges, node.InAbsences, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray())
         {
             ExcessLoss = node.Stage?.Excess,
         };

@@ -3,7 +3,13 @@ using Gossip.Nodes.Live;
 namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>A node's counts, its estimate and all its rows at a logical time.</summary>
-internal sealed record NodeSnapshot(long Gradients, long Exchanges, double[] Estimate, double[] Rows)
+internal sealed record NodeSnapshot(
+    long Gradients,
+    long Exchanges,
+    (long Gradients, long Exchanges) InAbsences,
+    double[] Estimate,
+    double[] Rows
+)
 {
     /// <inheritdoc cref="NodeReport.ExcessLoss"/>
     public double? ExcessLoss { get; init; }
@@ -14,6 +20,12 @@ internal sealed record Snapshot(double Time, double Seconds, long BytesSince, lo
 {
     /// <inheritdoc cref="NodeReport.ExcessLoss"/>
     public double? ExcessLoss { get; init; }
+
+    /// <summary>The part of <see cref="GradientsSince"/> that was taken while some node was away.</summary>
+    public long GradientsInAbsencesSince { get; init; }
+
+    /// <summary>The part of <see cref="ExchangesSince"/> that happened while some node was away.</summary>
+    public long ExchangesInAbsencesSince { get; init; }
 }
 
 /// <summary>
@@ -76,6 +88,8 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
             return new(time, Math.Round(entry.Read.Seconds, 6), report.BytesSent - entry.Read.Bytes, gradients, exchanges)
             {
                 ExcessLoss = entry.Nodes.Values.Max(node => node.ExcessLoss),
+                GradientsInAbsencesSince = report.Nodes.Sum(node => node.GradientsInAbsences - entry.Nodes[node.Node].InAbsences.Gradients),
+                ExchangesInAbsencesSince = report.Nodes.Sum(node => node.ExchangesInAbsences - entry.Nodes[node.Node].InAbsences.Exchanges),
             };
         }
     }
