@@ -23,11 +23,8 @@ from pathlib import Path
 os.environ["OMP_NUM_THREADS"] = "1"
 
 import numpy as np
-from adaptive import embeddings
 from ahead import compiled_ahead
 from numpy.typing import NDArray
-from scipy.optimize import minimize
-from scipy.special import logsumexp, softmax
 
 Vector = NDArray[np.float64]
 ROOT = Path(__file__).resolve().parent.parent
@@ -76,6 +73,8 @@ RACES = {
 def shares(race: Race) -> list[Vector]:
     """Each node's rows: standardised features, a one, and the class or the label ±1."""
     if race.is_probe:
+        from adaptive import embeddings
+
         table = np.column_stack(embeddings(PROBE_ROWS, 96, CLASSES))
     else:
         table = np.loadtxt(ROOT / "examples/data/breast_cancer.csv", delimiter=",", skiprows=1)
@@ -126,13 +125,18 @@ class Probe:
         return np.zeros(CLASSES * self.a.shape[1])
 
     def gradient(self, x: Vector) -> Vector:
-        slopes = softmax(self.a @ x.reshape(CLASSES, -1).T, 1) - self.y
+        slopes = np.exp(self.log_shares(x)) - self.y
         gradient: Vector = (slopes.T @ self.a).ravel() / len(self.a) + self.mu * x
         return gradient
 
     def value(self, x: Vector) -> float:
-        t = self.a @ x.reshape(CLASSES, -1).T
-        return float((logsumexp(t, 1) - (t * self.y).sum(1)).mean() + self.mu / 2 * x @ x)
+        return float(self.mu / 2 * x @ x - (self.log_shares(x) * self.y).sum(1).mean())
+
+    def log_shares(self, x: Vector) -> Vector:
+        t: Vector = self.a @ x.reshape(CLASSES, -1).T
+        t -= t.max(1, keepdims=True)
+        t -= np.log(np.exp(t).sum(1, keepdims=True))
+        return t
 
 
 def loss_of(race: Race, node: int, log: str | None = None) -> Logistic | Probe:
@@ -141,6 +145,8 @@ def loss_of(race: Race, node: int, log: str | None = None) -> Logistic | Probe:
 
 @functools.cache
 def optimum_of(race: Race) -> Vector:
+    from scipy.optimize import minimize
+
     losses = [loss_of(race, node) for node in range(race.nodes)]
 
     def oracle(x: Vector) -> tuple[float, Vector]:
@@ -158,6 +164,7 @@ def error_of(race: Race, x: Vector) -> float:
 def rank_of_gloo(race: Race, rank: int, folder: str, opponent: str) -> None:
     import torch
     import torch.distributed as dist
+    from scipy.optimize import minimize
 
     smoothness = statistics.mean(loss_of(race, node).l for node in range(race.nodes))
     own = loss_of(race, rank, folder if race.seconds else None)

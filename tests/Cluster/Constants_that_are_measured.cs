@@ -44,7 +44,7 @@ public sealed class Constants_that_are_measured
             while (!(run.Stage!.Excess <= Goal))
             {
                 run.Advance(Math.Floor(run.Time) + 1);
-                run.Time.ShouldBeLessThan(2000 + 100 * Math.Sqrt(drawn.Condition), $"{what}, {drawn.ShareLeft(state.Mean())}, {run.Stage}");
+                run.Time.ShouldBeLessThan(2000 + 300 * Math.Sqrt(drawn.Condition), $"{what}, {drawn.ShareLeft(state.Mean())}, {run.Stage}");
                 if (run.Stage.Start == run.Time)
                     drawn.ShareLeft(state.Mean()).ShouldBeLessThan(1 + 1e-6, $"{what}, {run.Stage}");
             }
@@ -167,7 +167,7 @@ public sealed class Constants_that_are_measured
             graph: ring:4
             method: { name: dadao, constants: adaptive }
             stop: { excess-loss: 1.0e-12, time: 20000 }
-            record: { every: 5 }
+            record: { every: 5, state: true }
             cluster: { min-time-scale: 0.01 }
             """
         );

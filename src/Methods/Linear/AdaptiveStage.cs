@@ -31,6 +31,9 @@ internal sealed record AdaptiveStage
     /// <summary>A gradient may change so many times more than the excess loss explains, as squares. Beyond that, the rows diverge.</summary>
     private const double MostGrowth = 1e3;
 
+    /// <summary>The share of all its gains that a run without values may lose in one stage.</summary>
+    private const double Doubt = 0.01;
+
     /// <summary>The first steps are this share of the model's length, or of 1. They only show secants.</summary>
     private const double ProbeStep = 1e-4;
     private const double ProbeLength = 3;
@@ -159,9 +162,11 @@ internal sealed record AdaptiveStage
         if (isBlurred && start.Gradient.Length > 0)
             rise = (slopeAtStart + slopeAtEnd) / 2;
         bool hasOverflown = !end.IsFinite || (double.IsNaN(end.Value) && !double.IsNaN(start.Value));
+        // Far from the optimum, the trapezoid rule may be wrong. But a convex loss rises by the slope at the end at most.
+        bool isDoubtful = double.IsNaN(end.Value) && slopeAtEnd > Doubt * Fallen;
         // A change of members may end a stage before it has shown anything.
         bool isTelling = IsCutBy(steepest) || time - Start > Length / 2;
-        if (hasOverflown || !(rise < 0))
+        if (hasOverflown || isDoubtful || !(rise < 0))
             return ((isTelling ? AfterFailure(steepest) : this).From(start, time), true);
 
         double length = Vectors.Norm(step);

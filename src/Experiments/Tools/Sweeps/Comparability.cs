@@ -20,7 +20,8 @@ internal static class Comparability
         "columns drop categories codes dates reference scale standardise means deviations bias free-intercept features";
 
     /// <summary>The keys that only say how a model is trained, or which network it is.</summary>
-    private const string OfTraining = "batch mu l model module hidden shape device devices dtype mixed-precision deterministic timeout";
+    private const string OfTraining =
+        "batch mu l whiten model module hidden shape device devices dtype mixed-precision deterministic timeout";
 
     /// <summary>The axes whose values are different problems for the sweep's measure.</summary>
     public static int[] AxesOfProblem(Sweep sweep)
