@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Topology.Spectra;
 
 namespace Gossip.Topology.Tests;
@@ -16,17 +17,60 @@ public class Bounds_on_the_spectrum
     }
 
     [Theory]
-    [InlineData("regular:600,d=4"), InlineData("regular:2500,d=4"), InlineData("ring:30000"), InlineData("grid:150x150")]
+    [InlineData("regular:600,d=4"), InlineData("regular:2000,d=4"), InlineData("ring:30000"), InlineData("grid:150x150")]
     public void Are_not_taken_where_the_exact_values_are_cheap(string spec) =>
         UniformRates.ByBounds([Check.Graph(spec)], 0.5).ShouldBeNull();
 
-    [Fact]
-    public void Are_taken_wherever_a_factorisation_would_be_slow() =>
-        UniformRates.ByBounds([Check.Graph("regular:10000,d=4")], 0.5).ShouldNotBeNull();
+    [Theory]
+    [InlineData("regular:10000,d=4"), InlineData("grid:22x22x22"), InlineData("small-world:17000,4,0.1"), InlineData("blocks:4x500")]
+    public void Are_taken_wherever_a_factorisation_would_be_slow(string spec) =>
+        UniformRates.ByBounds([Check.Graph(spec)], 0.5).ShouldNotBeNull();
 
-    /// <summary>On this graph, they would more than double the rates.</summary>
+    /// <summary>The neighbourhoods of these graphs are too large to solve on, or λ₂ is too small for that to help.</summary>
+    [Theory]
+    [InlineData("blocks:2x400,0.5,0.01"), InlineData("grid:60x60"), InlineData("grid:17x17x17"), InlineData("geometric:1000,r=0.25")]
+    public void Are_close_in_dense_graphs_and_in_meshes(string spec)
+    {
+        RatedGraph rated = RatedGraph.Uniform(Check.Graph(spec));
+
+        double chi2 = SpectrumBounds.Of(rated, new(rated), prefersExact: false)!.Chi2;
+
+        (chi2 / Spectrum.Of(rated).Chi2).ShouldBeInRange(1 - 1e-12, 1.2);
+    }
+
+    [Theory]
+    [
+        InlineData("geometric:60,r=0.3"),
+        InlineData("scale-free:60,k=3"),
+        InlineData("small-world:60,6,0.3"),
+        InlineData("blocks:3x20,0.6,0.05")
+    ]
+    public void Are_never_below_a_resistance_whatever_the_rates(string spec)
+    {
+        for (ulong seed = 1; seed <= 10; seed++)
+        {
+            Graph graph = Check.Graph(spec, seed);
+            Draws draws = new CounterStream(seed, RandomStreamId.Solver).From();
+            RatedGraph rated = new(graph, [.. graph.Edges.Select(_ => Math.Exp(draws.Normal()))]);
+            Laplacian laplacian = new(rated);
+            ParallelPaths paths = new(laplacian, double.PositiveInfinity);
+
+            double[] exact = LaplacianFactor.Of(laplacian)!.Resistances(graph);
+
+            for (int e = 0; e < exact.Length; e++)
+                paths.Resistance(graph.Edges[e], rated.Rates[e], enough: 0).ShouldBeGreaterThan(exact[e] * (1 - 1e-10));
+            SpectrumBounds.Of(rated, laplacian, prefersExact: false)!.Chi2.ShouldBeGreaterThan(exact.Max() / 2 * (1 - 1e-10));
+        }
+    }
+
+    /// <summary>Version 0.5.0 bounded the resistances of this mesh by the edge alone, and its runs go on with the same rates.</summary>
     [Fact]
-    public void Are_not_taken_where_they_are_loose() => UniformRates.ByBounds([Check.Graph("blocks:4x320")], 0.5).ShouldBeNull();
+    public void Stay_as_they_were_for_earlier_editions()
+    {
+        RatedGraph rated = RatedGraph.Uniform(Check.Graph("grid:28x28x28"));
+
+        SpectrumBounds.Of(rated, isLegacy: true)!.Chi2.ShouldBe(1 / rated.Rates[0] / 2);
+    }
 
     /// <summary>A hypercube of dimension k at rate r has λ₂ = 2r, and the resistance (n − 1)/(mr) on each of its m edges.</summary>
     [Fact]

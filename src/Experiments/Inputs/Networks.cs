@@ -67,18 +67,18 @@ internal static class Networks
 
     /// <summary>What the user should know of the rates, a sentence each.</summary>
     public static IEnumerable<string> Notes(TimeVaryingGraph schedule) => schedule.IsBounded
-        ? ["chi1 and chi2 are upper bounds, since their exact values would take long on this graph: the rates are on the safe side"] : [];
+        ? ["chi1 and chi2 are upper bounds, since exact values would take long on this graph: the rates are safe, but higher than needed"]
+        : [];
 
     /// <summary>
     /// Equal rates. A simulation on a large graph takes them from bounds, unless only the exact values admit a given total.
     /// </summary>
     private static RatedGraph[] Uniform(Experiment experiment, Graph[] graphs, double kappa)
     {
-        // with Metropolis weights, a method in rounds only reports χ₁ and χ₂
-        bool suits = experiment.Follows(Editions.BoundsByWork) ? !experiment.Profile.IsInRounds || !experiment.Profile.UsesRates
-            : !experiment.Profile.IsInRounds && graphs[0].Nodes > 20_000;
+        bool isLegacy = !experiment.Follows(Editions.BoundsByWork);
+        bool suits = !isLegacy || (!experiment.Profile.IsInRounds && graphs[0].Nodes > 20_000);
         bool mayBound = suits && experiment is { Profile.IsOnGraph: true, Runtime.IsReal: false, NeedsExactChi: false };
-        RatedGraph[]? bounded = mayBound ? UniformRates.ByBounds(graphs, kappa) : null;
+        RatedGraph[]? bounded = mayBound ? UniformRates.ByBounds(graphs, kappa, isLegacy) : null;
         bool isTooLow = double.IsFinite(experiment.LargestChiProduct) && experiment.Rates.TotalFor(graphs[0].Nodes) < bounded?[0].TotalRate;
         return bounded is null || isTooLow ? UniformRates.Smallest(graphs, kappa) : bounded;
     }

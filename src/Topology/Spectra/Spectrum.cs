@@ -32,6 +32,13 @@ public sealed record Spectrum(double Lambda2, double Lambda2Residual, ReadOnlyMe
         return new(1 / second.Value, second.Residual, second.Vector, largest / 2, exact);
     }
 
+    /// <summary>λ₂ alone, which saves the resistances.</summary>
+    internal static double Lambda2Of(RatedGraph rated, Laplacian laplacian)
+    {
+        if (rated.Components().Length > 1) return 0;
+        return Translations.Of(rated)?.Spectrum().Lambda2 ?? 1 / Second(laplacian, LaplacianSolver.For(laplacian)).Value;
+    }
+
     /// <summary>The largest eigenvalue of Λ⁺, 1/λ₂.</summary>
     internal static Lanczos Second(Laplacian laplacian, ILaplacianSolver solver) =>
         Lanczos.Largest(solver.Solve, laplacian.Nodes, solver is LaplacianFactor ? 1e-11 : 1e-9);

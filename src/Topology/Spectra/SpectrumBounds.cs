@@ -8,56 +8,51 @@ namespace Gossip.Topology.Spectra;
 /// </summary>
 internal static class SpectrumBounds
 {
-    /// <summary>Multiplications that a factorisation may always take, and those that it may take for each node.</summary>
-    private const double LeastFactorWork = 5e8,
-        FactorWorkEach = 1e5;
+    /// <summary>Graphs up to so many nodes always get exact values.</summary>
+    private const int Small = 1200;
 
-    /// <summary>Multiplications that may go into a factorisation, into the bound on λ₂, and into the bounds on resistances.</summary>
+    /// <summary>Multiplications that a factorisation may always take, since they are few beside the start of any run.</summary>
+    private const double LeastFactorWork = 1.5e8;
+
+    /// <summary>Multiplications that may go into a factorisation, into the bound on λ₂, and into each bound on resistances.</summary>
     private const double FactorWork = 2e9,
         Lambda2Work = 3e9,
-        ResistanceWork = 5e7;
+        ResistanceWork = 5e7,
+        PathWork = 2e8;
 
-    /// <summary>Bounds are loose if χ₁χ₂ may be lower by more than this factor.</summary>
-    private const double MostExcess = 2;
+    /// <summary>A multiplication in a sparse column of a factor takes as long as so many in its dense block.</summary>
+    private const double SparseCost = 6;
 
     /// <summary>Lanczos steps between two looks at the bound, and those after which a factorisation is considered.</summary>
     private const int Stride = 25,
         FirstSteps = 200;
 
     /// <summary>The bounds; null where the exact values are cheap, or where no useful bound is found.</summary>
-    public static Spectrum? Of(RatedGraph rated)
+    /// <param name="rated">The graph.</param>
+    /// <param name="isLegacy">Whether to choose and bound as editions up to 6 do, which allow more work and have looser bounds.</param>
+    public static Spectrum? Of(RatedGraph rated, bool isLegacy)
     {
-        if (DenseWork(rated.Graph.Nodes) <= LeastFactorWork || rated.Components().Length > 1 || Translations.Of(rated) is not null)
+        if (rated.Graph.Nodes <= Small || rated.Components().Length > 1 || Translations.Of(rated) is not null)
             return null;
-        return Of(rated, new Laplacian(rated));
+        return Of(rated, new Laplacian(rated), isLegacy: isLegacy);
     }
 
     /// <summary>
     /// The same for a connected graph of any size. Without <paramref name="prefersExact"/>, the exact values are not considered.
     /// </summary>
-    internal static Spectrum? Of(RatedGraph rated, Laplacian laplacian, bool prefersExact = true)
+    internal static Spectrum? Of(RatedGraph rated, Laplacian laplacian, bool prefersExact = true, bool isLegacy = false)
     {
         Lambda2Interval lambda2 = new(laplacian);
-        double mostSteps = Math.Max(FirstSteps, Lambda2Work / (laplacian.Entries + 6.0 * laplacian.Nodes));
+        double mostSteps = Math.Max(FirstSteps, Lambda2Work / StepWork(laplacian));
         Narrow(FirstSteps, share: 0.97);
-        // Trees and meshes factorise cheaply. To try that would take longer than the bounds in a graph that mixes well, or has a huge hub.
-        bool hasHub = Enumerable.Range(0, laplacian.Nodes).Sum(i => Math.Pow(laplacian.Columns(i).Length, 2)) > FactorWork;
-        bool mixesWell = lambda2.Lower > 0.01 * rated.TotalRate / laplacian.Nodes && rated.Graph.Edges.Length >= 1.4 * laplacian.Nodes;
-        double mostWork = Math.Clamp(FactorWorkEach * laplacian.Nodes, LeastFactorWork, FactorWork);
-        // Of a graph that mixes well, a tenth of the nodes or more end in one dense block.
-        bool isHopeless = hasHub || (mixesWell && DenseWork(laplacian.Nodes / 10.0) > mostWork);
-        if (prefersExact && !isHopeless && Elimination.Of(laplacian, mostFill: 50_000_000, mostWork) is not null)
+        if (prefersExact && FactorisesCheaply(rated, laplacian, lambda2, isLegacy))
             return null;
         Narrow(mostSteps, share: 0.9);
         // The exact values would take longer still, so a bound that is too loose gets more steps.
         Narrow(10 * mostSteps, share: 0.5);
         if (!(lambda2.Lower > lambda2.Upper / 4))
             return null;
-        double chi2 = LargestResistance(rated, laplacian, lambda2.Lower) / 2;
-        // Loose bounds raise the rates, which would misplace the graph in a ranking. They are taken only where nothing else ends in time.
-        bool isLoose = lambda2.Upper / lambda2.Lower * chi2 / LeastChi2(rated, laplacian) > MostExcess;
-        if (prefersExact && isLoose && DenseWork(laplacian.Nodes / 10.0) <= FactorWork)
-            return null;
+        double chi2 = LargestResistance(rated, laplacian, lambda2.Lower, isLegacy) / 2;
         return new(lambda2.Lower, lambda2.Upper / lambda2.Lower - 1, default, chi2, Chi2IsExact: false);
 
         void Narrow(double steps, double share)
@@ -67,31 +62,65 @@ internal static class SpectrumBounds
         }
     }
 
+    /// <summary>
+    /// Whether the exact values take little longer than the bounds, as in trees and flat meshes. Where the choice turns, both thus cost
+    /// about the same, and no graph starts much later than a larger one of its family.
+    /// </summary>
+    private static bool FactorisesCheaply(RatedGraph rated, Laplacian laplacian, Lambda2Interval lambda2, bool isLegacy)
+    {
+        // Lanczos' method needs some √(λ_max/λ₂) steps, and λ_max is at most twice the largest degree.
+        double largestDegree = Enumerable.Range(0, laplacian.Nodes).Max(i => laplacian.Degrees[i]);
+        double mostWork = LeastFactorWork + 10 * Math.Sqrt(2 * largestDegree / lambda2.Upper) * StepWork(laplacian);
+
+        // Even to try would take longer than the bounds, if a graph has a huge hub or a tenth of its nodes end in one dense block.
+        bool hasHub = Enumerable.Range(0, laplacian.Nodes).Sum(i => Math.Pow(laplacian.Columns(i).Length, 2)) > FactorWork;
+        bool mixesWell = lambda2.Lower > 0.01 * rated.TotalRate / laplacian.Nodes && rated.Graph.Edges.Length >= 1.4 * laplacian.Nodes;
+        if (hasHub || (mixesWell && DenseWork(laplacian.Nodes / 10.0) > (isLegacy ? 0 : mostWork)))
+            return false;
+        if (Elimination.Of(laplacian, mostFill: 50_000_000, isLegacy ? FactorWork : mostWork) is not { } shape)
+            return false;
+        double sparseWork = Enumerable.Range(0, shape.Tail).Sum(k => Math.Pow(shape.First[k + 1] - shape.First[k], 2));
+        return isLegacy || SparseCost * sparseWork + DenseWork(laplacian.Nodes - shape.Tail) <= mostWork;
+    }
+
     /// <summary>The multiplications that factorise a dense block of so many nodes.</summary>
     private static double DenseWork(double nodes) => nodes * nodes * nodes / 3;
 
-    /// <summary>
-    /// The largest R_e is at least the mean of Foster's theorem, and at least that of all edges of one node side by side.
-    /// </summary>
-    private static double LeastChi2(RatedGraph rated, Laplacian laplacian)
-    {
-        double leastDegree = Enumerable.Range(0, laplacian.Nodes).Min(i => laplacian.Degrees[i]);
-        return Math.Max((laplacian.Nodes - 1) / rated.TotalRate, 1 / leastDegree) / 2;
-    }
+    /// <summary>The multiplications of one Lanczos step.</summary>
+    private static double StepWork(Laplacian laplacian) => laplacian.Entries + 6.0 * laplacian.Nodes;
 
-    /// <summary>R_e is at most 1/λ_e, which is the edge alone, at most 2/λ₂, and at most what the edge's neighbourhood shows.</summary>
-    private static double LargestResistance(RatedGraph rated, Laplacian laplacian, double lambda2)
+    /// <summary>
+    /// R_e is at most 1/λ_e, which is the edge alone, at most 2/λ₂, and at most what the edge's neighbourhood shows. An edge gets ever
+    /// more costly bounds, until one shows that it does not have the largest resistance.
+    /// </summary>
+    private static double LargestResistance(RatedGraph rated, Laplacian laplacian, double lambda2, bool isLegacy)
     {
-        int hops = AffordableHops(laplacian);
-        LocalBound local = new(laplacian, lambda2, hops);
-        double largest = 0;
+        LocalBound local = new(laplacian, lambda2, AffordableHops(laplacian));
+        ParallelPaths paths = new(laplacian, PathWork);
+        double[] ofEnd = [.. Enumerable.Range(0, laplacian.Nodes).Select(i => ResistanceOfEnd(laplacian, i, lambda2))];
+        // No edge of a node has less resistance than all of them side by side.
+        double largest = isLegacy ? 0 : 1 / Enumerable.Range(0, laplacian.Nodes).Min(i => laplacian.Degrees[i]);
         foreach ((int e, Edge edge) in rated.Graph.Edges.Index())
         {
-            double plain = rated.Rates[e] > 0 ? Math.Min(1 / rated.Rates[e], 2 / lambda2) : 0;
-            if (plain > largest)
-                largest = Math.Max(largest, Math.Min(plain, local.Of(edge)));
+            double bound = rated.Rates[e] > 0 ? Math.Min(1 / rated.Rates[e], 2 / lambda2) : 0;
+            if (!isLegacy)
+                bound = Math.Min(bound, ofEnd[edge.I] + ofEnd[edge.J]);
+            if (!isLegacy && bound > largest)
+                bound = Math.Min(bound, paths.Resistance(edge, rated.Rates[e], enough: largest));
+            if (bound > largest)
+                largest = Math.Max(largest, Math.Min(bound, local.Of(edge)));
         }
         return largest;
+    }
+
+    /// <summary>
+    /// Node i's part of a bound that is close in dense graphs. With f = e_i − e_j, v = e_i/d_i − e_j/d_j and r = f − Λv,
+    /// R_e = (f + r)ᵀv + rᵀΛ⁺r. The first term is at most 1/d_i + 1/d_j, and |r|² is at most Σ_k (λ_ik/d_i)² + (λ_jk/d_j)².
+    /// </summary>
+    private static double ResistanceOfEnd(Laplacian laplacian, int i, double lambda2)
+    {
+        double d = laplacian.Degrees[i];
+        return 1 / d + VectorKernels.Dot(laplacian.Rates(i), laplacian.Rates(i)) / (d * d * lambda2);
     }
 
     /// <summary>How far the neighbourhoods of all edges may reach. Their work is about the number of walks that are one hop longer.</summary>
