@@ -82,12 +82,8 @@ def iterates(folder: Path, turns: str, momentum: str, steps: str, scored: str) -
     x = d_sgd(np.zeros((n, 3, 3)), gradients, weights, 0.3, float(momentum), int(steps))
     state = np.loadtxt(folder / "out/state.csv", str, delimiter=",", skiprows=1)
     stored = state[(state == "x").any(1), -9:].astype(float).reshape(n, 3, 3).swapaxes(1, 2)
-    if scored == "test":
-        test = rows_of(np.loadtxt(folder / "test.csv", delimiter=",", skiprows=1))
-        right, loss = accuracies(x, *test), losses(x, *test)
-    else:
-        right = accuracies(x, *rows_of(train[:, 1:]))
-        loss = np.mean([losses(x, *own) for own in nodes], 0) + l2 / 2 * (x**2).sum((1, 2))
+    rows = rows_of(np.loadtxt(folder / "test.csv", delimiter=",", skiprows=1) if scored == "test" else train[:, 1:])
+    right, loss = accuracies(x, *rows), losses(x, *rows)
     return {
         "difference": abs(x - stored).max(),
         "node_accuracy_mean": right.mean(),

@@ -39,7 +39,8 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
         return more.Length == 0 ? this : this with
         {
             Explanation = Explanation + (bands.Length == 0 ? ""
-                : " Each node's own model is scored on the test set if there is one, otherwise on the rows of all nodes."),
+                : " Each node's own model is scored on the test set if there is one, otherwise on the rows of all nodes."
+                    + " The other losses and accuracies belong to the mean of the models."),
             Tiles = [.. Tiles, .. more.Where(column => Tiles.All(tile => tile.Label != column.Title)).Select(column => new ReportEntry(column.Title, Display.Number(Points[^1][column.Name])))],
             Panels = [.. Panels, .. bands.Select(Plot), .. more.Except(bands.SelectMany(band => band).Select(Column.Of)).Select(Plot)],
             Table = [.. Table, .. more.Select(column => (column.Title, column.Name))],

@@ -23,10 +23,7 @@ public sealed class ModelEvaluator(Problem problem)
         return new(loss, named.GetValueOrDefault("accuracy", accuracy), testLoss, testAccuracy) { Named = named };
     }
 
-    /// <summary>
-    /// Loss and accuracy of each of some models, on the test rows.
-    /// Without these, the loss is F, and the accuracy that on the pooled rows of all nodes.
-    /// </summary>
+    /// <summary>Loss and accuracy of each of some models, on the test rows, or else on the rows of all nodes.</summary>
     internal (double Loss, double Accuracy)[] OfEach(int models, ModelOf model, CancellationToken stop)
     {
         double[] x = new double[Core.Padding.Of(problem.Dimension)];
@@ -40,12 +37,27 @@ public sealed class ModelEvaluator(Problem problem)
         return scores;
     }
 
+    /// <summary>
+    /// As on test rows, every row counts alike and the loss has no penalty. Quadratics have no rows, and a user's program scores itself.
+    /// </summary>
     private (double Loss, double Accuracy) OnAllRows(ReadOnlySpan<double> x, CancellationToken stop)
     {
-        Dictionary<string, double> named = [];
-        (double loss, double accuracy) = OnTraining(x, named, stop, isPooled: IsOfRows);
-        accuracy = named.GetValueOrDefault("accuracy", accuracy);
-        return (named.GetValueOrDefault("test_loss", loss), named.GetValueOrDefault("test_accuracy", accuracy));
+        if (!IsOfRows || _objectives[0].Plain is IMeasured)
+        {
+            ModelMetrics own = Of(x, onTraining: true, stop);
+            return (double.IsNaN(own.TestLoss) ? own.Loss : own.TestLoss, double.IsNaN(own.TestAccuracy) ? own.Accuracy : own.TestAccuracy);
+        }
+        double squares = PaddedLayout.Dot(x[..problem.Dimension], x);
+        double rows = 0, loss = 0, accuracy = 0;
+        foreach (IFiniteSum f in _objectives.Select(each => each.Plain).Cast<IFiniteSum>())
+        {
+            stop.ThrowIfCancellationRequested();
+            (double value, double right) = Of(f, x);
+            rows += f.Rows;
+            loss += f.Rows * (value - f.L2 / 2 * squares);
+            accuracy += f.Rows * right;
+        }
+        return (loss / rows, accuracy / rows);
     }
 
     /// <summary>
@@ -78,22 +90,16 @@ public sealed class ModelEvaluator(Problem problem)
         return counts;
     }
 
-    private (double Loss, double Accuracy) OnTraining(
-        ReadOnlySpan<double> x,
-        Dictionary<string, double> named,
-        CancellationToken stop,
-        bool isPooled = false
-    )
+    private (double Loss, double Accuracy) OnTraining(ReadOnlySpan<double> x, Dictionary<string, double> named, CancellationToken stop)
     {
         double loss = problem.Term?.Value(x) ?? 0, accuracy = 0;
-        double rows = isPooled ? _objectives.Sum(each => (double)((IFiniteSum)each.Plain).Rows) : 0;
         for (int i = 0; i < _objectives.Length; i++)
         {
             stop.ThrowIfCancellationRequested();
             (IObjective f, double weight) = _objectives[i];
             (double value, double right) = f is IMeasured measured ? (Add(measured, x, weight, named), double.NaN) : Of(f, x);
             loss += weight * (value - FreeIntercepts.Of(problem.Objectives[i]).Penalty(x));
-            accuracy += (isPooled ? ((IFiniteSum)f).Rows / rows : weight) * right;
+            accuracy += weight * right;
         }
         return (loss, accuracy);
     }
