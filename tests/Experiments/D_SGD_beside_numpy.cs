@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Running;
@@ -61,6 +62,20 @@ public sealed class D_SGD_beside_numpy : IDisposable
         unasked.Digest.ShouldBe(asked.Digest);
         unasked.Measures!.Keys.ShouldBe(["node_accuracy_mean", "node_accuracy_median", "node_accuracy_worst"], ignoreOrder: true);
         unasked.Measures.Keys.ShouldAllBe(column => unasked.MeasureOf(column) == asked.MeasureOf(column));
+    }
+
+    [Fact]
+    public void Has_all_three_statistics_in_the_results_of_a_sweep_that_compares_one()
+    {
+        Summary alone = Run();
+        const string Swept = "experiment: run.yaml\nmeasure: node-accuracy-mean\nseeds: 1";
+        File.WriteAllText(_temp["run.yaml"], Text);
+
+        SweepRunner.Run(Sweep.Parse(Swept, _temp["sweep.yaml"], ["record.measures=[]"]), new() { Folder = _temp["swept"] });
+
+        string[][] lines = [.. File.ReadLines(_temp["swept/results.csv"]).Select(line => line.Split(','))];
+        foreach (string column in (string[])["node_accuracy_mean", "node_accuracy_median", "node_accuracy_worst"])
+            double.Parse(lines[1][Array.IndexOf(lines[0], column)], CultureInfo.InvariantCulture).ShouldBe(alone.MeasureOf(column)!.Value);
     }
 
     [Fact]

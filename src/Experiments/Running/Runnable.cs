@@ -77,6 +77,9 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>The lines of events.csv up to now, which follow from the experiment alone; null where there are none.</summary>
     public virtual IEnumerable<string>? EventLines() => null;
 
+    /// <summary>A note on the state at the end, which <see cref="Leave"/> tells; null for none.</summary>
+    public virtual string? LastNote => null;
+
     /// <inheritdoc/>
     public abstract void Leave(RunFolder folder);
 

@@ -20,15 +20,23 @@ public sealed class A_cell_is_its_run : IDisposable
         {
             Draft draft = Draw(family, seed);
             using TempFolder temp = new();
+            List<string> notes = [];
+            RunOptions options = new()
+            {
+                Folder = temp["whole"],
+                Predicts = false,
+                Notice = notes.Add,
+            };
             try
             {
-                Runner.Run(Experiment.Read(draft.WriteTo(temp.Path)), new() { Folder = temp["whole"], Predicts = false });
+                Runner.Run(Experiment.Read(draft.WriteTo(temp.Path)), options);
             }
             catch (InputException) when (seed < 1000)
             {
                 continue;
             }
             Trial.InSweep(temp["whole"], temp).ShouldBeNull(draft.Text.ToJsonString());
+            notes.Except(NotesInSweep("drawn.yaml", temp)).ShouldBeEmpty(draft.Text.ToJsonString());
             ran++;
         }
     }
@@ -66,6 +74,16 @@ public sealed class A_cell_is_its_run : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("graph: null"), InlineData("graph: ring:4")]
+    public void And_tells_that_the_domain_holds_a_learner_back(string graph)
+    {
+        string stream = $"{{ file: {Repository.PathOf("examples/data/breast_cancer.csv")}, loss: logistic }}";
+        File.WriteAllText(_temp["run.yaml"], $"{{ problem: {{ stream: {stream}, standardise: true }}, method: ogd, {graph} }}");
+
+        NotesInSweep("run.yaml", _temp).ShouldContain(note => note.Contains("on the edge of the default domain"));
+    }
+
     [Fact]
     public void And_gives_the_warnings_of_its_report()
     {
@@ -98,6 +116,12 @@ public sealed class A_cell_is_its_run : IDisposable
         summary.Groups.Select(group => group.BusiestNode).ShouldBe([15, 2, 1, 4 / 32.0]);
         summary.Notes.ShouldContain(note => note.Text.Contains("spends a budget of 0.031") && note.Text.Contains("sends 3.1 %"));
         File.ReadAllText(_temp["out/report.html"]).ShouldContain("load of the busiest node");
+    }
+
+    private static string[] NotesInSweep(string file, TempFolder temp)
+    {
+        Sweep sweep = Sweep.Parse($"experiment: {file}\nseeds: 1", temp["notes.yaml"]);
+        return [.. SweepRunner.Run(sweep, new() { Folder = temp["notes"], Cache = temp["cache"] }).Notes.Select(note => note.Text)];
     }
 
     private static Draft Draw(string family, int seed)

@@ -113,6 +113,26 @@ public sealed class Rankings : IDisposable
         Comparability.AxesOfProblem(sweep).ShouldBe(isOne ? [] : [0]);
     }
 
+    /// <summary>With the large step, the coefficients grow without bound, but mostly keep the signs that classify the rows.</summary>
+    [Fact]
+    public void Put_a_run_that_diverged_last_whatever_its_accuracy()
+    {
+        string data = Repository.PathOf("examples/data/breast_cancer.csv");
+        string problem = $"{{ data: {data}, loss: logistic, l2: 0.01, standardise: true, bias: true, test: 0.3 }}";
+        Sweep sweep = SomeSweep.Of(
+            $"experiment: {{ problem: {problem}, graph: ring:8, method: d-sgd, stop: {{ time: 30 }} }}\n"
+                + "variants: { run: { wild: { method.step-size: 1000 }, raw: { problem.standardise: false }, "
+                + "still: { method.step-size: 0 } } }\nmeasure: node-accuracy-mean"
+        );
+
+        SweepSummary summary = SomeSweep.Run(sweep, _temp["out"]);
+
+        summary.Ranking[^1].Values["run"].ShouldBe("wild");
+        summary.Ranking[^1].Estimate.Center.ShouldBeGreaterThan(summary.Ranking[^2].Estimate.Center);
+        summary.Notes.ShouldContain(note => note.Text.StartsWith("the run diverged") && note.Concerns == "run wild");
+        summary.Notes.ShouldContain(note => note.Text.Contains("only averages") && note.Concerns == "run still");
+    }
+
     [Fact]
     public void Have_all_their_bars_sorted_and_the_best_curves()
     {

@@ -24,8 +24,18 @@ internal static class BaselineProblems
 
     /// <summary>The problem itself, or for averaging that of the vectors' mean: fᵢ(x) = ½|x − cᵢ|².</summary>
     public static Problem Of(Experiment experiment, Problem problem, double[][]? points) => Is(experiment, Traits.Averages)
-        ? new([.. points!.Select(point => new Quadratic(1, point))]) { Start = points, Notes = problem.Notes, Scored = problem }
+        ? new([.. points!.Select(point => new Quadratic(1, point))])
+        {
+            Start = points,
+            Notes = [.. problem.Notes, .. NotesOnStart(experiment)],
+            Scored = problem,
+        }
         : problem;
+
+    /// <summary>Among other step sizes, a step of 0 would seem to learn without gradients.</summary>
+    private static string[] NotesOnStart(Experiment experiment) => experiment.Method is DecentralizedSgd && BeginsAtOptima(experiment)
+        ? ["with step-size: 0, each node starts from the optimum of its own objective, and only averages"]
+        : [];
 
     /// <summary>
     /// What a dual method takes gradients of; null for other methods. Its variables must add up to 0, so a start from a model x₀ moves their

@@ -125,10 +125,12 @@ internal sealed class LearnerRun : Runnable
         if (from.BaseStream.Length - from.BaseStream.Position > System.Security.Cryptography.SHA256.HashSizeInBytes) _live?.Classes?.Load(from, hasRounds: _run.Rounds > 0);
     }
 
+    public override string? LastNote => DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]);
+
     public override void Leave(RunFolder folder)
     {
         _setup.WriteModel(folder, Result);
-        if (DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]) is { } held) _setup.Notice?.Invoke(held);
+        if (LastNote is { } held) _setup.Notice?.Invoke(held);
         if (_setup.Experiment.Record.State != true) return;
         folder.Write(RunFolder.State, text =>
         {

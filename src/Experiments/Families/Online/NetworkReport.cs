@@ -30,6 +30,10 @@ internal static class NetworkReport
     public static double[] Mean(OnlineSetup setup, LearnerGroup learners, int count) =>
         [.. Enumerable.Range(0, setup.Dimension).Select(c => Enumerable.Range(0, count).Average(i => learners.Point(i)[c]))];
 
+    /// <summary>The note on the last points of the first <paramref name="count"/> learners; null for none.</summary>
+    public static string? LastNote(OnlineSetup setup, LearnerGroup learners, int count) =>
+        DomainEdge.Note(setup, Enumerable.Range(0, count).Select(i => learners.Point(i).ToArray()));
+
     /// <summary>
     /// Writes the mean of the nodes' models, and state.csv: of each node the point that it plays next, and the hidden iterate or the sum of gradients behind it. <paramref name="nodes"/>
     /// says which nodes these are.
@@ -37,7 +41,7 @@ internal static class NetworkReport
     public static void Leave(OnlineSetup setup, LearnerGroup learners, IReadOnlyList<int> nodes, double time, RunFolder folder)
     {
         if (nodes.Count > 0) setup.WriteModel(folder, Mean(setup, learners, nodes.Count));
-        if (DomainEdge.Note(setup, Enumerable.Range(0, nodes.Count).Select(i => learners.Point(i).ToArray())) is { } held) setup.Notice?.Invoke(held);
+        if (LastNote(setup, learners, nodes.Count) is { } held) setup.Notice?.Invoke(held);
         if (setup.Experiment.Record.State != true) return;
         Graph graph = setup.Graph!.Schedule.Union;
         folder.Write(RunFolder.State, text =>

@@ -41,6 +41,8 @@ internal sealed class NetworkRun(OnlineSetup setup, LearnerNetwork network) : Ru
 
     public override double[] Result => NetworkReport.Mean(setup, network, network.Nodes);
 
+    public override string? LastNote => NetworkReport.LastNote(setup, network, network.Nodes);
+
     public override void Leave(RunFolder folder) => NetworkReport.Leave(setup, network, [.. Enumerable.Range(0, network.Nodes)], Time, folder);
 
     public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>

@@ -37,9 +37,10 @@ internal static class CellRun
         if (!session.Points.Any(p => double.IsFinite(p[measure.Name])))
             throw InputException.At("measure", $"'{measure.Key}', which this run does not have", $"another of {string.Join(", ", Sweep.Measures.Where(m => m != measure).Select(m => m.Key))}");
         CellResult result = CellResult.Of(summary, measure, sweep.Target ?? (measure.Name == "relative_squared_distance" ? experiment.Stop.Error : experiment.Stop.GoalOf(measure)), [.. session.Points.Select(p => CurvePoint.Of(p, measure))]);
+        string?[] ofEnd = [reason == StopReason.Diverged ? $"the run {summary.Outcome}" : null, session.Runnable.LastNote];
         result = result with
         {
-            Warnings = [.. Summaries.Cautions(setup, outcome, summary).Except(setup.Warnings)],
+            Warnings = [.. Summaries.Cautions(setup, outcome, summary).Concat(ofEnd.OfType<string>()).Except(setup.Warnings)],
             BusiestNode = summary.BusiestNode ?? setup.BusiestLoad(summary),
             NodeCurves = NodeBand.CurvesOf(session.Points),
         };

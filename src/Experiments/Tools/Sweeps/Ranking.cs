@@ -1,5 +1,6 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 using Gossip.Objectives.Measures;
 
@@ -32,6 +33,7 @@ internal sealed class Ranking
             [
                 .. comparable
                     .OrderByDescending(ShareReached)
+                    .ThenBy(ShareDiverged)
                     .ThenBy(group => _effort is null ? 0 : Finite(ValueOf(group).Center))
                     .ThenBy(group => Finite(sign * group.Final.Center)),
             ];
@@ -83,10 +85,14 @@ internal sealed class Ranking
 
     private static double ShareReached(SweepGroup group) => (double)group.Reached / group.Rows.Count;
 
+    /// <summary>The accuracy of a model does not show that its coefficients have grown without bound.</summary>
+    private static double ShareDiverged(SweepGroup group) =>
+        (double)group.Runs.Count(run => run.Summary.StopReason == StopReason.Diverged) / group.Rows.Count;
+
     /// <summary>Whether the t-interval of the differences, seed by seed, holds zero. One seed shows no noise, so only equal numbers tie then.</summary>
     private bool IsWithinNoise(SweepGroup group, SweepGroup first)
     {
-        if (ShareReached(group) != ShareReached(first))
+        if (ShareReached(group) != ShareReached(first) || ShareDiverged(group) != ShareDiverged(first))
             return false;
         (double A, double B)[] pairs =
         [

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Sweeps;
 
@@ -55,15 +56,18 @@ internal static class ResultColumns
         // seeds that no signed number can be are texts
         TableColumn<SweepRow> seed = sweep.Seeds.All(s => s <= long.MaxValue) ? s_own[0] : TableColumn<SweepRow>.Text("seed", r => r.Cell.Seed.ToString(CultureInfo.InvariantCulture));
         IEnumerable<Column> asked = Column.Asked.Where(column => sweep.Experiments.Any(e => e is not null && e.Records(column.Key)));
+        // a sweep that compares one statistic of the nodes' models records all three
+        IEnumerable<Column> ofNodes = Measure.All.OfType<NodeScore>()
+            .Where(score => NodeScore.Together(score.Name).Contains(sweep.Measure?.Key)).Select(Column.Of).Except(asked);
         // an axis of an earlier release may have the name of a later column
-        IEnumerable<TableColumn<SweepRow>> later = s_later.Skip(sweep.VariesNetwork ? 0 : 1)
+        IEnumerable<TableColumn<SweepRow>> later = ofNodes.Select(OfMeasure).Concat(s_later.Skip(sweep.VariesNetwork ? 0 : 1))
             .ExceptBy(sweep.Axes.Select(axis => axis.Name), column => column.Name);
         TableColumn<SweepRow>[] earlier =
         [
             .. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values),
             seed,
             .. s_own.Skip(1),
-            .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name))),
+            .. asked.Select(OfMeasure),
             .. HasSeconds(sweep) ? s_seconds : [],
         ];
         // Later columns follow the earlier names too, so that no column moves.
@@ -77,6 +81,8 @@ internal static class ResultColumns
     public static IEnumerable<TableColumn<TRow>> Swept<TRow>(IReadOnlyList<Axis> axes, Func<TRow, IReadOnlyList<AxisValue>> values) => axes.Select((axis, k) => axis.Numbers is null
         ? TableColumn<TRow>.Text(axis.Name, row => values(row)[k].Label)
         : TableColumn<TRow>.Number(axis.Name, row => double.Parse(values(row)[k].Label, CultureInfo.InvariantCulture)));
+
+    private static TableColumn<SweepRow> OfMeasure(Column column) => Number(column.Name, r => r.Summary.MeasureOf(column.Name));
 
     private static TableColumn<SweepRow> Text(string name, Func<CellResult, string?> of) => TableColumn<SweepRow>.Text(name, r => r.Result is { } done ? of(done) : null);
 
