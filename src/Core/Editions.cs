@@ -317,9 +317,9 @@ internal static class Editions
 
     public static readonly EditionRule BoundsByWork = new(
         7,
-        "χ₁ and χ₂ of up to 20,000 nodes",
-        "computes them exactly",
-        "takes bounds where that would be slow"
+        "χ₁ and χ₂ of large graphs",
+        "is exact up to 20,000 nodes",
+        "takes closer bounds, at any size where that saves time"
     );
 
     public static readonly EditionRule LazyWeights = new(

@@ -8,6 +8,19 @@ public sealed class A_large_graph : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    /// <summary>On 500 nodes, the prediction would take ten times as long as the start of a run on 1,000.</summary>
+    [Theory]
+    [InlineData(16, true), InlineData(500, false)]
+    public void Has_no_prediction_beside_a_run_with_clocks(int nodes, bool isPredicted)
+    {
+        File.WriteAllLines(_folder["nodes.csv"], ["a,c", .. Enumerable.Range(0, nodes).Select(node => $"1,{node % 7}")]);
+        string text = $"problem: {{ data: nodes.csv, loss: quadratic }}\ngraph: ring:{nodes}\nmethod: gossip\nstop: {{ time: 1 }}";
+
+        Summary summary = Runner.Run(Experiment.Parse(text, _folder["run.yaml"]), new() { Folder = _folder["out"] }).Summary;
+
+        summary.ForecastRate.HasValue.ShouldBe(isPredicted);
+    }
+
     /// <summary>Earlier releases began every run with the exact values. A hypercube's exact χ₁ is 1/(2r) at the rate r of its edges.</summary>
     [FullTheory]
     [InlineData(false), InlineData(true)]

@@ -65,11 +65,8 @@ internal static class RunOutput
         // A forecast would keep whoever interrupts waiting.
         if (options.Stop.IsCancellationRequested)
             setup.Predicts = false;
-        if (setup.Account is { IsOverdrawn: true } && run.Reason != StopReason.Budget)
-        {
-            run = run with { Warnings = [.. run.Warnings, PrivacyAccount.Overdrawn] };
-            options.Notice?.Invoke(PrivacyAccount.Overdrawn);
-        }
+        if (Summaries.Overdraft(setup, run) is { } overdraft)
+            options.Notice?.Invoke(overdraft);
         if (Summaries.Worse(setup, run) is { } worse)
             options.Notice?.Invoke(worse);
         PrivacyFacts? privacy = run.Privacy ?? PrivacyFacts.Of(setup, stop);

@@ -109,7 +109,18 @@ internal static class Summaries
 
     /// <summary>What the reader should know before trusting the numbers, a sentence each.</summary>
     public static IEnumerable<string> Warnings(Setup setup, Outcome run, Summary summary) =>
-        [.. Worse(setup, run) is { } worse ? [worse] : (string[])[], .. setup.Warnings, .. setup.Description.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []];
+    [
+        .. Worse(setup, run) is { } worse ? [worse] : (string[])[],
+        .. setup.Warnings,
+        .. setup.Description.Doubts(run, summary),
+        .. run.Warnings,
+        .. Overdraft(setup, run) is { } overdraft ? [overdraft] : (string[])[],
+        .. summary.SlowdownCauses ?? [],
+    ];
+
+    /// <summary>A sentence if some nodes have spent their privacy budget and the run went on; else null.</summary>
+    public static string? Overdraft(Setup setup, Outcome run) =>
+        setup.Account is { IsOverdrawn: true } && run.Reason != StopReason.Budget ? Trust.PrivacyAccount.Overdrawn : null;
 
     /// <summary>Loss and accuracy, where they were measured.</summary>
     public static IEnumerable<ReportEntry> OfModel(Summary summary, string whose)

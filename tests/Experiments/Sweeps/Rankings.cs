@@ -113,6 +113,17 @@ public sealed class Rankings : IDisposable
         Comparability.AxesOfProblem(sweep).ShouldBe(isOne ? [] : [0]);
     }
 
+    [Theory]
+    [InlineData("problem.l2: [0.1, 1]", true), InlineData("problem.split: [iid, sorted]", true)]
+    [InlineData("problem.loss: [logistic, squared-hinge]", false)]
+    public void Are_one_by_the_loss_of_the_nodes_models_on_all_rows(string keys, bool isOne)
+    {
+        const string Run = "{ problem: { data: a.csv, loss: logistic }, graph: ring:4, method: d-sgd }";
+        Sweep sweep = SomeSweep.Of($"experiment: {Run}\nsweep: {{ {keys} }}\nmeasure: node-loss-mean");
+
+        Comparability.AxesOfProblem(sweep).ShouldBe(isOne ? [] : [0]);
+    }
+
     /// <summary>With the large step, the coefficients grow without bound, but mostly keep the signs that classify the rows.</summary>
     [Fact]
     public void Put_a_run_that_diverged_last_whatever_its_accuracy()

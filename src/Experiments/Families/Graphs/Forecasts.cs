@@ -22,6 +22,9 @@ public static class Forecasts
     /// <summary>What a run may spend on a prediction beside it: n²R⁶, nd² and nd.</summary>
     private const double SmallPairs = 2e7, SmallHessians = 4e4, SmallSystem = 1000;
 
+    /// <summary>The nodes up to which a run with clocks has a prediction beside it, whose work grows faster than n³.</summary>
+    private const int FewNodes = 100;
+
     /// <summary>Edges up to which optimal rates are planned just to compare with them.</summary>
     private const int FewEdges = 1000;
 
@@ -70,6 +73,7 @@ public static class Forecasts
     internal static Forecast? Beside(GossipSetup setup)
     {
         if (setup.Rounds is { Method.IsLinear: false } || WhyNot(setup.Experiment, setup.Problem, setup.Schedule) is not null || !setup.KnowsOptimum || Theories.IsStochastic(setup)) return null;
+        if (setup.Rounds is null && setup.Schedule.Nodes > FewNodes) return null;
         double n = setup.Schedule.Nodes, d = setup.Problem.Dimension, rows = setup.Rounds?.Method.Rows.Length ?? setup.Definition.Method.Rows.Length;
         return n * n * Math.Pow(rows, 6) <= SmallPairs && n * d * d <= SmallHessians && n * d <= SmallSystem ? Compute(setup) : null;
     }

@@ -71,10 +71,8 @@ internal static class Comparability
         bool isOnTestFile = isOnTestRows && experiments.All(e => e.Problem.Test is not null);
         bool isOfPredictions = measure.Kind == MeasureKind.Quality;
         bool isOnOwnRows = measure.Key is "accuracy-least" or "accuracy-median";
-        bool isPooled = (isOfEachNode && isOfPredictions) || (!isOnOwnRows && experiments.All(e => e.Clients.CountsRows));
-        bool hasPenalty =
-            measure.Kind == MeasureKind.Distance
-            || (!isOnTestRows && (isOfEachNode || measure.Key is "loss" or "gradient-norm") && !isOfPredictions);
+        bool isPooled = isOfEachNode || (!isOnOwnRows && experiments.All(e => e.Clients.CountsRows));
+        bool hasPenalty = measure.Kind == MeasureKind.Distance || measure.Key is "loss" or "gradient-norm";
         bool holdsRowsBack = experiments.Any(e => e.Problem is { HeldOut: not null, Test: null });
         bool hasOneResponse = experiments.DistinctBy(ResponseOf).Count() == 1;
 
