@@ -118,6 +118,41 @@ public partial class Renamed_tables_of_links
         Read(Text, new() { Edition = 6 }).Notes.ShouldContain(note => note.Contains("makes two nodes of each, which gives wrong"));
     }
 
+    [Theory]
+    [InlineData("a,b.example.org,5|a,c.example.org,6|b,c.example.org,7")]
+    [InlineData("AA,bb,5|AA,cc,6|BB,cc,7")]
+    [InlineData("0,bern,5|0,lima,6|1,lima,7")]
+    public void Refuse_pings_whose_ends_call_the_machines_differently(string rows) =>
+        Should.Throw<InputException>(() => Read($"source,target,rtt|{rows}", new())).Message.ShouldContain("no node that stands both");
+
+    [Theory]
+    [InlineData("source,target,rtt|0,2,5|1,2,6|1,3,7")]
+    [InlineData("source,target,rtt|a,b,5|a,c,6|a,d,7")]
+    [InlineData("source,target,rate,time|a,c,1,5|b,c,1,6|b,d,1,7")]
+    public void Take_numbered_nodes_a_star_and_a_design_although_their_ends_share_no_node(string text) =>
+        Read(text, new()).Graph.Nodes.ShouldBe(4);
+
+    [Theory]
+    [InlineData("source,target,samples,hops,Laufzeit|a,b,100,3,40.5|b,c,100,9,70")]
+    [InlineData("source,target,jitter_ms,took_ms|a,b,1.5,40.5|b,c,2,70")]
+    [InlineData("source,target,rtt_ms,ping_ms|a,b,40.5,40.5|b,c,70,70")]
+    [InlineData("source,target,time,avg|a,b,9012,40.5|b,c,9015,70")]
+    [InlineData("src_site,dst_site,src_ip,dst_ip,rtt|a,b,p,q,40.5|b,c,q,r,70")]
+    [InlineData("a b {'p50_rtt_ms': 40.5}|b c {'p50_rtt_ms': 70}")]
+    [InlineData("graph { a -- b [Laufzeit=40.5, id=1]; b -- c [Laufzeit=70, id=2] }")]
+    public void Get_advice_whose_first_choice_has_their_times(string text)
+    {
+        int refusals = 0;
+
+        FollowAdvice(text.Replace('|', '\n'), ref refusals).Times!.Value.ShouldBe([40.5, 70]);
+
+        refusals.ShouldBe(1);
+    }
+
+    [Fact]
+    public void Need_no_key_for_the_ids_and_widths_of_a_drawing() =>
+        Read("graph { a -- b [id=1, penwidth=1.5]; b -- c [id=2, penwidth=1.5] }", new()).Unread.ShouldBeNull();
+
     private static GraphFile Read(string text, GraphReading reading) => GraphFile.Parse(text.Replace('|', '\n'), "net", reading);
 
     private static string Clean(bool hasSpeeds) =>
@@ -162,7 +197,7 @@ public partial class Renamed_tables_of_links
         {
             try
             {
-                GraphFile file = GraphFile.Parse(text, "net.csv", reading);
+                GraphFile file = GraphFile.Parse(text, "net", reading);
                 file.RequireClearTimes(ReadingKeys.Options).ShouldBeEmpty();
                 return file;
             }

@@ -58,7 +58,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             HasAssumedTimes = draft.HasAssumedTimes,
             Notes = _notes,
         };
-        return file with { Unread = draft.Unread ?? UnreadNumbers.InLinks(draft, file) };
+        return file with { Unread = draft.Unread ?? UnreadNumbers.InAttributes(draft, file) ?? UnreadNumbers.InLinks(draft, file) };
     }
 
     /// <summary>Tools round the round trip within a rack to 0 ms. That must not cost the other links their measurements.</summary>

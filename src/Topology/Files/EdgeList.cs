@@ -35,7 +35,9 @@ internal sealed partial class EdgeList : GraphFormat
             if (columns == 0)
             {
                 columns = cells.Length;
-                if ((head = LinkHeader.Of(file, to, cells)) is not null)
+                // the key columns then names attributes
+                bool hasAttributes = brace >= 0 && file.Reading.Columns is not null;
+                if (!hasAttributes && (head = LinkHeader.Of(file, to, cells)) is not null)
                 {
                     (from, end, to.HasHeader, lost) = (head.From, head.To, true, new(to, cells, head));
                     continue;

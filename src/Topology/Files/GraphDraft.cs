@@ -63,6 +63,13 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>The columns of numbers that the header does not explain; null for none.</summary>
     internal UnreadNumbers? Unread { get; set; }
 
+    /// <summary>The first values of each attribute of links whose name has no known meaning.</summary>
+    internal Dictionary<string, List<string>> UnknownAttributes { get; } = [];
+
+    /// <summary>The names of the attributes of links whose numbers count.</summary>
+    internal string[] KnownAttributes =>
+        [.. _columns.Where(each => each.Value is { Weight: not LinkWeight.Ignore }).Select(each => each.Key)];
+
     /// <inheritdoc cref="GraphFile.HasAssumedTimes"/>
     internal bool HasAssumedTimes { get; set; }
 
@@ -124,7 +131,19 @@ public sealed class GraphDraft(GraphText file)
     public void OfLink(string key, string value) => OfLink(Links.Count - 1, key, value);
 
     /// <summary>The same of any link. All formats read their attributes here.</summary>
-    internal void OfLink(int link, string key, string value) => OfLink(link, ColumnOf(key), value);
+    internal void OfLink(int link, string key, string value)
+    {
+        LinkColumn? column = ColumnOf(key);
+        if (column is null) KeepUnknown(key, value);
+        OfLink(link, column, value);
+    }
+
+    private void KeepUnknown(string key, string value)
+    {
+        const int EnoughCells = 100;
+        if (!UnknownAttributes.TryGetValue(key, out List<string>? cells)) UnknownAttributes[key] = cells = [];
+        if (cells.Count < EnoughCells) cells.Add(value);
+    }
 
     /// <summary>The same of a column whose meaning is known; null for one that does not count.</summary>
     internal void OfLink(int link, LinkColumn? column, string value)

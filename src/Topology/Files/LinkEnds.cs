@@ -70,12 +70,17 @@ internal static class LinkEnds
             pairs.Length == 0
                 ? $"the columns {WordList.Of(names)}"
                 : $"several pairs of columns ({WordList.Of([.. pairs.Select(pair => $"{names[pair.From]} with {names[pair.To]}")], 3)})";
-        throw file.Wrong(line, found, "one pair for the ends of links, such as source and target; rename them, or name them in 'ends'");
+        string example = pairs is [var first, ..] ? $", as with {Option(names, first.From, first.To)}" : "";
+        throw file.Wrong(
+            line,
+            found,
+            $"one pair for the ends of links, such as source and target; rename them, or name them in 'ends'{example}"
+        );
     }
 
     /// <summary>
-    /// Refuses ends that share no node although another pair of columns does, or of which only one has addresses. Each machine would
-    /// become two nodes. Returns the warning of an earlier edition instead; null for none.
+    /// Refuses ends that share no node although another pair of columns does, of which only one has addresses, or that are the names in a
+    /// log of pings. Each machine would become two nodes. Returns the warning of an earlier edition instead; null for none.
     /// </summary>
     public static string? RequireSameNodes(GraphText file, int line, string[] names, LinkHeader header, IEnumerable<string[]> rows)
     {
@@ -84,24 +89,27 @@ internal static class LinkEnds
         if (file.Reading.Ends is not null || from.Overlaps(to))
             return null;
         (int From, int To)[] others = OtherEnds(names, header, rows);
-        // One machine that pings addresses is a star.
-        bool areUnlike = from.Count > 1 && to.Count > 1 && from.All(IsAddress) != to.All(IsAddress);
-        if (others.Length == 0 && !areUnlike)
+        // One machine that pings others is a star.
+        bool isStar = from.Count <= 1 || to.Count <= 1;
+        bool areNumbered = from.Concat(to).All(name => name.All(char.IsAsciiDigit));
+        bool hasPings = RepeatedPings.ArePings(weight => header.Columns.Any(column => column?.Weight == weight));
+        bool areUnlike = from.All(IsAddress) != to.All(IsAddress) || (hasPings && !areNumbered);
+        if (others.Length == 0 && (isStar || !areUnlike))
             return null;
         string found = $"no node that stands both in {names[header.From]} and in {names[header.To]}";
         if (!file.Reading.Follows(Editions.SameEnds))
             return $"the table has {found}{Editions.SameEnds.Warning(file.Reading.Edition)}";
         string cure = others is [var other, ..]
-            ? $"{Option(other.From, other.To)} takes columns that share their nodes"
+            ? $"{Option(names, other.From, other.To)} takes columns that share their nodes"
             : "call each machine by one name in both";
         throw file.Wrong(
             line,
             found,
-            $"the same nodes at both ends; {cure}, or {Option(header.From, header.To)} confirms two kinds of nodes (the key 'ends')"
+            $"the same nodes at both ends; {cure}, or {Option(names, header.From, header.To)} confirms two kinds of nodes (the key 'ends')"
         );
-
-        string Option(int start, int end) => $"--ends {ShellWord.Of($"{names[start]},{names[end]}")}";
     }
+
+    private static string Option(string[] names, int from, int to) => $"--ends {ShellWord.Of($"{names[from]},{names[to]}")}";
 
     /// <summary>The further pairs of columns that share values: those that are named as a pair, and else those of texts.</summary>
     private static (int From, int To)[] OtherEnds(string[] names, LinkHeader header, IEnumerable<string[]> rows)

@@ -117,10 +117,21 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
                 throw file.Wrong(
                     line,
                     $"columns of one meaning ({WordList.Of([.. best.Select(k => names[k])])})",
-                    "only one of them; remove the others, or name those that count in 'columns'"
+                    $"only one of them; remove the others, or name those that count in 'columns', as with --columns {FirstOfEachMeaning()}"
                 );
             foreach (int k in alike.Except(best))
                 columns[k] = null;
+        }
+
+        string FirstOfEachMeaning()
+        {
+            IEnumerable<string> chosen =
+                from k in Enumerable.Range(0, names.Length)
+                where columns[k] is { Weight: not LinkWeight.Ignore }
+                orderby columns[k]!.Value.IsExtreme, names[k].Equals("time", StringComparison.OrdinalIgnoreCase)
+                group names[k] by columns[k]!.Value.Weight into alike
+                select alike.First();
+            return ShellWord.Of(string.Join(',', chosen));
         }
     }
 

@@ -10,6 +10,10 @@ internal static class RepeatedPings
 {
     private static readonly LinkWeight[] s_measured = [LinkWeight.Time, LinkWeight.Latency, LinkWeight.Bandwidth];
 
+    /// <summary>Whether the rows of a table are measurements, by the kinds of numbers that it has.</summary>
+    public static bool ArePings(Func<LinkWeight, bool> has) =>
+        (has(LinkWeight.Time) || has(LinkWeight.Latency)) && !has(LinkWeight.Rate) && !has(LinkWeight.Price);
+
     /// <summary>Replaces the numbers of repeated rows, or warns an earlier edition that keeps the best of them.</summary>
     /// <param name="draft">The network.</param>
     /// <param name="working">Its links that are not down.</param>
@@ -18,8 +22,7 @@ internal static class RepeatedPings
     /// <returns>Whether the rows between two nodes count as one measurement.</returns>
     public static bool Settle(GraphDraft draft, IEnumerable<int> working, bool hasDirections, Action<string> note)
     {
-        bool hasPings = Has(LinkWeight.Time) || Has(LinkWeight.Latency);
-        if (!draft.IsTable || !hasPings || draft.Reading.Parallel is not null || Has(LinkWeight.Rate) || Has(LinkWeight.Price))
+        if (!draft.IsTable || !ArePings(Has) || draft.Reading.Parallel is not null)
             return false;
         EditionRule rule = Editions.RepeatedPings;
         bool holds = draft.Follows(rule);

@@ -23,6 +23,9 @@ internal enum ReadingKeys
 /// <param name="Edition">The edition by which the file is read.</param>
 internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.Choice[] Choices, int? Edition)
 {
+    /// <summary>A refusal offers at most so many columns for the times.</summary>
+    private const int MostTimes = 3;
+
     private static readonly Choice s_ignoring = new([], LinkWeight.Ignore, "ignores all numbers");
 
     /// <summary>Whether they have no name, so that only <c>weight</c> can tell what they are.</summary>
@@ -48,12 +51,28 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
             where column is not null && !column.IsBookkeeping(known.Contains(LinkWeight.Time))
             select column,
         ];
-        if (unread.Length == 0)
+        return Of(file.Name, unread, [.. used.Select(k => names[k])], known, file.Reading);
+    }
+
+    /// <summary>
+    /// The same for the attributes of a file without times. Programs add ids and colours there, so an attribute counts only if its name
+    /// suggests a time, or if it has fractions and not even lengths or places tell the times.
+    /// </summary>
+    public static UnreadNumbers? InAttributes(GraphDraft draft, GraphFile read)
+    {
+        if (draft.Reading is { Columns: not null } or { Weight: not null } || (read.Times ?? read.Latencies) is not null)
             return null;
-        string[] kept = [.. used.Select(k => names[k])];
-        Choice leaving = kept.Length == 0 ? s_ignoring : new(kept, null, $"leaves {(unread.Length == 1 ? "it" : "them")} out");
-        string found = $"numbers of unknown meaning in {WordList.Of([.. unread.Select(column => column.Name)])}";
-        return new(file.Name, found, [.. Reading(unread, kept, known), leaving], file.Reading.Edition);
+        bool hasDistances = read.Lengths is not null || !read.Graph.Places.IsEmpty;
+        Column[] unread =
+        [
+            .. from attribute in draft.UnknownAttributes
+            let column = Column.Of(attribute.Key, attribute.Value, draft.Reading)
+            where column is { Name: not "" } && !column.IsBookkeeping(hasTimes: false)
+            where column.SuggestsTime || (column is { Hint: null, HasFractions: true, Varies: true } && !hasDistances)
+            select column,
+        ];
+        string[] kept = draft.KnownAttributes;
+        return Of(draft.Name, unread, kept, [.. kept.Select(name => KindOf(draft.ColumnOf(name)!.Value.Weight))], draft.Reading);
     }
 
     /// <summary>Numbers without a name, or too few round trips, in a file that gives no other times; else null.</summary>
@@ -92,33 +111,64 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
     /// <summary>A latency and a round trip answer the same question.</summary>
     private static LinkWeight KindOf(LinkWeight weight) => weight == LinkWeight.Latency ? LinkWeight.Time : weight;
 
-    /// <summary>The choice that adds the likeliest column of each kind of measurement that the table lacks, if there is one.</summary>
-    private static IEnumerable<Choice> Reading(Column[] unread, string[] kept, HashSet<LinkWeight> known)
+    /// <summary>Null where no column is unread. The columns <paramref name="kept"/> have the <paramref name="known"/> meanings.</summary>
+    private static UnreadNumbers? Of(string source, Column[] unread, string[] kept, HashSet<LinkWeight> known, GraphReading reading)
     {
-        List<(string Name, LinkWeight Weight)> added =
-        [
-            .. from column in unread
-            where column.Hint is { } hint && !known.Contains(KindOf(hint))
-            group column by KindOf(column.Hint!.Value) into alike
-            let typical = Typical(alike)
-            select (typical.Name, typical.Hint!.Value),
-        ];
-        bool hasTimes = known.Contains(LinkWeight.Time) || added.Exists(column => KindOf(column.Weight) == LinkWeight.Time);
-        Column? nameless = hasTimes ? null : unread.FirstOrDefault(column => column.Hint is null);
-        if (nameless is not null)
-            added.Add((nameless.Name, LinkWeight.Time));
-        if (added.Count == 0)
-            yield break;
-        string effect = string.Join(" and ", added.Select(column => $"{column.Name} as {WordsFor(column.Weight)}"));
-        yield return new([.. added.Select(column => column.Name), .. kept], nameless is null ? null : LinkWeight.Time, $"reads {effect}");
+        if (unread.Length == 0)
+            return null;
+        Choice leaving = kept.Length == 0 ? s_ignoring : new(kept, null, $"leaves {(unread.Length == 1 ? "it" : "them")} out");
+        string found = $"numbers of unknown meaning in {WordList.Of([.. unread.Select(column => column.Name)])}";
+        return new(source, found, [.. Reading(unread, kept, known), leaving], reading.Edition);
     }
 
-    /// <summary>A name with a known word goes before one with only a unit. Of several percentiles, the middle one counts.</summary>
+    /// <summary>The choices that add the measurements which the table lacks: one for each column that may have its times.</summary>
+    private static IEnumerable<Choice> Reading(Column[] unread, string[] kept, HashSet<LinkWeight> known)
+    {
+        Column[] others =
+        [
+            .. from column in unread
+            where column is { SuggestsTime: false, Hint: { } hint } && !known.Contains(hint)
+            group column by column.Hint into alike
+            select Typical(alike),
+        ];
+        Column[] times = known.Contains(LinkWeight.Time) ? [] : MayBeTimes(unread);
+        if (times.Length == 0 && others.Length > 0)
+            return [Adding(others)];
+        return times.Select(time => Adding([time, .. others]));
+
+        Choice Adding(Column[] added) =>
+            new(
+                [.. added.Select(column => column.Name), .. kept],
+                added[0].Hint is null ? LinkWeight.Time : null,
+                $"reads {string.Join(" and ", added.Select(column => $"{column.Name} as {WordsFor(column.Hint ?? LinkWeight.Time)}"))}"
+            );
+    }
+
+    /// <summary>A word such as rtt settles it. Else there are a few, of which those with a unit and with fractions come first.</summary>
+    private static Column[] MayBeTimes(Column[] unread)
+    {
+        Column[] hinted = Array.FindAll(unread, column => column.SuggestsTime);
+        Column? typical = hinted.Length == 0 ? null : Typical(hinted);
+        if (typical is { HasKnownWord: true })
+            return [typical];
+        return
+        [
+            .. unread
+                .Where(column => column.SuggestsTime || column.Hint is null)
+                .OrderByDescending(column => (column == typical, column.Varies, column.SuggestsTime, column.HasFractions, column.Mean))
+                .Take(MostTimes),
+        ];
+    }
+
+    /// <summary>
+    /// A name with a known word goes before one with only a unit. Of several percentiles, the middle one counts. Far smaller numbers are
+    /// a spread, such as the jitter.
+    /// </summary>
     private static Column Typical(IEnumerable<Column> alike)
     {
-        IEnumerable<Column> clearest = alike.GroupBy(column => LinkColumn.HintOfWords(column.Name) is null).MinBy(same => same.Key)!;
-        Column[] ascending = [.. clearest.OrderBy(column => column.Mean)];
-        return Array.Find(ascending, column => column.Name.Contains("50", StringComparison.Ordinal))
+        Column[] clearest = [.. alike.GroupBy(column => column.HasKnownWord).MaxBy(same => same.Key)!.OrderBy(column => column.Mean)];
+        Column[] ascending = Array.FindAll(clearest, column => column == clearest[^1] || column.Mean >= clearest[^1].Mean / 5);
+        return Array.Find(clearest, column => column.Name.Contains("50", StringComparison.Ordinal))
             ?? ascending[(ascending.Length - 1) / 2];
     }
 
@@ -157,12 +207,26 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
     /// <summary>A column of numbers whose name has no known meaning.</summary>
     private sealed record Column(string Name, double Mean, LinkWeight? Hint)
     {
+        public bool HasFractions { get; private init; }
+
+        public bool Varies { get; private init; }
+
+        public bool SuggestsTime => Hint is LinkWeight.Time or LinkWeight.Latency;
+
+        public bool HasKnownWord => LinkColumn.HintOfWords(Name) is not null;
+
         /// <summary>Null unless most of the filled cells are numbers.</summary>
         public static Column? Of(string name, IEnumerable<string> cells, GraphReading reading)
         {
             double[] values = [.. cells.Select(ValueOf).OfType<double>()];
             double[] numbers = Array.FindAll(values, double.IsFinite);
-            return 2 * numbers.Length > values.Length ? new(name, numbers.Average(), LinkColumn.HintOf(name, reading)) : null;
+            if (2 * numbers.Length <= values.Length)
+                return null;
+            return new(name, numbers.Average(), LinkColumn.HintOf(name, reading))
+            {
+                HasFractions = !numbers.All(double.IsInteger),
+                Varies = numbers.Min() < numbers.Max(),
+            };
         }
 
         /// <summary>Whether it counts packets, or has ports or dates. A name such as p50_time may be the table's only round trip.</summary>
