@@ -77,6 +77,66 @@ public sealed class Sites_give_one_file : IDisposable
         (problem.Question is { Evident: null }).ShouldBe(asks);
     }
 
+    /// <summary>The target has a number of different numbers, each in eight rows, in some format.</summary>
+    [Theory]
+    [InlineData("{0}%", 30, "for amounts, save plain numbers"), InlineData("${0}", 30, "for amounts, save plain numbers")]
+    [InlineData("{0}07", 150, "for classes: problem.loss=softmax"), InlineData("C{0}", 30, null)]
+    [InlineData("checked", 30, "only 'checked' in the target y"), InlineData("7", 30, "only 7 in the target y")]
+    public void Or_a_refusal_where_the_target_has_a_unit_repeated_codes_or_one_value(string format, int values, string? advice)
+    {
+        IEnumerable<string> rows = Enumerable.Range(0, 8 * values).Select(k => $"{k % 7}.5,{format.Replace("{0}", $"{1 + k % values}")}\n");
+        _bench.Write("t/sites", $"a,y\n{string.Concat(rows)}");
+
+        if (advice is null)
+            New("t", []).ShouldContain("loss: softmax");
+        else
+            Question("t").ShouldContain(advice);
+    }
+
+    [Fact]
+    public void Or_a_question_where_the_target_has_a_text_among_its_numbers()
+    {
+        _bench.Write(
+            "t/sites",
+            "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k % 7}.5,{(k % 4 == 3 ? "5more" : k % 4)}\n"))
+        );
+
+        Question("t").ShouldMatch("line 5: found '5more'.*for classes: problem.codes=y");
+
+        New("t", ["problem.codes=y"]).ShouldContain("loss: softmax");
+    }
+
+    [Theory, InlineData(null, 3), InlineData("sea-omd", 2), InlineData("dadao", 2), InlineData("fedavg", 2)]
+    public void With_each_answer_that_its_method_is_offered(string? method, int answers)
+    {
+        Dice dice = new(1);
+        string path = _bench[$"{WriteSites(dice, [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, "counts"))])}/new.yaml"];
+        FirstExperiment first = First("sites") with { Method = method };
+
+        DataQuestion question = first.Describe(path, new()).Question.ShouldNotBeNull();
+
+        question.Answers.Length.ShouldBe(answers);
+        foreach (DataQuestion.Answer answer in question.Answers)
+            (first with { Changes = [answer.Change] }).Text(path, new()).ShouldContain(answer.Change.Split('=')[1]);
+    }
+
+    [Theory, InlineData("first"), InlineData("last")]
+    public void That_runs_although_a_site_has_never_measured_a_column(string lacking)
+    {
+        foreach ((int site, string name) in ((string[])["first", "inner", "later", "last"]).Index())
+        {
+            IEnumerable<string> rows =
+                from k in Enumerable.Range(10 * site, 10)
+                select $"{k % 7}.5,{(name == lacking ? "" : k % 5)},{k % 11}.25\n";
+            _bench.Write($"t/sites/{name}.csv", $"a,b,y\n{string.Concat(rows)}");
+        }
+
+        string text = New("t", []);
+
+        text.ShouldContain("missing: mean");
+        Running.Setup.Of(Experiment.Parse(text, _bench["t/new.yaml"])).Dispose();
+    }
+
     [Fact]
     public void Whose_dropped_columns_are_those_that_an_inspection_calls_unusable()
     {

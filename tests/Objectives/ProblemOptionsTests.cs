@@ -130,7 +130,8 @@ public sealed class ProblemOptionsTests : IDisposable
         Message(options).ShouldStartWith($"{_folder.Path}: found no data files, expected one file per node (.csv");
         _folder.Write("0.csv", "a,b,y\n1,2,3\n");
         _folder.Write("1.csv", "a,y\n1,2\n");
-        Message(options).ShouldBe($"{_folder.Of("1.csv")}: found no column 'b', expected the columns of 0.csv");
+        Message(options).ShouldBe(
+            $"{_folder.Of("1.csv")}: found no column 'b', expected the columns of 0.csv; problem.columns selects the common ones");
         _folder.Write("1.csv", "b,a,y\n1,2,3\n");
         options.ReadTables().Nodes[1].Features.ShouldBe([2, 1]);
         _folder.Write("1.csv", "a,b,y\n1,2,3\n");

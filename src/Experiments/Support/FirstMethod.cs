@@ -70,6 +70,15 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             _ => $"{(nodes < 3 ? "complete" : "ring")}:{nodes}",
         };
 
+    /// <summary>Whether a method finds its own steps for the Poisson loss, which has no smoothness.</summary>
+    public static bool HasPoisson(string? method, string network) =>
+        Find(method) switch
+        {
+            null => !HasServer(network),
+            SeaOmd => network == "",
+            var named => named is FitOptions,
+        };
+
     /// <summary>The method of a name, with its defaults; null for no name.</summary>
     public static MethodOptions? Find(string? name)
     {

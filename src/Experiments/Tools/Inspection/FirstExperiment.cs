@@ -44,7 +44,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     }
 
     /// <summary>Reads the rows of all sites.</summary>
-    internal FirstProblem Describe(string path, ReadOptions reading) => new(Data, Target, path, Parsed, reading);
+    internal FirstProblem Describe(string path, ReadOptions reading) =>
+        new(Data, Target, path, Parsed, reading, FirstMethod.HasPoisson(Method, Network));
 
     /// <summary>
     /// The file for a problem whose question, if it has one, takes the evident answer; and what was decided, a sentence each.
@@ -129,7 +130,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                 ? []
                 : ((string, string)[])
                     [
-                        method.IsForInference
+                        method.IsForInference && !problem.HasUnmeasured
                             ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps")
                             : ("  missing: mean", "fills gaps; or median, indicator, drop"),
                     ],

@@ -10,9 +10,15 @@ namespace Gossip.Experiments.Inspection;
 /// <param name="Evident">The one that clear evidence speaks for; null for none.</param>
 internal sealed record DataQuestion(string Found, DataQuestion.Answer[] Answers, DataQuestion.Answer? Evident = null)
 {
+    /// <summary>What to do about a reading that no key gives; null for none.</summary>
+    public string? Otherwise { get; init; }
+
     /// <summary>The mistake of a caller who cannot be asked. <paramref name="spelt"/> says how that caller gives a change.</summary>
-    public InputException Refusal(string data, Func<string, string> spelt) =>
-        InputException.At(data, Found, $"a choice{string.Concat(Answers.Select(each => $"; for {each.Meaning}: {spelt(each.Change)}"))}");
+    public InputException Refusal(string data, Func<string, string> spelt)
+    {
+        string?[] choices = ["a choice", Otherwise, .. Answers.Select(each => $"for {each.Meaning}: {spelt(each.Change)}")];
+        return InputException.At(data, Found, string.Join("; ", choices.OfType<string>()));
+    }
 
     /// <summary>One reading, and the change that chooses it, as for <c>--set</c>.</summary>
     internal sealed record Answer(string Meaning, string Change);
@@ -37,8 +43,11 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
     private static readonly DataQuestion.Answer s_amounts = new("amounts", $"problem.loss={OfAmounts}");
     private static readonly DataQuestion.Answer s_counts = new("counts", "problem.loss=poisson");
 
-    /// <summary>The loss of a target. Files that keep their labels apart give it no name of the user's.</summary>
-    public static FirstLoss Of(PooledColumn target, bool isNamed)
+    /// <summary>The loss of a target.</summary>
+    /// <param name="target">The column.</param>
+    /// <param name="isNamed">Whether its name is the user's. Files that keep their labels apart give it none.</param>
+    /// <param name="hasPoisson">Whether the method can take the loss of counts.</param>
+    public static FirstLoss Of(PooledColumn target, bool isNamed, bool hasPoisson)
     {
         if (target.Texts.Length > 0)
             return OfTexts(target);
@@ -53,10 +62,12 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
         bool areNumbered = span == counts.Count && target.Least is >= -1 and <= 1;
         bool areCodes = areNumbered && AreFilled(counts, isCalledClasses);
         bool mayBeCodes = areCodes || isCalledClasses || (areNumbered && counts.Count > FewClasses && target.Numbers >= 2L * counts.Count);
-        bool areAmounts = target.Numbers < 3L * counts.Count || (counts.Count > ManyNumbers && span > 1.25 * counts.Count);
+        // Amounts thin out towards their ends, where some occur only once.
+        bool areScattered = counts.Count > ManyNumbers && span > 1.25 * counts.Count && counts.ContainsValue(1);
+        bool areAmounts = target.Numbers < 3L * counts.Count || areScattered;
         if (areAmounts && !mayBeCodes)
             return new(OfAmounts, values);
-        DataQuestion.Answer[] answers = target.Least < 0 ? [s_classes, s_amounts] : [s_classes, s_amounts, s_counts];
+        DataQuestion.Answer[] answers = target.Least < 0 || !hasPoisson ? [s_classes, s_amounts] : [s_classes, s_amounts, s_counts];
         return new(OfClasses, values, new($"{values} in the target {target.Name}", answers, areCodes ? s_classes : null));
     }
 
@@ -71,10 +82,30 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
             DataQuestion.Answer[] answers = target.Numbers > 0 ? [asNumbers] : [asNumbers, asClasses];
             return classes with { Question = new($"texts such as '{texts[0]}' in the target {target.Name}", answers) };
         }
-        if (target.Numbers > 0 || texts.Length <= FewClasses || target.Rows >= 2L * texts.Length)
+        if (target.Numbers > 0)
+        {
+            DataQuestion.Answer asCodes = new("classes", $"problem.codes={FirstExperiment.Quoted(target.Name)}");
+            string mixed = $"texts such as '{texts[0]}' among the numbers of the target {target.Name}";
+            string mending = $"for numbers, correct or empty such cells ({target.Example})";
+            return classes with { Question = new(mixed, [asCodes]) { Otherwise = mending } };
+        }
+        if (texts.Length <= FewClasses || (target.Rows >= 2L * texts.Length && !HaveOneUnit(texts)))
             return classes;
         string found = $"{texts.Length} different texts such as '{texts[0]}' in the {target.Rows} rows of the target {target.Name}";
-        return classes with { Question = new($"{found}, which may be amounts with a unit, or the wrong column", [asClasses]) };
+        return classes with
+        {
+            Question = new($"{found}, which may be amounts with a unit, or the wrong column", [asClasses])
+            {
+                Otherwise = "for amounts, save plain numbers",
+            },
+        };
+    }
+
+    /// <summary>Whether texts are numbers with the same unit, as 35 % and $1,200 are. A letter in front makes a code.</summary>
+    private static bool HaveOneUnit(string[] texts)
+    {
+        IEnumerable<string> units = texts.Select(text => string.Concat(text.Where(c => !char.IsAsciiDigit(c) && !".,+- ".Contains(c))));
+        return units.Distinct().ToArray() is [not ""] && !texts.Any(text => text is [var first, ..] && char.IsLetter(first));
     }
 
     /// <summary>Counts thin out towards their ends, and classes do not. Under a name such as label, classes may be more unequal.</summary>

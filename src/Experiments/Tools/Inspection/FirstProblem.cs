@@ -21,7 +21,8 @@ internal sealed class FirstProblem
     /// <param name="path">The experiment file.</param>
     /// <param name="changes">The user's keys.</param>
     /// <param name="reading">How files are read.</param>
-    public FirstProblem(string data, string? target, string path, IReadOnlyList<Change> changes, ReadOptions reading)
+    /// <param name="hasPoisson">Whether the method can take the loss of counts.</param>
+    public FirstProblem(string data, string? target, string path, IReadOnlyList<Change> changes, ReadOptions reading, bool hasPoisson)
     {
         string named = target is null ? "" : $", target: {JsonSerializer.Serialize(target)}";
         string text =
@@ -40,15 +41,16 @@ internal sealed class FirstProblem
         _unfit = keepsAll ? [] : Array.FindAll(_table.Features, column => column.Flaw is not null);
         if (_unfit.Length == _table.Features.Length)
             _unfit = [];
-        _suggested = FirstLoss.Of(Target, isNamed: !_table.HasOwnLabels);
+        _suggested = FirstLoss.Of(Target, isNamed: !_table.HasOwnLabels, hasPoisson);
         string? given = changes.Where(IsOfLoss).Select(change => change.Value.Trim()).LastOrDefault()
             ?? (document.Has("problem.positive") ? "logistic" : null)
             ?? (document.Has("problem.classes") ? "softmax" : null)
             ?? (HasSeveralTargets ? "multi-output-least-squares" : null);
         Loss = given ?? _suggested.Loss;
-        Question = QuestionOfTargets() ?? (given is null ? _suggested.Question : null);
-        if (given is null && _table.Targets.Length == 1 && Target is { Texts: [], Numbers: > 0 } only && only.Least == only.Most)
-            throw InputException.At(data, $"only {Key.Text(only.Least)} in the target {only.Name}", "a column that varies, in --target");
+        // No loss takes a target that has both numbers and texts.
+        Question = QuestionOfTargets() ?? (given is null || Target is { Texts: [_, ..], Numbers: > 0 } ? _suggested.Question : null);
+        if (given is null && _table.Targets.Length == 1 && Target.OnlyValue is { } only)
+            throw InputException.At(data, $"only {only} in the target {Target.Name}", "a column that varies, in --target");
     }
 
     public DataSource Source { get; }
@@ -71,6 +73,9 @@ internal sealed class FirstProblem
     public IEnumerable<(string Column, string Flaw)> Flaws => _unfit.Select(column => (column.Name, column.Flaw!));
 
     public bool HasGaps => _table.HasSparseGaps || _table.Features.Except(_unfit).Concat(_table.Targets).Any(column => column.Gaps > 0);
+
+    /// <summary>Whether a site has never measured some feature, and so has no complete row.</summary>
+    public bool HasUnmeasured => _table.Features.Except(_unfit).Any(column => column.IsEmptyInSomeFile);
 
     private PooledColumn Target => _table.Targets[0];
 

@@ -71,7 +71,11 @@ internal static class ColumnOrder
             );
         if (order.Except(names).FirstOrDefault() is { } missing)
             throw InputException
-                .At(file.Source, $"no column '{missing}'", $"the columns of {origin}{Nearest.Hint(missing, names.Except(order))}")
+                .At(
+                    file.Source,
+                    $"no column '{missing}'",
+                    $"the columns of {origin}{Nearest.Hint(missing, names.Except(order))}; problem.columns selects the common ones"
+                )
                 .In(missing);
         if (names.Except(order).FirstOrDefault() is { } extra)
             throw InputException.At(

@@ -49,6 +49,18 @@ internal sealed class PooledColumn
     /// <summary>The different texts, in ordinal order.</summary>
     public string[] Texts { get; }
 
+    /// <summary>Whether some file has no value in it.</summary>
+    public bool IsEmptyInSomeFile => Gaps > 0 && _parts.Any(part => part.Cells().All(IsGap));
+
+    /// <summary>The value of a constant column, for messages; null for other columns.</summary>
+    public string? OnlyValue =>
+        Texts switch
+        {
+            [] when Least == Most => Key.Text(Least),
+            [var text] when Numbers == 0 => $"'{text}'",
+            _ => null,
+        };
+
     /// <summary>Whether all texts are numbers with the decimal mark that their files do not use.</summary>
     public bool HasOtherMark => Texts.Length > 0 && _parts.All(part => part.Texts.Length == 0 || part.File.HasOtherMark(part.Column));
 
@@ -123,10 +135,12 @@ internal sealed class PooledColumn
         return counts;
     }
 
+    private static bool IsGap(double cell) => double.IsNaN(cell) && Cells.TextOf(cell) is null;
+
     private void Add(double cell, bool isWord)
     {
-        if (double.IsNaN(cell))
-            Gaps += Cells.TextOf(cell) is null ? 1 : 0;
+        if (IsGap(cell))
+            Gaps++;
         if (double.IsNaN(cell) || isWord)
             return;
         Numbers++;
