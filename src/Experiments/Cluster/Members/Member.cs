@@ -114,6 +114,8 @@ internal sealed class Member : IMember, IDisposable
 
     public string? SettingsHash => _work?.SettingsHash;
 
+    public MemberEdition Edition => new(Experiment.Reading, StoredEdition.CountSharedRules(Experiment));
+
     public bool HasRunClocks => _work?.Run.HasRunClocks == true;
 
     /// <summary>Compares the built nodes with those of the stored run. Then it takes the seat that a stored set-up has not needed so far.</summary>

@@ -3,6 +3,7 @@ using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
+using Gossip.Objectives;
 using Gossip.Sdp;
 
 namespace Gossip.Experiments.Cluster.Members;
@@ -46,8 +47,8 @@ internal static class StoredEdition
     }
 
     /// <summary>
-    /// How many rules hold of those that change a job's start, plan or shares. Members may read their own files by different editions,
-    /// but must have the same number here.
+    /// How many rules hold of those that change a run's start, plan, shares or likelihood. Members may read their own files by different
+    /// editions, but must have the same number here.
     /// </summary>
     public static int CountSharedRules(Experiment experiment)
     {
@@ -56,6 +57,8 @@ internal static class StoredEdition
         [
             (Editions.StartAtMean, StartingPoints.SuitMean(experiment)),
             (Editions.LatestShares, experiment.Profile.KeepsLatestModels),
+            (Editions.NearTimes, experiment.Problem.OfRows is CoxLoss),
+            (Editions.RemovedColumns, experiment.Problem.ParsedFormula is not null),
             (Editions.BothDirections, plansByFile),
             (Editions.LinkTimes, plansByFile),
             (Editions.NamedColumns, plansByFile),

@@ -18,6 +18,9 @@ internal interface IMember
     /// <summary>Whether <see cref="Train"/> has let its clocks run. Until some member's have, the start is not measured and the end is not set.</summary>
     bool HasRunClocks => false;
 
+    /// <summary>The edition of the rules by which it reads its experiment.</summary>
+    MemberEdition Edition => default;
+
     /// <summary>Waits; tests supply a simulated clock.</summary>
     Task Delay(double seconds, CancellationToken stop);
 
@@ -49,3 +52,8 @@ internal interface IMember
     /// <summary>Writes the result that the members have agreed on.</summary>
     Task Write(byte[] result);
 }
+
+/// <summary>A member's value of the key <c>reading</c>.</summary>
+/// <param name="Number">The edition.</param>
+/// <param name="SharedRules">How many rules hold of those that all members of this run must have in common.</param>
+internal readonly record struct MemberEdition(int Number, int SharedRules);
