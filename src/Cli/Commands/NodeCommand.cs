@@ -51,7 +51,7 @@ internal static class NodeCommand
         if (parsed.GetValue(Measure) && (!hasPage || isVirtual)) throw InputException.At("--measure", hasPage ? "a run in virtual time" : "no page", hasPage ? "a run in real time" : "--http as well");
         using GossipNode node = new(experiment, NodeOptions.Of(parsed, NodeOptions.Name, NodeOptions.Host, NodeOptions.Port) with
         {
-            Name = NodeOptions.Name.Of(parsed) ?? NodeOptions.UsualName(parsed, layout),
+            Name = NodeOptions.Name.Of(parsed) ?? (layout is null ? null : NodeOptions.ReplicaName(parsed, layout)),
             NodeText = NodeOptions.Nodes.Of(parsed) ?? "",
             Layout = layout,
             AfterWait = ProcessSettings.IsOn("needs-all") ? AfterWait.Fail : AfterWait.GiveUp,

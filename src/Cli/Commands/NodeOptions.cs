@@ -80,10 +80,9 @@ internal static class NodeOptions
         return new(PodIdentity.Number(name, place), replicas, (uint)DateTimeOffset.UtcNow.ToUnixTimeSeconds());
     }
 
-    /// <summary>What a process is called that was given no name: as the machine, where that has its number, or by its number, or by its nodes.</summary>
-    public static string UsualName(ParseResult parsed, NodeAssignment? layout)
+    /// <summary>What a replica is called that was given no name: as the machine, where that has its number, or by its number.</summary>
+    public static string ReplicaName(ParseResult parsed, NodeAssignment layout)
     {
-        if (layout is null) return $"n{Nodes.Of(parsed)}";
         string given = Replica.Of(parsed) ?? Environment.MachineName;
         return given.Contains('-', StringComparison.Ordinal) ? given : $"p{layout.Replica}";
     }

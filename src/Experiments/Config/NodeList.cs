@@ -45,6 +45,20 @@ public static class NodeList
     /// <summary>The same with its noun: <c>node 2</c>, or <c>nodes 0-3,7</c>.</summary>
     internal static string Named(IReadOnlyCollection<int> nodes, string noun = "node") => $"{noun}{(nodes.Count == 1 ? "" : "s")} {Text(nodes)}";
 
+    /// <summary>Whether two texts list the same nodes, as <c>0-1</c> and <c>1,0</c> do. Any other text lists none.</summary>
+    internal static bool AreSame(string one, string other)
+    {
+        const int MostNodes = 1 << 20;
+        try
+        {
+            return Parse(one, MostNodes, "").SequenceEqual(Parse(other, MostNodes, ""));
+        }
+        catch (InputException)
+        {
+            return false;
+        }
+    }
+
     private static string Number(int node) => node.ToString(CultureInfo.InvariantCulture);
 
     private static bool TryRead(string text, out int node) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out node);

@@ -78,7 +78,8 @@ internal sealed record ProcessPlan(
             new(seeds, host ?? "127.0.0.1", outer, options.Port)
         );
         experiment = options.WithParent ? experiment with { DeviceNotes = [] } : experiment;
-        return new(experiment, options, options.Name ?? $"n{options.NodeText}", address, security);
+        ProcessPlan plan = new(experiment, options, options.Name ?? $"n{options.NodeText}", address, security);
+        return options.Name is null ? plan with { Name = plan.StoredName() ?? plan.Name } : plan;
     }
 
     /// <summary>The change by which a command says that its process is one of a cluster, whatever the file says.</summary>
@@ -149,6 +150,15 @@ internal sealed record ProcessPlan(
             EndsAt = (Options.WithParent ? Experiment.Stop.Time : null) ?? double.PositiveInfinity,
             Wall = Options.TimeProvider,
         };
+
+    /// <summary>The usual name as an earlier start has spelt it, such as n0 for the nodes 0-0. Its files bear that name.</summary>
+    private string? StoredName()
+    {
+        string[] stored = ProcessFiles.CheckpointsOf(this)?.NamesOfMembers() ?? [];
+        return stored.Contains(Name)
+            ? Name
+            : Array.Find(stored, name => name.StartsWith('n') && NodeList.AreSame(name[1..], Options.NodeText));
+    }
 
     /// <summary>Some defaults depend on the runtime, so an experiment for another one is read again from its keys.</summary>
     private static Experiment OnCluster(Experiment experiment)

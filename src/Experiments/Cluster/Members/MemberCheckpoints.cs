@@ -63,6 +63,14 @@ internal sealed class MemberCheckpoints
                 .Distinct(),
         ];
 
+    /// <summary>The names of the members that have files in the folder.</summary>
+    public string[] NamesOfMembers() =>
+        [
+            .. FilesOfMembers(NodeCheckpoints.Identity)
+                .Concat(FilesOfMembers(AgreementFile.Ending))
+                .Select(file => Uri.UnescapeDataString(Path.GetFileNameWithoutExtension(file))),
+        ];
+
     /// <summary>What the folder holds at this moment.</summary>
     public StoredRun Read()
     {
