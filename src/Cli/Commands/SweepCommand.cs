@@ -3,7 +3,6 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Settings;
 using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Sweeps.Page;
 
@@ -50,13 +49,6 @@ internal static class SweepCommand
 
         Sweep sweep = Sweep.Read(file ?? Path.Combine(resume!, "sweep.yaml"), parsed.GetValue(Execution.Set));
         string folder = resume ?? output ?? Path.Combine("runs", sweep.Name);
-        if (
-            file is not null
-            && !parsed.GetValue(Fresh)
-            && !sweep.Source.NamesEdition
-            && ReadingRules.ToContinue(folder).ToArray() is [_, ..] rules
-        )
-            sweep = Sweep.Read(file, [.. rules, .. parsed.GetValue(Execution.Set) ?? []]);
         using Signals signals = new();
         using ProgressView view = new();
         try

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Yaml;
+using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Experiments.Settings;
 
@@ -41,8 +42,13 @@ public static class ReadingRules
         string? stored = Array.Find([Path.Combine(folder, RunFolder.Experiment), Path.Combine(folder, RunFolder.Sweep)], File.Exists);
         if (stored is null)
             return null;
-        HashSet<string> lines = [.. DiskFile.ReadLines(stored).Select(line => line.Trim())];
-        return Enumerable.Range(First, Current).LastOrDefault(each => lines.Contains($"{Key}: {each}"), First);
+        YamlNode? keys = Document.Load(DiskFile.ReadText(stored), stored);
+        if (Path.GetFileName(stored) == RunFolder.Sweep)
+            keys = ValueIn(keys, "experiment");
+        return ValueIn(keys, Key) is YamlScalarNode { Value: var word } && int.TryParse(word, out int edition) ? edition : First;
+
+        static YamlNode? ValueIn(YamlNode? section, string key) =>
+            section is YamlMappingNode map && map.Children.TryGetValue(key, out YamlNode? value) ? value : null;
     }
 
     /// <summary>Whether an experiment file names its edition, which a stored run must then have too.</summary>

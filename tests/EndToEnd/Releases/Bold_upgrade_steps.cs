@@ -141,9 +141,44 @@ public sealed class Bold_upgrade_steps : IDisposable
         _shell.Read($"{Run}/experiment.yaml").ShouldContain("reading: 6");
     }
 
-    private string Job(params string[] options)
+    /// <summary>Release 0.5.0 has played nine of the ten rounds.</summary>
+    [Fact]
+    public void Repeat_sweeps_of_learners_gives_all_rounds()
     {
-        string[] command = ["node", "far-target/run.yaml", "--nodes", "0-2", "--port", "0", "--out", "far-target/out"];
+        string[] sweep = ["sweep", "learners/sweep.yaml", "--out", "learners/out"];
+        Succeeds(sweep).ShouldContain("1 of 1 cells were already done");
+        Rounds().ShouldBe("9");
+
+        _shell.ShouldRefuse("reading: found '7', expected '6'", _shell.Inside, [.. sweep, "--set", "reading=7"]);
+        Succeeds([.. sweep, "--fresh"]);
+
+        Rounds().ShouldBe("10");
+
+        string Rounds()
+        {
+            string[][] lines = [.. _shell.Read("learners/out/results.csv").Split('\n').Select(line => line.Split(','))];
+            return lines[1][Array.IndexOf(lines[0], "gradients")];
+        }
+    }
+
+    [FullFact]
+    public void A_job_goes_on_with_its_measurements_however_its_nodes_are_spelt()
+    {
+        Directory.Delete(_shell["far-target/out"], recursive: true);
+        JobOf("0-2", "--set", "stop={time: 3}");
+        string[] before = _shell.Read("far-target/out/metrics.csv").Split('\n')[..3];
+
+        JobOf("2,0-1", "--set", "stop={time: 3}").ShouldContain("stored result");
+        JobOf("0,1,2", "--set", "stop={time: 6}");
+
+        _shell.Read("far-target/out/metrics.csv").Split('\n')[..3].ShouldBe(before);
+    }
+
+    private string Job(params string[] options) => JobOf("0-2", options);
+
+    private string JobOf(string nodes, params string[] options)
+    {
+        string[] command = ["node", "far-target/run.yaml", "--nodes", nodes, "--port", "0", "--out", "far-target/out"];
         using Process process = _shell.Start([.. command, "--set", "cluster.min-time-scale=0.02", .. options]);
         return Said(Shell.Wait(process));
     }

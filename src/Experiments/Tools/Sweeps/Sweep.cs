@@ -3,6 +3,7 @@ using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Plugins;
+using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
 using YamlDotNet.RepresentationModel;
 
@@ -136,6 +137,7 @@ public sealed class Sweep
             Target = settings.Target,
             IsOfMeans = settings.Band == "t",
             Confidence = settings.Confidence,
+            ReadWith = further => Parse(text, path, [.. further, .. changes ?? []]),
         };
         RefuseClashes(read, root, sweep, variants, experiments);
         if (baseline.Count > 0) read.Pair = PairOf(read.Axes, pair, baseline);
@@ -143,6 +145,13 @@ public sealed class Sweep
         read.Seeds = seeds ?? SeedsFrom(read.Experiments.First(e => e is not null)!.Seed, count);
         return read;
     }
+
+    /// <summary>Reads the sweep again, with some changes before its own.</summary>
+    private Func<IEnumerable<string>, Sweep> ReadWith { get; init; } = null!;
+
+    /// <summary>The sweep in the edition of the one that a folder has, unless it names an edition itself.</summary>
+    internal Sweep ToContinue(string folder) =>
+        !Source.NamesEdition && ReadingRules.ToContinue(folder).ToArray() is [_, ..] rules ? ReadWith(rules) : this;
 
     /// <summary>All cells in the order of results.csv.</summary>
     internal IEnumerable<SweepCell> AllCells() => Combinations.SelectMany((values, group) =>

@@ -49,6 +49,7 @@ internal static class SweepResumeGuard
         if (sweep.Experiments[combination] is not { } experiment) return new() { [string.Join(", ", sweep.Combinations[combination].Select(v => v.Label))] = "an impossible combination" };
         SortedDictionary<string, string> settings = new(experiment.Settings().ToDictionary(), StringComparer.Ordinal);
         settings.Remove("seed");
+        settings[Settings.ReadingRules.Key] = $"{experiment.Reading}";
         return settings;
     }
 }

@@ -21,6 +21,7 @@ public static class SweepRunner
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Experiment, "a run");
         SweepFolder folder = new(options.Folder, options.Stop);
+        sweep = options.Fresh ? sweep : sweep.ToContinue(options.Folder);
         SortedDictionary<string, string> inputs = Interruptible.Run(() => SweepInputs.Of(sweep.Experiments.OfType<Experiment>()), options.Stop);
         if (options.Resume && !folder.HasSweep) throw InputException.At("--resume", $"no sweep in {options.Folder}", "the folder of one");
         bool goesOn = folder.HasSweep && !options.Fresh;
