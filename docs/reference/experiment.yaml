@@ -168,7 +168,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
   chi1: null                # dadao: replaces 1/λ₂ of the rates
   falling-mu: null          # dadao: true: begin with a large mu that falls in stages, so that early results are good too; default false
   constants: null           # dadao: paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a
-                            #   third of the steps, with a predicted rate
+                            #   third of the steps, with a predicted rate | adaptive: measures mu and L as it runs, usually fastest, without a proof;
+                            #   default where one is unknown
   sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement) | poisson (each
                             #   client by its own coin)
   sample: null              # fedavg: the number of clients per round, with sampling; below 1 their share, such as 0.1
@@ -356,6 +357,7 @@ problem:                    # the objective and its data
     simplex: null           # simplex: the sum of all coordinates; default 1
   free-intercept: null      # true leaves the intercept out of l2, as scikit-learn and glmnet do, and centres a numeric target, so that its zero does
                             #   not matter
+  whiten: null              # true runs dadao or async-fedavg on decorrelated columns, often many times faster; the model stays the same
   offset: null              # for newton and lbfgs: a column that is added to each prediction with the coefficient 1, such as the logarithm of an
                             #   exposure
   row-weights: null         # for newton and lbfgs: a column with the weight of each row, 0 or more, as weights in R's glm
@@ -553,6 +555,7 @@ stop:                       # a run ends when it reaches the first of these limi
   updates: null             # updates to reach
   bytes: null               # bytes to reach
   suboptimality: null       # suboptimality to reach
+  excess-loss: null         # relative excess loss to reach
   consensus: null           # consensus distance to reach
   test-loss: null           # test loss to reach
   test-accuracy: null       # test accuracy to reach

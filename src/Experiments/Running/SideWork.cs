@@ -19,6 +19,9 @@ internal static class SideWork
     /// <summary>Measurements and the optimum may each take this share of the training: a quarter together.</summary>
     private const double Share = 1 / 8.0;
 
+    /// <summary>The time in which adaptive constants usually reach their goal. The time in their file is only a limit.</summary>
+    private const double TimeToGoal = 500;
+
     /// <summary>A measurement of a few milliseconds is taken in every unit of time.</summary>
     private const double SmallMeasurement = 1e7;
 
@@ -39,6 +42,8 @@ internal static class SideWork
             return experiment;
         double training = gradients * work.Gradients + work.States;
         double time = experiment.Stop.Time ?? StopSettings.Default.Time!.Value;
+        if (experiment.Stop.Asks(Columns.ExcessLoss))
+            time = Math.Min(time, TimeToGoal);
         if (IsOptimumOptional(experiment, problem) && work.Optimum > Math.Max(Allowance, Share * training * time))
             experiment = WithoutOptimum(experiment);
         // A network has no optimum to find, so its measurements get both shares.

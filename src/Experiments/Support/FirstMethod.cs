@@ -102,7 +102,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         {
             null => !HasServer(network),
             SeaOmd => network == "",
-            var named => named is FitOptions,
+            var named => named is FitOptions or Dadao,
         };
 
     /// <summary>The method of a name, with its defaults; null for no name.</summary>

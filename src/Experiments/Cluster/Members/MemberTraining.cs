@@ -124,7 +124,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <summary>Trains with the members of a round. Where the run <paramref name="ends"/>, returns its result; else goes on until the round is over.</summary>
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
-        (double measuredAt, double measurements) = await Recall(round, ends);
+        (double measuredAt, double measurements) = await Recall(round);
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
         _state = new(round, ends, agenda, await _meter.Origin(round)) { MeasuredAt = measuredAt, Measurements = measurements };
         _hasStalled = false;
@@ -197,7 +197,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     }
 
     /// <summary>All members take the furthest counts that one of them has; returns the time and the number of the measurements so far.</summary>
-    private async Task<(double MeasuredAt, double Measurements)> Recall(SumRound round, bool ends)
+    private async Task<(double MeasuredAt, double Measurements)> Recall(SumRound round)
     {
         double measuredAt = _record.Rows is [.., var last] ? last.Time : 0;
         double startLoss = _record.Rows is [{ Time: 0 } first, ..] ? first["loss"] : _startLoss;
@@ -208,14 +208,10 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // Where the nodes train on, the seconds between two rounds count too.
         bool hasTrainedOn = Host.Options.Absence.Mode == AbsenceMode.TrainOn && _pulsedAt is not null;
         double seconds = _seconds + (hasTrainedOn ? Wall.GetElapsedTime(_pulsedAt!.Value).TotalSeconds : 0);
-        // The maximum of negated numbers tells their minimum.
-        double[] edition = [-StoredEdition.CountSharedRules(Experiment), -Experiment.Reading];
-        double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll, .. edition];
+        double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll];
         double[] counts = _counts.ToArray();
         double[] absences = [_pulsedAt is null ? 0 : 1, .. Host.TimeAway.Ended(_model.Nodes), .. _absences.Earlier];
         Tally total = await round.Sum(new() { Maxima = [.. own, .. counts, .. absences] });
-        if (ends)
-            StoredEdition.RequireShared(Experiment, (int)-total.Maxima[7], (int)-total.Maxima[8]);
         _clock.Continue(total.Maxima[2], new(total.Maxima[5], total.Maxima[6]));
         _seconds = total.Maxima[3];
         _counts = RunCounts.Of(total.Maxima[own.Length..]);

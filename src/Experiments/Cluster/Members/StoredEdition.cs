@@ -67,20 +67,6 @@ internal static class StoredEdition
         return rules.Count(each => each.Matters && experiment.Follows(each.Rule));
     }
 
-    /// <summary>Refuses a member that follows more of these rules than another one, as after the loss of its checkpoints.</summary>
-    /// <param name="experiment">The member's experiment.</param>
-    /// <param name="fewestRules">The least <see cref="CountSharedRules"/> among the members.</param>
-    /// <param name="earliest">The earliest edition among the members.</param>
-    public static void RequireShared(Experiment experiment, int fewestRules, int earliest)
-    {
-        if (CountSharedRules(experiment) > fewestRules)
-            throw InputException.At(
-                experiment.Source.PlaceOf(ReadingRules.Key),
-                $"'{experiment.Reading}'",
-                $"'{earliest}', as another member of this run has; set reading: {earliest}, with new checkpoints for this process"
-            );
-    }
-
     private static int? Of(RunIdentity identity) =>
         int.TryParse(identity.Parts.FirstOrDefault(part => part.Key == ReadingRules.Key)?.Value, out int edition) ? edition : null;
 }
