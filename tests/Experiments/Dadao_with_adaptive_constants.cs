@@ -53,7 +53,50 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
 
         run.StopReason.ShouldBe(StopReason.Goal);
         double[] excess = _bench.Column("metrics.csv", "suboptimality");
-        (excess[^1] / excess[0]).ShouldBeInRange(1e-16, 1e-8);
+        (excess[^1] / excess[0]).ShouldBeLessThan(1e-9);
+    }
+
+    /// <summary>The income hides the other columns until its own coefficient has converged.</summary>
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData("problem.l2=0;record.optimum=never")]
+    [InlineData("messages=float32")]
+    public void Are_not_misled_by_columns_of_unlike_scales(string changes)
+    {
+        Random random = new(3);
+        IEnumerable<(double Income, double Share)> people = Enumerable.Range(0, 120).Select(_ => (1e4 * random.NextDouble(), random.NextDouble()));
+        _bench.Write("incomes.csv", [.. people.Select(each => (double[])[each.Income, each.Share, each.Income / 100 + 9 * each.Share])]);
+
+        Summary run = _bench.Run(
+            ["problem={ data: incomes.csv, loss: least-squares }", "stop={ excess-loss: 1.0e-9, time: 300 }", .. changes.Split(';')]
+        );
+
+        run.StopReason.ShouldBe(StopReason.Time);
+        run.Advice!.ShouldContain("far from the optimum");
+    }
+
+    [Theory]
+    [InlineData("x - node + draw % 2", typeof(InputException), "gradients that differ between draws")]
+    [InlineData("x - node if draw < 30 else {}['lost']", typeof(RunFailedException), "KeyError")]
+    public void Hide_no_fault_of_a_program(string gradient, Type failure, string words)
+    {
+        _bench.Write(
+            "model.py",
+            $"""
+            import numpy, gossip
+            class Model:
+                def __init__(self, node):
+                    self.gradient = lambda x, draw: {gradient}
+                def start(self):
+                    return numpy.ones(2)
+                def measure(self, x):
+                    return numpy.nan
+            gossip.serve(Model)
+            """
+        );
+        string problem = $"problem={{ loss: process, command: [{Python.With("numpy")}, model.py] }}";
+
+        Should.Throw(() => _bench.Run(problem, "stop={ time: 200 }"), failure).Message.ShouldContain(words);
     }
 
     [Fact]

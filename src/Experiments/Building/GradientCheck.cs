@@ -48,6 +48,18 @@ internal sealed class GradientCheck
         return [.. faults.Take(1).Select(first => $"{first}{further}; the result may be wrong, and has no error bound")];
     }
 
+    /// <summary>Whether a user's gradient differs between draws by more than rounding, as that of a minibatch does.</summary>
+    public static bool IsNoisy(IObjective objective, double[]? start)
+    {
+        if (objective is not IUserObjective f)
+            return false;
+        double[] x = ObjectiveProbe.Point(f, start, ObjectiveProbe.Near);
+        double[][] gradients = [new double[x.Length], new double[x.Length], new double[x.Length]];
+        foreach ((int draw, double[] gradient) in gradients.Index())
+            f.ProbeGradient(x, draw, gradient);
+        return gradients.Any(other => Vectors.SquaredDistance(other, gradients[0]) > 1e-10 * Vectors.Dot(other, other));
+    }
+
     /// <summary>Whether an objective has got a warning.</summary>
     public static bool HasFailed(IObjective f) => s_failed.TryGetValue(f, out _);
 

@@ -31,23 +31,30 @@ internal static class FarFromOptimum
     /// <summary>Where no optimum is known, a search for a lower loss takes at most so many passes, and a tenth of the run's.</summary>
     private const int MostPasses = 30;
 
-    /// <summary>A sentence if a run's time has ended far from the optimum; else null.</summary>
+    /// <summary>A sentence if a run has ended far from the optimum; else null.</summary>
     public static string? After(Setup setup, Outcome run, Summary summary, CancellationToken stop)
     {
         if (setup.Experiment.Problem.FreeIntercept == true && HasOtherAim(setup.Experiment.Profile))
             return $"{summary.Method} {FirstMethod.FarAim}";
-        if (!Applies(setup) || run.Reason != StopReason.Time || Shortfall(setup, run, summary, stop) is not { } shortfall)
+        // The goal of adaptive constants is an estimate, which a known optimum can check.
+        bool isEstimated = run.Reason == StopReason.Goal && setup.Experiment.Stop.Reached(run.Last) is { Name: Columns.ExcessLoss };
+        bool isJudged = run.Reason == StopReason.Time || (isEstimated && setup.KnowsOptimum);
+        if (!Applies(setup) || !isJudged || Shortfall(setup, run, summary, stop) is not { } shortfall)
             return null;
+        if (isEstimated)
+            return $"the model {shortfall}; lower stop.excess-loss";
         string remedy =
             run.Points[0]["relative_squared_distance"] > FarStart
                 ? "the model of start.from is much worse than none, as if its columns had other units; remove start.from"
                 : StaleUpdates.Remedy(setup.Experiment, run, Remedy(setup));
-        return $"the model is far from the optimum, {shortfall}; {remedy}";
+        return $"the model {shortfall}; {remedy}";
     }
 
     /// <summary>What the estimate of adaptive constants says of a model that is far; else null.</summary>
     public static string? ByEstimate(Row last) =>
-        last[Columns.ExcessLoss] is > Near and var share ? $"with about {NumberFormat.Number(share)} of its first excess loss" : null;
+        last[Columns.ExcessLoss] is > Near and var share
+            ? $"may be far from the optimum, with up to {NumberFormat.Number(share)} of its first excess loss"
+            : null;
 
     /// <summary>The excess loss of a model that is far; else null.</summary>
     private static string? Shortfall(Setup setup, Outcome run, Summary summary, CancellationToken stop)
@@ -60,7 +67,7 @@ internal static class FarFromOptimum
             : double.NaN;
         double first = setup.KnowsOptimum ? run.Points[0]["suboptimality"] : 0;
         return excess > Math.Max(Far * Math.Abs(summary.Loss ?? 0), Near * first)
-            ? $"whose loss is lower by {(setup.KnowsOptimum ? "" : "at least ")}{NumberFormat.Number(excess)}"
+            ? $"is far from the optimum, whose loss is lower by {(setup.KnowsOptimum ? "" : "at least ")}{NumberFormat.Number(excess)}"
             : null;
     }
 

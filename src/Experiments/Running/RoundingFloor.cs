@@ -138,6 +138,7 @@ internal sealed class RoundingFloor
             Gradient when double.IsFinite(_l) => _l * noise,
             Suboptimality when double.IsFinite(_l) => _l * noise * distance,
             Consensus => noise * noise,
+            Columns.ExcessLoss => MostShare,
             _ => double.NaN,
         };
     }

@@ -70,7 +70,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>The same with DADAO's adaptive constants, and their goal. Other methods stay as they are.</summary>
     /// <param name="tables">The rows.</param>
     /// <param name="limit">The time at which the run stops at the latest.</param>
-    public FirstMethod Measuring(PreparedTables tables, double limit) =>
+    /// <param name="isSingle">Whether the run computes in float32, whose rounding floor is higher.</param>
+    public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle) =>
         !HasClocks
             ? this
             : this with
@@ -81,7 +82,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                     s_weights,
                     ("method: { name: dadao, constants: adaptive }", OfRun[1].Why),
                     (
-                        string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-9, time: {limit} }}"),
+                        string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{(isSingle ? 6 : 9)}, time: {limit} }}"),
                         "ends when this share of the first excess loss is left; the time is only a limit"
                     ),
                 ],

@@ -12,6 +12,13 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     /// <summary>The numbers of <see cref="Tally"/>.</summary>
     public const int TallyLength = 3;
 
+    /// <summary>The L/μ that the estimate of the excess loss reckons with where μ is unknown, in the model's and in whitened coordinates.</summary>
+    private const double HiddenCondition = 1e7,
+        WhitenedCondition = 1e3;
+
+    /// <summary>The objective's own μ; 0 where it has none.</summary>
+    public double Mu { get; init; }
+
     /// <summary>The coordinates in which the method runs; null for the model's own.</summary>
     public Whitening? Whitening { get; init; }
 
@@ -19,16 +26,13 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     public bool IsSingle { get; init; }
 
     /// <summary>The relative error of a gradient, with that of its sum over the rows.</summary>
-    private double Rounding => IsSingle ? 1e-6 : 1e-13;
+    public double Rounding => IsSingle ? 1e-6 : 1e-13;
 
-    /// <summary>The gradient at a point where it may overflow. There, the error of a user's code gives NaN, and ends no run.</summary>
-    public static void TryGradient(IObjective objective, ReadOnlySpan<double> x, long draw, Span<double> gradient)
-    {
-        if (objective is IUserObjective own)
-            own.ProbeGradient(x, draw, gradient);
-        else
-            objective.Gradient(x, draw, gradient);
-    }
+    /// <summary>The least curvature to reckon with beside an L. A flat direction shows only when the steep ones have converged.</summary>
+    public double FlattestBeside(double l) =>
+        Whitening is not null ? l / WhitenedCondition
+        : Mu > 1e-14 * l ? Mu
+        : l / HiddenCondition;
 
     /// <summary>The loss of a node; NaN where its code has none. A device computes its own.</summary>
     public static double ValueOf(IObjective objective, ReadOnlySpan<double> x)
@@ -45,10 +49,10 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
 
     /// <summary>The sums at a point, from the means of the nodes' preconditioned gradients and of their <see cref="Tally"/>.</summary>
     public PooledPoint Pooled(ReadOnlySpan<double> x, ReadOnlySpan<double> gradient, ReadOnlySpan<double> tally) =>
-        new(Turned(x), Turned(gradient), tally[1] > 0 ? double.NaN : tally[0], tally[2], Rounding);
+        new(Turned(x), Turned(gradient), tally[1] > 0 ? double.NaN : tally[0], tally[2], this);
 
     /// <summary>The first point of a stage, of which only the loss is remembered.</summary>
-    public PooledPoint Remembered(ReadOnlySpan<double> x, AdaptiveStage stage) => new(Turned(x), [], stage.Value, 0, Rounding);
+    public PooledPoint Remembered(ReadOnlySpan<double> x, AdaptiveStage stage) => new(Turned(x), [], stage.Value, 0, this);
 
     /// <summary>A padded copy of a vector, in the coordinates in which the method runs.</summary>
     public double[] Turned(ReadOnlySpan<double> vector)

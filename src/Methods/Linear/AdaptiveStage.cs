@@ -9,7 +9,7 @@ namespace Gossip.Methods.Linear;
 internal sealed record AdaptiveStage
 {
     /// <summary>The length of <see cref="ToArray"/>.</summary>
-    public const int Numbers = 15;
+    public const int Numbers = 16;
 
     /// <summary>L over the steepest secant of the last two stages.</summary>
     private const double Margin = 1.1;
@@ -63,8 +63,8 @@ internal sealed record AdaptiveStage
 
     public double End => Start + Length;
 
-    /// <summary>The estimated excess loss at its first point, as a share of that at the start of the run.</summary>
-    public double Excess => IsAtRest ? 0 : Left / (Fallen + Left);
+    /// <summary>A cautious estimate of the excess loss at its first point, as a share of that at the start of the run.</summary>
+    public double Excess => Most == 0 ? 0 : Most / (Fallen + Most);
 
     /// <summary>Whether no secant has told L yet.</summary>
     private bool IsProbe => LeastL == 0;
@@ -78,14 +78,17 @@ internal sealed record AdaptiveStage
     /// <summary>What failed stages have made of <see cref="Margin"/>.</summary>
     private double Caution { get; init; } = Margin;
 
-    /// <summary>The least L so far; 0 during the probe. Noise can only raise L, so this one is safe to judge the result by.</summary>
+    /// <summary>The least L so far; 0 during the probe. Kinks and rounding only raise L, so the result is judged by this one.</summary>
     private double LeastL { get; init; }
 
     /// <summary>How much the pooled loss has fallen since the start of the run.</summary>
     private double Fallen { get; init; }
 
-    /// <summary>The estimated excess loss.</summary>
+    /// <summary>The excess loss, if no direction is flatter than those that the run has seen.</summary>
     private double Left { get; init; }
+
+    /// <summary>The excess loss, if all of the gradient belongs to a flat direction that has yet to show.</summary>
+    private double Most { get; init; }
 
     /// <summary>A change of a node's gradient below this length is rounding.</summary>
     private double Noise { get; init; }
@@ -118,13 +121,14 @@ internal sealed record AdaptiveStage
             Left = numbers[12],
             Noise = numbers[13],
             Blur = numbers[14],
+            Most = numbers[15],
         };
 
     public double[] ToArray()
     {
         bool hasValue = Math.Abs(Value) < Largest;
         double[] flags = [hasValue ? 1 : 0, hasValue ? Value : 0, HasMomentum ? 1 : 0, IsAtRest ? 1 : 0];
-        return [L, Mu, Start, Length, .. flags, Steepest, Caution, LeastL, Fallen, Left, Noise, Blur];
+        return [L, Mu, Start, Length, .. flags, Steepest, Caution, LeastL, Fallen, Left, Noise, Blur, Math.Min(Most, Largest)];
     }
 
     /// <summary>What a secant says of L. For a convex function, |Δg|²/⟨Δg, Δx⟩ is at most L. Diverging rows count as a steep secant.</summary>
@@ -175,7 +179,8 @@ internal sealed record AdaptiveStage
         next = (next with { Fallen = Fallen - rise }).From(end, time, curvature);
         // What the last stage has gained counts as left. So a flat direction has one more stage to show itself.
         double left = Math.Max(next.Left, isTelling ? -rise : Left + rise);
-        return (next with { Left = left, HasMomentum = !IsProbe && Vectors.Dot(end.Gradient, momentum) < 0 }, false);
+        bool keepsMomentum = !IsProbe && Vectors.Dot(end.Gradient, momentum) < 0;
+        return (next with { Left = left, Most = next.Most == 0 ? 0 : Math.Max(next.Most, left), HasMomentum = keepsMomentum }, false);
     }
 
     /// <summary>A stage with these constants, which starts at rest from a point. It estimates the excess loss as |∇F|²/(2μ).</summary>
@@ -192,7 +197,9 @@ internal sealed record AdaptiveStage
             flattest = Math.Min(flattest, leastL / LongStepConstants.LeastCondition);
         double gradient = Vectors.Norm(at.Gradient);
         double size = Vectors.Norm(at.X);
-        bool isAtRest = gradient <= at.Rounding * (at.Spread + leastL * size);
+        double rounding = at.Adaptation.Rounding;
+        double hidden = Math.Min(flattest, at.Adaptation.FlattestBeside(l));
+        bool isAtRest = gradient <= rounding * (at.Spread + leastL * size);
         double length =
             isAtRest ? 2 * Math.Max(Length, ProbeLength)
             : IsProbe ? ProbeLength
@@ -208,8 +215,10 @@ internal sealed record AdaptiveStage
             HasMomentum = false,
             IsAtRest = isAtRest,
             Left = gradient * gradient / (2 * flattest),
-            Noise = 100 * at.Rounding * (at.Spread + l * size),
-            Blur = 10 * at.Rounding * ((double.IsNaN(at.Value) ? 0 : Math.Abs(at.Value)) + l * size * size),
+            // The rounding of float32 can hide a real gradient.
+            Most = isAtRest && !at.Adaptation.IsSingle ? 0 : gradient * gradient / (2 * hidden),
+            Noise = 100 * rounding * (at.Spread + l * size),
+            Blur = 10 * rounding * ((double.IsNaN(at.Value) ? 0 : Math.Abs(at.Value)) + l * size * size),
         };
     }
 
@@ -255,8 +264,8 @@ internal readonly record struct Secant(double Square, double Inner);
 /// <param name="Gradient">The mean of the nodes' gradients.</param>
 /// <param name="Value">The mean of their losses; NaN where one has none that is finite.</param>
 /// <param name="Spread">The mean length of their gradients.</param>
-/// <param name="Rounding">The relative error of these numbers.</param>
-internal sealed record PooledPoint(double[] X, double[] Gradient, double Value, double Spread, double Rounding)
+/// <param name="Adaptation">What is known of the objective and of the precision.</param>
+internal sealed record PooledPoint(double[] X, double[] Gradient, double Value, double Spread, Adaptation Adaptation)
 {
     public bool IsFinite => double.IsFinite(Spread);
 }

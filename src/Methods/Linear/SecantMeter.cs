@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Methods.Linear;
@@ -17,6 +19,22 @@ internal sealed class SecantMeter(int dimension, Whitening? whitening)
 
     /// <summary>All that it remembers.</summary>
     public double[][] Memory => [_x, _g, _h];
+
+    /// <summary>
+    /// Computes a gradient. Where the point <paramref name="mayOverflow"/>, a failure of the user's code gives NaN instead of ending the
+    /// run, unless the code now fails at the last point too.
+    /// </summary>
+    public void Differentiate(IObjective objective, ReadOnlySpan<double> x, long draw, Span<double> gradient, bool mayOverflow)
+    {
+        if (!mayOverflow || objective is not IUserObjective own)
+        {
+            objective.Gradient(x, draw, gradient);
+            return;
+        }
+        own.ProbeGradient(x, draw, gradient);
+        if (double.IsNaN(gradient[0]) && Vectors.Norm(_g) is > 0 and < double.PositiveInfinity)
+            objective.Gradient(_x, draw, new double[_x.Length]);
+    }
 
     /// <summary>Preconditions the gradient at x in its place, and returns the secant from the last one. Both vectors are padded.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -44,6 +62,6 @@ internal sealed class SecantMeter(int dimension, Whitening? whitening)
             lastG[k] = g[k];
             lastH[k] = h[k];
         }
-        return new(Objectives.Lanes.Sum(square), Objectives.Lanes.Sum(inner));
+        return new(Lanes.Sum(square), Lanes.Sum(inner));
     }
 }

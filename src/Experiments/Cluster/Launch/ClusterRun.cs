@@ -175,7 +175,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private ClusterReading Read(Measurement due, RunCounters counts, double seconds)
     {
         StopReason? own = meter.Judge(due);
-        bool isNearEnd = own == StopReason.Rounds || (due.IsWhole && due.Point["relative_squared_distance"] <= _experiment.Stop.Error);
+        bool isAtOptimum = due.Point["relative_squared_distance"] <= _experiment.Stop.Error
+            || _experiment.Stop.Reached(due.Point) is { Name: Columns.ExcessLoss };
+        bool isNearEnd = own == StopReason.Rounds || (due.IsWhole && isAtOptimum);
         bool awaitsSome = !Lasts(isNearEnd, due) && isNearEnd;
         StopReason? byCounts = own is not null && !(awaitsSome && own == StopReason.Rounds) ? own
             : due.Point.Time >= _experiment.Stop.Time ? StopReason.Time : null;

@@ -59,7 +59,7 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
     {
         if (Experiment.IsAdaptive)
             return run.Reason == StopReason.Time && FarFromOptimum.ByEstimate(run.Last) is { } left
-                ? $"the model is far from the optimum, {left}; {Remedy()}"
+                ? $"the model {left}; {Remedy()}"
                 : null;
         double bound = run.Last[StopRule.ErrorBound];
         if (run.Reason != StopReason.Time || Experiment is not { Stop.Error: null, Nodes.Attack: null } || !(bound > StaleUpdates.LargeError))

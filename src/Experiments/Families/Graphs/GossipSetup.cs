@@ -307,8 +307,9 @@ public sealed class GossipSetup : Setup
         (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
         LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = experiment.Compression } : options.Build(facts);
         bool isSingle = experiment.Problem.IsSingle || experiment.Cluster.Float32 || experiment.Messages is not null;
+        double mu = curvature.Mu > 0 ? curvature.Mu : 0;
         if (method.Adaptation is { } adaptation)
-            method = method with { Adaptation = adaptation with { Whitening = curvature.Whitening, IsSingle = isSingle } };
+            method = method with { Adaptation = adaptation with { Mu = mu, Whitening = curvature.Whitening, IsSingle = isSingle } };
         facts.RecordStep(options is Methods.Linear.GossipSgd sgd ? sgd.Damping : 1);
         // A cold start leaves DADAO's other rows at 0, and these would pull x back there.
         if (method.Rest is not null && (experiment.Start.IsModel || StartingPoints.AreAtMean(experiment))) method = method with { ColdStart = method.WarmStart };

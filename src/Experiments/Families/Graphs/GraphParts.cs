@@ -38,6 +38,12 @@ internal sealed class GraphParts
         problem = Whitenings.For(experiment, problem, graph.Nodes, options, Whole);
         _ofWhitening = [.. Whitenings.Notes(experiment, problem)];
         Experiment = experiment = AdaptiveRules.WhereNeeded(experiment, problem.Curvature);
+        if (experiment.IsAdaptive && problem.Objectives.Any(objective => GradientCheck.IsNoisy(objective, Points?[0])))
+            throw InputException.At(
+                experiment.Source.Root.Place("problem"),
+                "gradients that differ between draws",
+                "exact ones, from which L can be measured; or problem.mu and problem.l with constants: tuned, or ad-psgd with a step-size"
+            );
         Problem = own is null ? Liars.Without(experiment, problem) : problem;
         Account = PrivacyAccount.Of(experiment, graph.Nodes, options);
         IEnumerable<IObjective> smooth = Account is null

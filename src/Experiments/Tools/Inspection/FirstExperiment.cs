@@ -72,7 +72,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         string text;
         try
         {
-            text = TextOf(method.Measuring(tables, HasUsualTime ? UsualLimit : Time));
+            bool isSingle = Experiment.Parse(TextOf(method), path).Problem.IsSingle;
+            text = TextOf(method.Measuring(tables, HasUsualTime ? UsualLimit : Time, isSingle));
         }
         catch (InputException)
         {

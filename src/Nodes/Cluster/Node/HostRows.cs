@@ -137,12 +137,10 @@ internal sealed unsafe class HostRows : IRowStore
     {
         Span<double> x = Vector(WorkVector.Point);
         Span<double> gradient = Vector(WorkVector.Gradient);
-        if (mayOverflow)
-            Adaptation.TryGradient(_objective, x, draw, gradient);
-        else
-            _objective.Gradient(x, draw, gradient);
+        _secants ??= new(_dimension, whitening);
+        _secants.Differentiate(_objective, x, draw, gradient, mayOverflow);
         pooling.Correct(x, gradient);
-        return (_secants ??= new(_dimension, whitening)).Take(x, gradient);
+        return _secants.Take(x, gradient);
     }
 
     public void Step(Lapse lapse, double time, double weight, IProximal? term)

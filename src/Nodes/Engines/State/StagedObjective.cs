@@ -41,7 +41,7 @@ internal sealed class StagedObjective(IObjective plain, Adaptation adaptation) :
     {
         if (!Stage!.IsCutBy(Steepest))
         {
-            Adaptation.TryGradient(plain, x, draw, gradient);
+            _secants.Differentiate(plain, x, draw, gradient, mayOverflow: true);
             Steepest = Math.Max(Steepest, Stage.SteepnessOf(_secants.Take(x, gradient)));
         }
         if (Stage.IsCutBy(Steepest))
@@ -54,10 +54,7 @@ internal sealed class StagedObjective(IObjective plain, Adaptation adaptation) :
     public double[] GradientAt(double[] x, bool mayOverflow)
     {
         double[] gradient = LongVectors.New(x.Length);
-        if (mayOverflow)
-            Adaptation.TryGradient(plain, x, 0, gradient);
-        else
-            plain.Gradient(x, 0, gradient);
+        _secants.Differentiate(plain, x, 0, gradient, mayOverflow);
         _secants.Take(x, gradient);
         return gradient;
     }
