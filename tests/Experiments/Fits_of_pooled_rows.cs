@@ -259,8 +259,8 @@ public sealed class Fits_of_pooled_rows : IDisposable
         Should.Throw<InputException>(() => Run(changes)).Message.ShouldContain(message);
 
     [Theory]
-    [InlineData("method=dadao", "the model is far from the optimum, whose loss is lower by")]
-    [InlineData("method={ name: dadao, falling-mu: true }", "the model is far from the optimum")]
+    [InlineData("method=dadao;stop.time=3", "the model is far from the optimum, whose loss is lower by")]
+    [InlineData("method={ name: dadao, falling-mu: true };stop.time=3", "the model is far from the optimum")]
     [InlineData("method=dgd;record.optimum=never;method.step-size=1e-4;clients.weights=samples", "whose loss is lower by at least")]
     [InlineData("method=dgd;method.step-size=1e-4;clients=null", "this method has a bias")]
     public void Are_named_by_a_run_that_ends_far_from_its_optimum(string method, string advice)

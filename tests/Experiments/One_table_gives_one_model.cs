@@ -20,6 +20,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     /// <summary>In deviations of the target, or in probability. Sampling these rows moves a fit by about twice as much.</summary>
     private const double Alike = 0.05;
 
+    private static readonly string[] s_tuned = ["method={ name: dadao, constants: tuned, falling-mu: true }", "stop=null"];
     private static readonly string[] s_exact = ["dadao", "async-fedavg", "lbfgs", "newton"];
     private static readonly string[] s_dual = ["continuized", "msda"];
     private static readonly string[] s_forOtherLosses = ["oftl", "funbat", "multitask-bandits", "relu-admm"];
@@ -82,6 +83,8 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         bool learns = FirstMethod.Find(method) is LearnerOptions;
         string[] changes = [learns ? "stop.rounds=300" : "stop.time=20", .. isFree ? [] : (string[])["problem.free-intercept=false"]];
+        // The first steps of adaptive constants know nothing of the units.
+        changes = method == "dadao" ? [.. s_tuned, .. changes] : changes;
         // Without a penalty, a text column would leave many optima.
         changes = isFree || learns ? changes : [.. changes, "problem.l2=0", "problem.drop=ward"];
 
@@ -160,7 +163,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
         Draw(1, classes: 3);
         Runner.Run(New(null), new() { Folder = _bench["last"] });
 
-        Summary summary = Train(New("dadao", [.. changes, "problem.l2=0.05", "stop.error=1e-14", "stop.time=20000"])).Summary;
+        Summary summary = Train(New("dadao", [.. changes, "problem.l2=0.05", "stop={ error: 1e-14, time: 20000 }"])).Summary;
 
         summary.StopReason.ShouldBe(StopReason.Error);
     }
@@ -183,7 +186,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
         Runner.Run(New("extra"), new() { Folder = _bench["last"] });
 
         Summary again = Train(New("dadao", "start.from=last/model.json", "stop.error=1e-12")).Summary;
-        TrainingResult longer = Train(New("dadao", "start.from=last/model.json", "stop.time=300"));
+        TrainingResult longer = Train(New("dadao", "start.from=last/model.json", "stop={ time: 300 }"));
 
         (again.StopReason, again.Time).ShouldBe((StopReason.Error, 0));
         longer.Summary.StopReason.ShouldBe(StopReason.Time);
@@ -246,7 +249,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [Fact]
     public void With_a_proof_only_where_the_loss_stays_strongly_convex()
     {
-        string[] paper = ["method={ name: dadao }", "stop.time=5", "problem.l2=1"];
+        string[] paper = ["method={ name: dadao }", "stop={ time: 5 }", "problem.l2=1"];
         DrawnTable table = Draw(1, classes: 2);
         Summary ofClasses = Train(New("dadao", [.. paper, "problem.test=null"])).Summary;
         Draw(1, classes: 0);
@@ -295,9 +298,9 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         Draw(1, classes: 0);
 
-        TrainingResult result = Train(New("dadao", "method=null", method, $"stop.time={time}"));
+        TrainingResult result = Train(New("dadao", "method=null", method, $"stop={{ time: {time} }}"));
 
-        result.Warnings.Count(note => note.Contains("constants: tuned, falling-mu: true")).ShouldBe(notes);
+        result.Warnings.Count(note => note.Contains("constants: adaptive } often needs")).ShouldBe(notes);
     }
 
     /// <summary>Runs the file of a method unchanged, and follows the advice if its model is not the pooled one.</summary>

@@ -42,7 +42,7 @@ internal static class Whitenings
         double typical = problem.OfRows!.Labels is Labels.Signs or Labels.Classes ? OfClasses : OfNumbers;
         Whitening whitening = new(gram, typical / nodes, here[0]);
         // Adaptive constants need no L.
-        double l = experiment.Profile.HasServer ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
+        double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
         return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });
 
         double Steepest() => here.Max(whitening.SmoothnessOf);
@@ -79,7 +79,7 @@ internal static class Whitenings
             ("problem.perturbation", e.Problem.Perturbation is not null),
             ("exchange.bits", e.Exchange.Bits is not null),
             ("messages", e.Messages is not (null or Methods.Messages.SinglePrecision)),
-            ("problem.l", e.Problem.L is not null && e.Profile.HasServer),
+            ("problem.l", e.Problem.L is not null && e.Method is AsyncFedAvg),
             ("method.local.step-size", e.Profile.Local?.Rate is not null),
             ("method.local.optimizer", e.Profile.Local is { Optimizer: not Sgd }),
             ("method.local.clip", e.Profile.Local?.Clip is not null)

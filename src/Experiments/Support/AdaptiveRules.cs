@@ -1,7 +1,5 @@
 using Gossip.Experiments.Constraints;
-using Gossip.Experiments.Measures;
 using Gossip.Experiments.Support.Contracts;
-using Gossip.Methods;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
 
@@ -47,28 +45,28 @@ internal static class AdaptiveRules
                     ? new("method.falling-mu", "no falling-mu: adaptive constants lower mu by themselves")
                     : null,
         },
-        new Rule<MethodOptions>("excess-loss-without-stages", Reason.NoEffect)
-        {
-            Example = Example.Graph("method=extra", "stop.excess-loss=0.001"),
-            Check = (e, _) =>
-                e.Stop.Asks(Columns.ExcessLoss) && !e.IsAdaptive
-                    ? new("stop.excess-loss", "another goal, such as stop.time: only dadao with constants: adaptive estimates it")
-                    : null,
-        },
     ];
 
     /// <summary>The experiment with adaptive constants, if it asks for no proof and its objective has no μ or no L.</summary>
     public static Experiment WhereNeeded(Experiment experiment, Curvature curvature)
     {
         bool hasConstants = curvature is { Mu: > 0, L: < double.PositiveInfinity };
-        if (hasConstants || experiment.Method is not Dadao { Constants: null or DadaoConstantSet.Tuned } dadao)
-            return experiment;
-        Experiment adaptive = experiment with { Method = dadao with { Constants = DadaoConstantSet.Adaptive, FallingMu = null } };
-        return All.All(rule => rule.Ask(adaptive) is null) ? adaptive : experiment;
+        bool wantsNoProof = experiment.Method is Dadao { Constants: null or DadaoConstantSet.Tuned };
+        return !hasConstants && wantsNoProof && Allow(experiment) ? Adapted(experiment) : experiment;
     }
+
+    /// <summary>Whether the other keys of an experiment with DADAO go with adaptive constants.</summary>
+    public static bool Allow(Experiment experiment) =>
+        experiment.Method is Dadao && All.All(rule => rule.Ask(Adapted(experiment)) is null);
 
     /// <summary>Whether the file itself asks for adaptive constants.</summary>
     public static bool AreNamed(Experiment experiment) => experiment.Source.Found("method.constants") == "'adaptive'";
+
+    private static Experiment Adapted(Experiment e) =>
+        e with
+        {
+            Method = (Dadao)e.Method with { Constants = DadaoConstantSet.Adaptive, FallingMu = null },
+        };
 
     private static bool IsConvex(Experiment e) => e.Problem is { Network: null, OfRows: not NonlinearLoss, IsDispatch: false };
 

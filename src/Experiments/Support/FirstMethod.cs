@@ -64,29 +64,19 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>Whether the clients of a server differ in speed, as a named method may expect.</summary>
     public bool HasUnevenClients { get; private init; }
 
-    /// <summary>Whether the method is DADAO with fixed constants, which <see cref="Measuring"/> can replace.</summary>
-    private bool HasClocks { get; init; }
-
-    /// <summary>The same with DADAO's adaptive constants, and their goal. Other methods stay as they are.</summary>
+    /// <summary>The lines of DADAO with adaptive constants and their goal, in the place of those with fixed constants.</summary>
     /// <param name="tables">The rows.</param>
     /// <param name="limit">The time at which the run stops at the latest.</param>
     /// <param name="isSingle">Whether the run computes in float32, whose rounding floor is higher.</param>
-    public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle) =>
-        !HasClocks
-            ? this
-            : this with
-            {
-                OfProblem = [.. OfProblem, .. WhiteningOf(tables)],
-                OfRun =
-                [
-                    s_weights,
-                    ("method: { name: dadao, constants: adaptive }", OfRun[1].Why),
-                    (
-                        string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{(isSingle ? 6 : 9)}, time: {limit} }}"),
-                        "ends when this share of the first excess loss is left; the time is only a limit"
-                    ),
-                ],
-            };
+    public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle)
+    {
+        Line method = ("method: { name: dadao, constants: adaptive }", "needs no common rounds, and finds its own step sizes");
+        Line stop = (
+            string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{(isSingle ? 6 : 9)}, time: {limit} }}"),
+            "ends when this share of the first excess loss is left; the time is only a limit"
+        );
+        return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
+    }
 
     /// <summary>The network of somebody who names none. It is empty for a learner of one file, which learns alone.</summary>
     public static string UsualNetwork(string? method, int nodes, bool hasFilePerNode = false) =>
@@ -251,10 +241,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                 s_privacy,
                 (Stop(time), "every node takes up to about one gradient in a time of 1"),
             ]
-        )
-        {
-            HasClocks = true,
-        };
+        );
 
     /// <summary>The matrix of a sparse table would cost more than its gradients.</summary>
     private static Line[] WhiteningOf(PreparedTables tables) =>

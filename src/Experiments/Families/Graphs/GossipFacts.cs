@@ -59,8 +59,7 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
     {
         (double mu, double l) = (experiment.ProtectsRows && experiment.Problem.Program is null ? curvature.Pooling.Bound(experiment.Problem.Mu ?? experiment.Problem.L2 ?? 0) : curvature.Mu, curvature.L);
         string place = experiment.Source.Root.Place("problem");
-        if (!(mu > 0 && double.IsFinite(l)) && experiment.Method is Methods.Linear.Dadao dadao
-            && Support.AdaptiveRules.WhereNeeded(experiment with { Method = dadao with { Constants = null } }, curvature).IsAdaptive)
+        if (!(mu > 0 && double.IsFinite(l)) && Support.AdaptiveRules.Allow(experiment))
             throw experiment.Refusal("method.constants", $"adaptive, or problem.{(mu > 0 ? "l" : "mu")}: a proof needs this constant");
         if (!(mu > 0)) throw InputException.At(place, $"mu = 0: this loss is not strongly convex {(experiment.ProtectsRows ? "with clipped rows" : "on these data")}",
             experiment.Problem.IsDispatch || Terms.KeyOf(experiment) is not null ? $"{Dispatch.Exact}, which need no mu"

@@ -100,8 +100,11 @@ internal static class Theories
     /// <summary>Names the faster keys after a long run of DADAO whose file has chosen neither.</summary>
     public static string[] FasterKeys(Experiment experiment, double time) =>
         time >= LongRun && experiment is { Method: Dadao { Constants: null, FallingMu: null }, Problem.OfRows: not null }
-            ? ["method: { name: dadao, constants: tuned, falling-mu: true } often needs a tenth of these gradients, with a rate that is predicted, not proven"]
+            ? [$"method: {{ name: dadao, constants: {FasterConstants(experiment)} }} often needs a tenth of these gradients, without a proof"]
             : [];
+
+    private static string FasterConstants(Experiment experiment) =>
+        Support.AdaptiveRules.Allow(experiment) ? "adaptive" : "tuned, falling-mu: true";
 
     private static double? ToleranceOf(GossipSetup setup) => setup.Options is Dadao dadao ? dadao.ToleranceAt(setup.Problem.Mu, setup.Problem.L) : setup.Options.Tolerance;
 

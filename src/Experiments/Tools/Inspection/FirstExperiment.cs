@@ -69,17 +69,11 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         string loss = asked is PeerMethod ? "torch" : problem.Loss;
         PreparedTables tables = DataInspection.Read(draft, reading);
         FirstMethod method = FirstMethod.For(draft, tables, Network, Time, asked);
-        string text;
-        try
-        {
-            bool isSingle = Experiment.Parse(TextOf(method), path).Problem.IsSingle;
-            text = TextOf(method.Measuring(tables, HasUsualTime ? UsualLimit : Time, isSingle));
-        }
-        catch (InputException)
-        {
-            // Adaptive constants do not go with all keys, such as privacy or a penalty.
-            text = TextOf(method);
-        }
+        // Adaptive constants do not go with all keys, such as privacy or a penalty.
+        Experiment plain = Experiment.Parse(TextOf(method), path);
+        if (AdaptiveRules.Allow(plain) && !changes.Any(change => change.IsWithin("method") && change.Key != "method.name"))
+            method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
+        string text = TextOf(method);
         if (asked is not null || Changes.Count > 0) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
         return (text, [.. problem.Decisions(loss)]);
 
