@@ -99,7 +99,7 @@ public sealed class After_an_absence
 
         foreach (int process in Enumerable.Range(0, 4))
             new Accident(Mishap.Kill, process, Seconds: 1).Strike(world, fleet);
-        await world.Until(() => fleet.Result is not null);
+        await fleet.Ends();
 
         inAbsence.ShouldBeGreaterThan(300);
         fleet.GradientTimes.Count.ShouldBeGreaterThan(1200 + inAbsence);
@@ -134,7 +134,7 @@ public sealed class After_an_absence
 
         await (await world.Visit("p0")).Order(OperatorCommand.Exclude([3]));
 
-        await world.Until(() => fleet.Result is not null, seconds: 40);
+        await fleet.Ends(seconds: 40);
         Fleet.Distance(fleet.Result!, fleet.OptimumOf([0, 1, 2])).ShouldBeLessThan(1e-8);
     }
 
@@ -258,7 +258,7 @@ public sealed class After_an_absence
         long afterKill = await LinesIn(world, seconds: 5);
         new Accident(Mishap.Freeze, Victim: 42, Seconds: 4).Strike(world, fleet);
         new Accident(Mishap.Hang, Victim: 73, Seconds: 6).Strike(world, fleet);
-        await world.Until(() => fleet.Result is not null);
+        await fleet.Ends();
 
         Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-6);
         TestContext.Current.TestOutputHelper!.WriteLine(

@@ -116,6 +116,13 @@ internal sealed class Fleet
     /// <summary>Lets time pass until all nodes train.</summary>
     public Task Trains() => _world.Until(() => Array.TrueForAll(_parabolas, parabola => parabola.Gradients > 20));
 
+    /// <summary>Lets time pass until the job has a result. A look at all folders after each event would be too slow.</summary>
+    public async Task Ends(double seconds = 300)
+    {
+        for (double end = _world.Now + seconds; Result is null; await _world.Run(0.25))
+            _world.Now.ShouldBeLessThan(end, "the job has no result");
+    }
+
     /// <summary>The longest time without any gradient, from some second until now.</summary>
     public double LongestStall(double since)
     {
