@@ -18,6 +18,16 @@ public sealed class Drawn_accidents
     /// <summary>With <c>GOSSIP_SCHEDULES=2000</c>, a long run draws so many, in about an hour.</summary>
     private static ulong Count => ulong.TryParse(Environment.GetEnvironmentVariable("GOSSIP_SCHEDULES"), out ulong count) ? count : 120;
 
+    /// <summary>In this schedule, a machine hears the others for some seconds while they do not hear it. It then trains alone.</summary>
+    [Fact]
+    public Task Give_no_weight_to_a_machine_that_nobody_hears() => World.With(768, async world =>
+        {
+            Play play = await new Schedule(768).Play(world);
+
+            play.Accidents.ShouldContain(each => each.Accident.Kind == Mishap.Mute);
+            play.RiseAtReturns().ShouldBeLessThan(RiseFactor);
+        });
+
     [Fact]
     public async Task Never_cost_the_best_model_nor_much_more_time_than_waiting()
     {

@@ -272,7 +272,9 @@ internal sealed class LiveNode(
     /// <summary>To be called several times a second. Adds to the model's weight, and asks again for what has not come in time.</summary>
     public void Check(double now)
     {
-        if (_hasLearned && HasStarted && now < _checkedAt + Asleep)
+        // A node that nobody hears still counts all members, for as long as it hears them. But its exchange never ends.
+        bool isUnanswered = Exchange.Link is not null && now > Exchange.BegunAt + Cluster.Churn.AbsencePolicy.Silence;
+        if (_hasLearned && HasStarted && !isUnanswered && now < _checkedAt + Asleep)
             _lineage = _lineage with { Weight = _lineage.Weight + Epoch.Members.Length * (now - _checkedAt) };
         _checkedAt = now;
         if (IsStarting && _means!.Resend(now))
