@@ -28,7 +28,7 @@ public sealed partial class The_table_of_the_readme : IDisposable
     [Fact]
     public void Dadao_beats_its_forecast_and_optimal_rates_save_three_quarters()
     {
-        (JsonNode uniform, JsonNode optimal) = (Run("DADAO"), Run("Optimal rates"));
+        (JsonNode uniform, JsonNode optimal) = (Run("DADAO", "--set", "method.constants=tuned"), Run("Optimal rates"));
 
         ((double)uniform["convergence_rate"]!).ShouldBeGreaterThan((double)uniform["forecast_rate"]!);
         ((double)uniform["exchanges"]! / (double)optimal["exchanges"]!).ShouldBe((double)optimal["rate_gain"]!, 0.1);

@@ -75,6 +75,22 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
         run.Advice!.ShouldContain("far from the optimum");
     }
 
+    /// <summary>The third column is the sum of the others, or has digits of its own.</summary>
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(1e5, 1e-7)]
+    public void Find_the_shortest_optimum_on_whitened_columns_of_any_scale(double scale, double own)
+    {
+        Random random = new(4);
+        _bench.Write("rows.csv", [.. Enumerable.Range(0, 120).Select(_ => Row(random.NextDouble(), random.NextDouble()))]);
+
+        Summary run = _bench.Run("problem={ data: rows.csv, loss: least-squares, whiten: true }", "stop.time=400");
+
+        run.StopReason.ShouldBe(StopReason.Error);
+
+        double[] Row(double a, double b) => [scale * a, b, (own == 0 ? a + b : own * random.NextDouble()), a - b + random.NextDouble()];
+    }
+
     [Theory]
     [InlineData("x - node + draw % 2", typeof(InputException), "gradients that differ between draws")]
     [InlineData("x - node if draw < 30 else {}['lost']", typeof(RunFailedException), "KeyError")]

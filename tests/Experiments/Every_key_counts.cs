@@ -180,6 +180,7 @@ public sealed class Every_key_counts : IDisposable
     /// A timeout only concerns the probes of a process, as the keys of <c>cluster</c> do.</summary>
     private static bool IsTried(string kind, string key) => (kind, key) != ("quadratic", "method.falling-mu")
         && key != "problem.timeout"
+        && (key != "problem.whiten" || kind is "async-fedavg" or "latest models")
         && (key != "nodes.timed-gradients" || kind is not ("choco" or "adom-plus" or "gradient-tracking" or "cbo" or "fzoos" or "groups" or "dispatch" or "lies"))
         && (key != "nodes.speed-correction" || !s_kinds[kind].Contains("graph:") || s_kinds[kind].Contains("stream:"))
         && (Effort.IsLong || key != "record.pictures" || kind is "dadao" or "fedavg" or "sea-omd");

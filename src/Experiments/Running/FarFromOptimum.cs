@@ -80,6 +80,8 @@ internal static class FarFromOptimum
     private static string Remedy(Setup setup)
     {
         MethodProfile method = setup.Experiment.Profile;
+        if (setup.Experiment is { IsAdaptive: true, Problem.Program: not null })
+            return "raise stop.time, unless the loss has kinks: then take ad-psgd with a step-size and decay: 1";
         // whoever chose another method than the default, and does not ask for the pooled rows, measures that method
         bool wantsFit = setup.Experiment.Clients.CountsRows || setup.Experiment.Method is Methods.Linear.Dadao;
         if (!wantsFit || FamilyList.Alternative(setup.Experiment, setup.Dimension) is not { } fit)

@@ -182,8 +182,10 @@ internal static class Summaries
     public static string? Worse(Setup setup, Outcome run)
     {
         // DADAO has no step size, and its error may rise before it falls
-        string cure = setup.Experiment.IsAdaptive ? "more time would undo its last stage"
-            : setup.Experiment.Method.Name == "dadao" ? "more time, or method.falling-mu, may help" : "a smaller step size may help";
+        string cure = setup.Experiment.Method.Name != "dadao" ? "a smaller step size may help"
+            : setup.Experiment.IsAdaptive ? "more time may help" : "more time, or method.falling-mu, may help";
+        // Adaptive constants lower the loss, which need not shorten the distance.
+        if (setup.Experiment.IsAdaptive && run.Last["suboptimality"] < run.Points[0]["suboptimality"]) return null;
         return run.Reason is not (StopReason.Time or StopReason.Budget or StopReason.Goal) ? null
             : Divergence.GrowthOfError(run.Points[0], run.Last) > 2 ? $"the run ended further from the optimum than it began; {cure}"
             : run.Points[0]["loss"] is > 0 and var first && run.Last["loss"] > 2 * first ? $"the loss rose from {NumberFormat.Number(first)} to {NumberFormat.Number(run.Last["loss"])}; {cure}"

@@ -30,8 +30,8 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
 
     /// <summary>The least curvature to reckon with beside an L. A flat direction shows only when the steep ones have converged.</summary>
     public double FlattestBeside(double l) =>
-        Whitening is not null ? l / WhitenedCondition
-        : Mu > 1e-14 * l ? Mu
+        Whitening is { IsWhole: true } ? l / WhitenedCondition
+        : Whitening is null && Mu > 1e-14 * l ? Mu
         : l / HiddenCondition;
 
     /// <summary>The loss of a node; NaN where its code has none. A device computes its own.</summary>

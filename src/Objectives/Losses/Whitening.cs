@@ -15,7 +15,10 @@ internal sealed unsafe class Whitening
     /// <summary>The widest table. Its matrix takes 134 MB.</summary>
     public const int MostColumns = 4096;
 
-    /// <summary>This share of the largest diagonal entry is added to all, since columns may depend on each other.</summary>
+    /// <summary>A column of which the earlier ones leave a smaller share has no digits of its own.</summary>
+    private const double Rounding = 1e-12;
+
+    /// <summary>Then this share of the largest diagonal entry is added to all. So the run still finds the shortest of the optima.</summary>
     private const double Ridge = 1e-9;
 
     /// <summary>The rows that are multiplied at once.</summary>
@@ -34,15 +37,29 @@ internal sealed unsafe class Whitening
         Width = objective.Width;
         Outputs = objective.Dimension / Width;
         _s = new(Width, Width);
-        double ridge = Ridge * Enumerable.Range(0, Width).Max(i => curvature * gram[PlaceOf(i, i)] + objective.L2);
-        double[] column = new double[_s.Stride];
-        for (int i = 0; i < Width; i++)
+        IsWhole = TryFactor(ridge: 0);
+        if (!IsWhole)
+            TryFactor(Ridge * Enumerable.Range(0, Width).Max(DiagonalAt));
+
+        double DiagonalAt(int i) => curvature * gram[PlaceOf(i, i)] + PenaltyOf(objective, i);
+
+        bool TryFactor(double ridge)
         {
-            for (int j = 0; j < i; j++)
-                column[j] = curvature * gram[PlaceOf(i, j)];
-            AddRow(i, column, curvature * gram[PlaceOf(i, i)] + PenaltyOf(objective, i) + ridge, ridge);
+            double[] column = new double[_s.Stride];
+            for (int i = 0; i < Width; i++)
+            {
+                for (int j = 0; j < i; j++)
+                    column[j] = curvature * gram[PlaceOf(i, j)];
+                double rest = AddRow(i, column, DiagonalAt(i) + ridge, ridge);
+                if (ridge == 0 && !(rest > Rounding * DiagonalAt(i)))
+                    return false;
+            }
+            return true;
         }
     }
+
+    /// <summary>Whether every column has digits of its own. Else some directions may stay flat.</summary>
+    public bool IsWhole { get; }
 
     /// <summary>The number of columns.</summary>
     public int Width { get; }
@@ -188,8 +205,10 @@ internal sealed unsafe class Whitening
     }
 
     /// <summary>Row i of S is the unit vector less its projection on the earlier rows, with the length 1 under M.</summary>
-    private void AddRow(int i, double[] column, double diagonal, double least)
+    /// <returns>What the earlier columns leave of the diagonal entry.</returns>
+    private double AddRow(int i, double[] column, double diagonal, double least)
     {
+        _s[i].Clear();
         double* row = _s.Row(i);
         double rest;
         fixed (double* m = column)
@@ -201,6 +220,7 @@ internal sealed unsafe class Whitening
         double scale = -1 / Math.Sqrt(Math.Max(rest, least));
         foreach (ref double entry in _s[i])
             entry *= scale;
+        return rest;
     }
 
     /// <summary>to ← to + SᵀS·from, with the first rows of S, for some vectors that lie a stride apart.</summary>
