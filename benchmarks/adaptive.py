@@ -156,7 +156,9 @@ def quadratics(gossip: str, _: Path | None) -> None:
                 np.median([passes(gossip, folder, {**common, "method": method, "seed": seed}, least, nodes) for seed in range(3)], 0)
                 for method in (TUNED, ADAPTIVE)
             )
-        print(f"{graph}, L/mu {steepest:g}: tuned {cells(fixed)}; adaptive {cells(measured)}; ratio {cells(measured / fixed, 2)}", flush=True)
+        print(
+            f"{graph}, L/mu {steepest:g}: tuned {cells(fixed)}; adaptive {cells(measured)}; ratio {cells(measured / fixed, 2)}", flush=True
+        )
 
 
 def cost(gossip: str, _: Path | None) -> None:
@@ -175,7 +177,9 @@ def cost(gossip: str, _: Path | None) -> None:
                 out = f"{folder}/{method['constants']}-{time}"
                 command = [gossip, "node", f"{folder}/run.yaml", "--nodes", "0-1", "--out", out, "--set", f"stop={{time: {time}}}"]
                 usage = os.wait4(subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL).pid, 0)[2]
-                runs.append([usage.ru_utime + usage.ru_stime, json.loads(Path(out, "summary.json").read_text())["gradients"], usage.ru_maxrss])
+                runs.append(
+                    [usage.ru_utime + usage.ru_stime, json.loads(Path(out, "summary.json").read_text())["gradients"], usage.ru_maxrss]
+                )
             seconds, gradients, _kilobytes = np.subtract(runs[1], runs[0])
             figures.append((seconds / gradients, runs[1][2] * 1024 / (8 * width) / 2))
     (fixed, fixed_models), (measured, measured_models) = figures

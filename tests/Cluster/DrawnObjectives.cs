@@ -34,7 +34,9 @@ internal sealed class DrawnObjectives
         _scaleOfModel = Math.Pow(10, 12 * random.NextDouble() - 6);
         _hasValues = random.Next(4) > 0;
         bool areAlike = random.Next(2) == 0;
-        Matrix<double> lengths = Matrix<double>.Build.DenseDiagonal(Dimension, Dimension, k => Math.Pow(Condition, -k / (2.0 * (Dimension - 1))));
+        Matrix<double> lengths = Matrix<double>.Build.DenseDiagonal(Dimension, Dimension, k =>
+            Math.Pow(Condition, -k / (2.0 * (Dimension - 1)))
+        );
         Matrix<double> common = Turn();
         _optimum = 2 * Drawn();
         Vector<double>[] pulls = [.. Enumerable.Range(0, nodes).Select(_ => 0.1 * Drawn())];

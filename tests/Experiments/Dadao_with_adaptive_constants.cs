@@ -64,12 +64,16 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
     public void Are_not_misled_by_columns_of_unlike_scales(string changes)
     {
         Random random = new(3);
-        IEnumerable<(double Income, double Share)> people = Enumerable.Range(0, 120).Select(_ => (1e4 * random.NextDouble(), random.NextDouble()));
+        IEnumerable<(double Income, double Share)> people = Enumerable
+            .Range(0, 120)
+            .Select(_ => (1e4 * random.NextDouble(), random.NextDouble()));
         _bench.Write("incomes.csv", [.. people.Select(each => (double[])[each.Income, each.Share, each.Income / 100 + 9 * each.Share])]);
 
-        Summary run = _bench.Run(
-            ["problem={ data: incomes.csv, loss: least-squares }", "stop={ excess-loss: 1.0e-9, time: 300 }", .. changes.Split(';')]
-        );
+        Summary run = _bench.Run([
+            "problem={ data: incomes.csv, loss: least-squares }",
+            "stop={ excess-loss: 1.0e-9, time: 300 }",
+            .. changes.Split(';'),
+        ]);
 
         run.StopReason.ShouldBe(StopReason.Time);
         run.Advice!.ShouldContain("far from the optimum");
@@ -169,7 +173,9 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
     {
         string[] changes = [change, "stop={ time: 40 }"];
         using GossipSetup sequential = GossipSetup.Of(_bench.Read(changes));
-        using GossipSetup actors = GossipSetup.Of(_bench.Read([.. changes, "runtime={ kind: actors, threads: 2 }", "actors.nodes-per-actor=1"]));
+        using GossipSetup actors = GossipSetup.Of(
+            _bench.Read([.. changes, "runtime={ kind: actors, threads: 2 }", "actors.nodes-per-actor=1"])
+        );
         using Runnable whole = sequential.Begin();
         whole.Advance(40);
 
@@ -190,7 +196,9 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
 
     [Theory]
     [InlineData("seed=1")]
-    [InlineData("graph=null;clients={ count: 6, round-times: F50 };method={ name: async-fedavg, combine: latest-models, local: { steps: 1 } }")]
+    [InlineData(
+        "graph=null;clients={ count: 6, round-times: F50 };method={ name: async-fedavg, combine: latest-models, local: { steps: 1 } }"
+    )]
     public void On_whitened_columns_a_method_reaches_the_same_optimum_far_sooner(string method)
     {
         string[] changes = [.. Radius.Split(';'), "problem.split=iid", .. method.Split(';'), "stop.error=1e-6"];
@@ -218,7 +226,8 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
         RunOn("wide.svm", "stop={ time: 1 }");
 
         sparse.Loss!.Value.ShouldBe(dense.Loss!.Value, 1e-8);
-        notes.Where(note => note.Contains("whiten", StringComparison.Ordinal))
+        notes
+            .Where(note => note.Contains("whiten", StringComparison.Ordinal))
             .ShouldHaveSingleItem()
             .ShouldContain("no effect on 5000 columns; the widest table has 4096");
 

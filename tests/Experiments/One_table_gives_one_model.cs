@@ -239,7 +239,10 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         Draw(1, classes: 2);
 
-        Summary[] runs = [.. ((int[])[20, 200, 1000]).Select(time => Train(New("fedavg", "problem.test=null", $"stop.time={time}")).Summary)];
+        Summary[] runs =
+        [
+            .. ((int[])[20, 200, 1000]).Select(time => Train(New("fedavg", "problem.test=null", $"stop.time={time}")).Summary),
+        ];
 
         runs.Select(run => run.Advice is not null).ShouldBe(runs.Select(run => run.Suboptimality > 0.01 * run.Loss));
         runs[0].Advice!.ShouldContain("; method: newton");

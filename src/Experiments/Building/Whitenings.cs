@@ -61,8 +61,7 @@ internal static class Whitenings
             : [];
 
     /// <summary>Whether a run sums the products of its columns, unless its table is too wide.</summary>
-    public static bool IsAsked(Experiment experiment) =>
-        experiment.Problem.Whiten == true && WhyNot(experiment, columns: null) is null;
+    public static bool IsAsked(Experiment experiment) => experiment.Problem.Whiten == true && WhyNot(experiment, columns: null) is null;
 
     /// <summary>Why a run with so many columns cannot be whitened; null where it can.</summary>
     public static string? WhyNot(Experiment experiment, int? columns) =>

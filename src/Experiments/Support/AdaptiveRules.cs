@@ -56,8 +56,7 @@ internal static class AdaptiveRules
     }
 
     /// <summary>Whether the other keys of an experiment with DADAO go with adaptive constants.</summary>
-    public static bool Allow(Experiment experiment) =>
-        experiment.Method is Dadao && All.All(rule => rule.Ask(Adapted(experiment)) is null);
+    public static bool Allow(Experiment experiment) => experiment.Method is Dadao && All.All(rule => rule.Ask(Adapted(experiment)) is null);
 
     /// <summary>Whether the file itself asks for adaptive constants.</summary>
     public static bool AreNamed(Experiment experiment) => experiment.Source.Found("method.constants") == "'adaptive'";

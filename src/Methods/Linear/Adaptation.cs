@@ -12,7 +12,7 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     /// <summary>The numbers of <see cref="Tally"/>.</summary>
     public const int TallyLength = 3;
 
-    /// <summary>The L/μ that the estimate of the excess loss reckons with where μ is unknown, in the model's and in whitened coordinates.</summary>
+    /// <summary>The L/μ that the excess loss is estimated with where μ is unknown, without and with whitening.</summary>
     private const double HiddenCondition = 1e7,
         WhitenedCondition = 1e3;
 
@@ -43,7 +43,7 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
         return WeightedRows.Split(objective).Weight * rows.Device.Score(x).Loss + penalty;
     }
 
-    /// <summary>What a node adds to the sum at a common point beside its preconditioned gradient: its loss, and the gradient's length.</summary>
+    /// <summary>What a node adds to a sum beside its preconditioned gradient: its loss, and the gradient's length.</summary>
     public double[] Tally(double value, ReadOnlySpan<double> gradient) =>
         [double.IsFinite(value) ? value : 0, double.IsFinite(value) ? 0 : 1, Vectors.Norm(Turned(gradient))];
 

@@ -28,7 +28,7 @@ internal sealed record AdaptiveStage
     /// <summary>The margin grows by this factor after a stage that failed although no secant was above L.</summary>
     private const double Wariness = 1.25;
 
-    /// <summary>A gradient may change so many times more than the excess loss explains, as squares. Beyond that, the rows diverge.</summary>
+    /// <summary>The rows diverge if |Δg|² is so many times more than the excess loss explains.</summary>
     private const double MostGrowth = 1e3;
 
     /// <summary>The share of all its gains that a run without values may lose in one stage.</summary>
@@ -137,7 +137,7 @@ internal sealed record AdaptiveStage
         return [L, Mu, Start, Length, .. flags, Steepest, Caution, LeastL, Fallen, Left, Noise, Blur, Math.Min(Most, Largest)];
     }
 
-    /// <summary>What a secant says of L. For a convex function, |Δg|²/⟨Δg, Δx⟩ is at most L. Diverging rows count as a steep secant.</summary>
+    /// <summary>|Δg|²/⟨Δg, Δx⟩, which is at most L for a convex function. Diverging rows count as a steep secant.</summary>
     public double SteepnessOf(Secant secant)
     {
         if (!double.IsFinite(secant.Square + secant.Inner))
@@ -151,7 +151,7 @@ internal sealed record AdaptiveStage
     /// <summary>Whether a secant is too steep for this stage. Its gradient must not move any row.</summary>
     public bool IsCutBy(double steepness) => steepness > Cut * L;
 
-    /// <summary>Whether the values alone show that the loss has fallen, so that <see cref="Next"/> needs no gradient at the first point.</summary>
+    /// <summary>Whether the values show a fall, so that <see cref="Next"/> needs no gradient at the first point.</summary>
     public bool IsClearlyAbove(PooledPoint end) => end.IsFinite && end.Value < Value - Blur;
 
     /// <summary>The stage after this one, and whether it starts at <paramref name="start"/>, because this one is undone.</summary>

@@ -48,7 +48,7 @@ internal interface IRowStore : IDisposable
     void Differentiate(long draw, Pooling pooling);
 
     /// <summary>
-    /// The same for a method with an <see cref="Adaptation"/>. It also preconditions the gradient, and returns the secant from the last one.
+    /// The same for a method with an <see cref="Adaptation"/>. It preconditions the gradient, and returns the secant from the last one.
     /// Where the point <paramref name="mayOverflow"/>, an error of the user's code gives NaN.
     /// </summary>
     Secant Differentiate(long draw, Pooling pooling, Whitening? whitening, bool mayOverflow);

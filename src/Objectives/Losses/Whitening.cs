@@ -137,7 +137,12 @@ internal sealed unsafe class Whitening
         {
             double[] curved = [.. v.Select((entry, i) => PenaltyOf(node, i) * entry)];
             double[] next = new double[v.Length];
-            fixed (double* a = row, from = v, hv = curved, to = next)
+            fixed (
+                double* a = row,
+                    from = v,
+                    hv = curved,
+                    to = next
+            )
             {
                 for (int r = 0; r < node.Rows; r++)
                 {

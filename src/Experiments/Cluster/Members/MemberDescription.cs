@@ -62,7 +62,11 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
                 ? $"the model {left}; {Remedy()}"
                 : null;
         double bound = run.Last[StopRule.ErrorBound];
-        if (run.Reason != StopReason.Time || Experiment is not { Stop.Error: null, Nodes.Attack: null } || !(bound > StaleUpdates.LargeError))
+        if (
+            run.Reason != StopReason.Time
+            || Experiment is not { Stop.Error: null, Nodes.Attack: null }
+            || !(bound > StaleUpdates.LargeError)
+        )
             return null;
         string most = bound < 1 ? $", with an error of up to {NumberFormat.Number(bound)}" : "";
         return $"the model may be far from the optimum{most}: {StaleUpdates.Remedy(Experiment, run, Remedy())}";

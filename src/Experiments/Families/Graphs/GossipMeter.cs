@@ -29,7 +29,8 @@ internal sealed class GossipMeter : ClusterMeter
         (_setup, _census) = (setup, new(setup.Nodes));
         _all = _last = new(setup, setup.Problem, setup.Theory);
         using StateVectors start = setup.StartState();
-        Start = _all.Measure(start.Nodes, start.Estimate, 0, default, ("gradients", 0), ("exchanges", 0), ("bytes", 0), (Columns.ExcessLoss, 1));
+        Start = _all.Measure(start.Nodes, start.Estimate, 0, default, ("gradients", 0), ("exchanges", 0), ("bytes", 0),
+            (Columns.ExcessLoss, 1));
         _nodeErrors = _all.NodeDistances(start.Nodes, start.Estimate);
         _recorders[NodeList.Text([.. Enumerable.Range(0, setup.Nodes)])] = _all;
     }

@@ -84,7 +84,7 @@ internal static class Theories
     public static IEnumerable<string> OfMethod(Experiment experiment, Graph graph)
     {
         if (experiment.IsAdaptive && !Support.AdaptiveRules.AreNamed(experiment))
-            yield return "the objective has no known mu or L, so the run measures them, as method.constants: adaptive does, without a proof";
+            yield return "the objective has no known mu or L, so the run measures them, as constants: adaptive does, without a proof";
         if (experiment is { Method: Dadao { IsAdaptive: false }, Problem.AssumesMu: true })
             yield return "with a free intercept, this loss is not strongly convex: the rate is predicted, not proven";
         else if (experiment.Method is Dadao { Constants: DadaoConstantSet.Tuned })
@@ -100,10 +100,10 @@ internal static class Theories
     /// <summary>Names the faster keys after a long run of DADAO whose file has chosen neither.</summary>
     public static string[] FasterKeys(Experiment experiment, double time) =>
         time >= LongRun && experiment is { Method: Dadao { Constants: null, FallingMu: null }, Problem.OfRows: not null }
-            ? [$"method: {{ name: dadao, constants: {FasterConstants(experiment)} }} often needs a tenth of these gradients, without a proof"]
+            ? [$"method: {{ name: dadao, constants: {Faster(experiment)} }} often needs a tenth of these gradients, without a proof"]
             : [];
 
-    private static string FasterConstants(Experiment experiment) =>
+    private static string Faster(Experiment experiment) =>
         Support.AdaptiveRules.Allow(experiment) ? "adaptive" : "tuned, falling-mu: true";
 
     private static double? ToleranceOf(GossipSetup setup) => setup.Options is Dadao dadao ? dadao.ToleranceAt(setup.Problem.Mu, setup.Problem.L) : setup.Options.Tolerance;

@@ -13,7 +13,7 @@ internal sealed class LiveStages
     /// <summary>The numbers of a node's part in the census.</summary>
     public const int Numbers = 1 + AdaptiveStage.Numbers;
 
-    /// <summary>The first point of the stage, and the nodes whose pooled loss is known there; null where the node has not seen it.</summary>
+    /// <summary>The first point of the stage, and its members; null where the node has not seen that point.</summary>
     private (double[] X, int[] Members)? _anchor;
     private double _steepest;
 
@@ -99,7 +99,8 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
     /// <summary>Null until the sum at the members' mean is known.</summary>
     private PooledPoint? End => _end ??= HasPoints && GradientAt(EraMean.Present).IsKnown ? Pooled(EraMean.Present) : null;
 
-    private bool NeedsSecondSum => HasSecondPoint && !(means[EraMean.Saved].Rank == (int)SecondPoint.StartOfStage && _stage!.IsClearlyAbove(End!));
+    private bool NeedsSecondSum =>
+        HasSecondPoint && !(means[EraMean.Saved].Rank == (int)SecondPoint.StartOfStage && _stage!.IsClearlyAbove(End!));
 
     private EraMean? NextPoint =>
         !HasPoints ? null
@@ -132,6 +133,9 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
         rows.Reset(x, IsWhole(point) ? GradientAt(point).Deviation() : Broken(Dimension));
         rows.Push(momentum);
         stages.Begin(next, x, epoch);
+        // A child gives its gradient only when it has these means.
+        means[EraMean.Present].Forget();
+        means[EraMean.Saved].Forget();
         LinearMethod method = rows.Method;
         return AgreedStart.Plain with { Message = method.Compression is null ? [] : method.Rest!.MessageAt(method, x, momentum) };
     }
