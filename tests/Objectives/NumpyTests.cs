@@ -47,6 +47,15 @@ public sealed class NumpyTests : IDisposable
     }
 
     [Fact]
+    public void Labels_beside_embeddings_get_a_note()
+    {
+        string path = _folder.Write("embeddings.npy", Npy("<f8", 8, "(2, 2)", [1, 2, 3, 4]));
+        DataFile.ReadRaw(path, new()).Notes.ShouldBeEmpty();
+        _folder.Write("labels.npy", Npy("<i8", 8, "(2,)", [7, 8]));
+        DataFile.ReadRaw(path, new()).Notes.ShouldHaveSingleItem().ShouldContain("rename the file to features.npy");
+    }
+
+    [Fact]
     public void A_capital_X_inside_a_word_names_no_labels()
     {
         _folder.Write("maX.npy", Npy("<f8", 8, "(2, 2)", [1, 2, 3, 4]));
@@ -71,7 +80,8 @@ public sealed class NumpyTests : IDisposable
         Refused(Npy("<f8", 8, "(2, 2)", [1, 2, 3]), ", record 2: found the end of the file, expected 2 records");
         Refused(Npy("<f8", 8, "(1, 2)", [1, 2, 3, 4]), ": found data after the last record, expected one array");
         Refused(Npy("|u1", 1, "(1, 2)", [1, 2, 3, 4]), ": found data after the last record, expected one array");
-        Refused(Npy("<c16", 8, "(2, 2)", [1, 2, 3, 4]), ": found numbers of type '<c16', expected <f8, <f4, <i8, <i4, |u1 or |b1");
+        Refused(Npy("<c16", 8, "(2, 2)", [1, 2, 3, 4]),
+            ": found numbers of type '<c16', expected <f8, <f4, <f2, <i8, <i4, <i2, |i1, |u1, |b1");
         Refused(Npy("<f8", 8, "(1, 2, 2)", [1, 2, 3, 4], fortran: true), ": found an array of 3 dimensions in Fortran order, expected 1 or 2");
         Refused(Encoding.ASCII.GetBytes("1,2,3\n4,5,6\n"), ": found other data, expected a NumPy file");
         Refused(Npy("<f8", 8, "(99999999999, 2)", [1]), ": found 99,999,999,999 times 2 numbers, expected at most ");

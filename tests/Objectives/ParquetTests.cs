@@ -99,7 +99,7 @@ public sealed class ParquetTests : IDisposable
     }
 
     [Theory]
-    [InlineData("list", "nested values")]
+    [InlineData("list", "lists of the lengths 1 and 2 (record 2)")]
     [InlineData("point", "nested values")]
     [InlineData("bytes", "bytes that are no text in UTF-8")]
     [InlineData("clock", "values of type time64")]

@@ -13,7 +13,7 @@ public static class DispatchFile
     public static Problem Read(string path, IReadOnlyList<string> nodes, ColumnOptions options, ReadOptions? reading = null)
     {
         FileGroup.RefuseUnusedKeys([path], options);
-        RawData data = DataFile.ReadRaw(path, options with { ClientColumn = s_columns[0] }, reading);
+        RawData data = DataFile.ReadRaw(path, options with { ClientColumn = s_columns[0], Needed = [] }, reading);
         int[] at = [.. s_columns.Select(name => data.Names?.Contains(name) == true ? data.Find(name) : throw InputException.At(path, $"no column '{name}'", $"the columns {string.Join(", ", s_columns)}"))];
         foreach (int column in at[1..].Where(data.Found.ContainsKey)) data.RequireNumbers(column);
         data.RequireValues(at[0]);

@@ -25,7 +25,8 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     {
         ColumnOptions given = columns ?? model.Features.Reading;
         ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file =>
-            model.Features.HashBits is not null ? OfHashed(DataFile.ReadRaw(file, given with { KeepsSpelling = true }, reading), model, given)
+            model.Features.HashBits is not null
+                ? OfHashed(DataFile.ReadRaw(file, given with { KeepsSpelling = true, Needed = [] }, reading), model, given)
             : model is TrainedModel { Features.Matrix: not null } linear ? OfFormula(file, linear, given, reading) : Of(ReadFor(model, file, given, reading), model, given))];
         Table? labelled = Array.Find(parts, part => part.IsLabelled)?.Rows;
         Table rows = HeldOut.Joined([.. parts.Select(part => part.IsLabelled || labelled is null ? part.Rows : part.Rows.WithUnknownTargets(labelled.Outputs))]);
@@ -69,8 +70,9 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     /// <summary>Reads new rows. Where a model tells codes apart, its column is read as spelt even if it has only numbers.</summary>
     private static RawData ReadFor(IPredictor model, string path, ColumnOptions options, ReadOptions? reading)
     {
-        RawData data = DataFile.ReadRaw(path, options, reading);
         FeatureMap map = model.Features;
+        options = options with { Needed = [.. map.Sources, .. map.Targets] };
+        RawData data = DataFile.ReadRaw(path, options, reading);
         bool hasCodedClasses = Codes.AreSpelt(map.Classes);
         if (!map.Reading.Follows(Editions.SpeltCodes) || !map.HasCodes)
             return data;

@@ -60,8 +60,8 @@ internal sealed class FirstProblem
     /// <summary>What the data leave open; null for nothing.</summary>
     public DataQuestion? Question { get; }
 
-    /// <summary>The names of the targets; none where the files keep their labels apart.</summary>
-    public IReadOnlyList<string> TargetNames => _table.HasOwnLabels ? [] : _options.Target?.Names ?? [Target.Name];
+    /// <summary>The names of the targets; none where the files keep their labels apart under a usual name.</summary>
+    public IReadOnlyList<string> TargetNames => _options.Target?.Names ?? (_table.HasOwnLabels ? [] : [Target.Name]);
 
     /// <summary>What the target has, in words.</summary>
     public string TargetValues => HasSeveralTargets ? "several numbers" : _suggested.Values;

@@ -15,13 +15,20 @@ internal static class ArrowColumns
     /// <summary>So many rows of all columns stay in the processor's cache while columns turn into rows.</summary>
     private const int TileRows = 256;
 
-    /// <summary>Copies a batch to the rows from <paramref name="first"/> on. Its k-th column is column <c>places[k]</c> of the table.</summary>
-    public static void Copy(RecordBatch batch, int[] places, Cells cells, int first)
+    /// <summary>Copies a batch to the rows from <paramref name="first"/> on. Its k-th column is field <c>fields[k]</c>.</summary>
+    public static void Copy(RecordBatch batch, int[] fields, ArrowTable table, int first)
     {
+        Cells cells = table.Cells;
         List<(int Column, Numbers Read)> numeric = [];
-        foreach ((int k, int column) in places.Index())
+        foreach ((int k, int field) in fields.Index())
         {
             IArrowArray values = batch.Column(k);
+            if (table.ListOf(field) is { } list)
+            {
+                table.Copy(values, list, first);
+                continue;
+            }
+            int column = table.ColumnOf(field);
             if (values is BooleanArray or DictionaryArray { Dictionary: BooleanArray })
                 cells.MarkTruths(column);
             if (column != cells.Client && NumbersOf(values) is { } numbers)
@@ -35,7 +42,7 @@ internal static class ArrowColumns
     }
 
     /// <summary>Fills a span with the values from a row on; NaN is a gap.</summary>
-    private delegate void Numbers(int row, Span<double> to);
+    public delegate void Numbers(int row, Span<double> to);
 
     /// <summary>Sets the cell of a row of the table to the value at an index of a column.</summary>
     private delegate void Setter(int row, int index);
@@ -71,7 +78,8 @@ internal static class ArrowColumns
         }
     }
 
-    private static Numbers? NumbersOf(IArrowArray column) =>
+    /// <summary>Reads a column of numbers; null for another column.</summary>
+    public static Numbers? NumbersOf(IArrowArray column) =>
         column switch
         {
             DoubleArray all => Widened(all),

@@ -1,11 +1,13 @@
+using Apache.Arrow;
 using Apache.Arrow.Compression;
 using Apache.Arrow.Ipc;
+using Apache.Arrow.Types;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives;
 
-/// <summary>Apache Arrow's files and streams, and Feather, which are the same since its version 2: columns of numbers, texts, dates, or true and false.</summary>
+/// <summary>Apache Arrow's files and streams, and Feather, which are the same since its version 2.</summary>
 internal static class ArrowFile
 {
     public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
@@ -13,11 +15,8 @@ internal static class ArrowFile
         using Stream file = DataFile.OpenSeekable(path, reading);
         try
         {
-            int first = file.ReadByte();
-            file.Position = 0;
-            if (first == 'F') throw InputException.At(path, "version 1 of Feather", "version 2, an Arrow file");
-            using ArrowStreamReader reader = first == 'A' ? new ArrowFileReader(file, new CompressionCodecFactory()) : new ArrowStreamReader(file, new CompressionCodecFactory());
-            return Read(path, reader, options);
+            if (file.ReadByte() == 'F') throw InputException.At(path, "version 1 of Feather", "version 2, an Arrow file");
+            return Read(path, file, options);
         }
         catch (Exception error) when (error is not (InputException or OperationCanceledException or OverflowException or OutOfMemoryException))
         {
@@ -26,17 +25,30 @@ internal static class ArrowFile
         }
     }
 
-    private static RawData Read(string path, ArrowStreamReader reader, ColumnOptions options)
+    private static RawData Read(string path, Stream file, ColumnOptions options)
     {
-        Cells? cells = null;
+        Field[] fields = Batches(file).Select(batch => batch.Schema.FieldsList.ToArray()).FirstOrDefault()
+            ?? throw InputException.At(path, "no rows", "one sample per row");
+        ArrowTable table = new(path, [.. fields.Select(field => field.Name)], options, LengthOf);
+        foreach (RecordBatch batch in Batches(file))
+            ArrowColumns.Copy(batch, [.. Enumerable.Range(0, batch.ColumnCount)], table, table.Cells.AddRows(batch.Length));
+        return table.Done();
+
+        int LengthOf(int k) =>
+            fields[k].DataType is NestedType ? ArrowTable.FirstLength(Batches(file).Select(batch => batch.Column(k))) : 0;
+    }
+
+    /// <summary>The batches from the file's start on. Each lives until the next is read.</summary>
+    private static IEnumerable<RecordBatch> Batches(Stream file)
+    {
+        file.Position = 0;
+        bool isStream = file.ReadByte() != 'A';
+        file.Position = 0;
+        CompressionCodecFactory codecs = new();
+        using ArrowStreamReader reader = isStream
+            ? new ArrowStreamReader(file, codecs, leaveOpen: true)
+            : new ArrowFileReader(file, allocator: null, codecs, leaveOpen: true);
         while (reader.ReadNextRecordBatch() is { } batch)
-        {
-            using (batch)
-            {
-                cells ??= new(path, [.. batch.Schema.FieldsList.Select(field => field.Name)], options, Cells.Record);
-                ArrowColumns.Copy(batch, [.. Enumerable.Range(0, batch.ColumnCount)], cells, cells.AddRows(batch.Length));
-            }
-        }
-        return cells?.Done() ?? throw InputException.At(path, "no rows", "one sample per row");
+            using (batch) yield return batch;
     }
 }

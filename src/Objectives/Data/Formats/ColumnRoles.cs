@@ -52,7 +52,9 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
                 dropped.Add(k);
             }
         int[] targets = data.Labels is null ? TargetsOf(data, options, k => k != client && !dropped.Contains(k), notes)
-            : options.Target is null ? [] : throw InputException.At(data.Source, "no column names", $"no target '{options.Target}': files of this kind contain their own targets");
+            : options.Target is null || data.HasNamedTarget ? []
+            : throw InputException.At(
+                data.Source, "no column names", $"no target '{options.Target}': files of this kind contain their own targets");
         int[] features = [.. Enumerable.Range(0, data.Width).Where(k => k != client && !targets.Contains(k) && !dropped.Contains(k) && chosen?.Contains(k) != false)];
         int[] removed = [];
         if (options.Formula is { } formula) (features, removed) = (ModelFrame.Used(data, features, formula, cluster), ModelFrame.Removed(data, features, formula));
@@ -68,11 +70,20 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         int last = data.Width - 1;
         while (last >= 0 && !isLeft(last)) last--;
         if (data.Width < 2 && !(options.AdmitsNoFeatures && options.Target is not null) || last < 0) throw InputException.At(data.Source, "one column", "features and a target");
-        if (options.Target is not { } target) return [DefaultTarget.Of(data, last, isLeft, options, notes)];
-        int[] columns = [.. target.Names.Select(name => data.Column(name, "target column"))];
+        if (options.Target is not { } target) return [OutsideLists(data, DefaultTarget.Of(data, last, isLeft, options, notes))];
+        int[] columns = [.. target.Names.SelectMany(name => TargetColumns(data, name))];
         if (columns.Length != columns.Distinct().Count()) throw InputException.At(data.Source, $"a duplicate column in the targets {target}", "each once");
         return columns.Length < data.Width || options.AdmitsNoFeatures ? columns : throw InputException.At(data.Source, $"all {data.Width} columns as targets", "at least one feature");
     }
+
+    private static IEnumerable<int> TargetColumns(RawData data, string name) =>
+        data.Lists.FirstOrDefault(list => list.Name == name)?.Columns ?? [data.Column(name, "target column")];
+
+    /// <summary>Refuses the last number of an embedding as the target that nobody named.</summary>
+    private static int OutsideLists(RawData data, int target) =>
+        data.Lists.FirstOrDefault(list => list.Length > 1 && list.Columns.Contains(target)) is not { } last ? target
+        : throw InputException.At(data.Source, $"no target beside {last.Name}",
+            data.Names is null ? "an array labels or y" : "a column label or y; problem.target names another");
 
     /// <summary>The columns of names, numbers, ranges and patterns.</summary>
     private static HashSet<int> Found(RawData data, ColumnNames? wanted, string key)
@@ -80,13 +91,18 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         HashSet<int> found = [];
         foreach (string each in wanted?.Names ?? [])
         {
+            ListColumn[] lists = data.Names?.Contains(each) == true ? [] : [.. data.Lists.Where(list => list.Matches(each))];
+            found.UnionWith(lists.SelectMany(list => list.Columns));
+            if (Array.Exists(lists, list => list.Name == each)) continue;
             if (data.Names?.Contains(each) != true && each.Split('-') is [var first, var last] && data.Number(first) is { } from && data.Number(last) is { } to && from <= to)
                 found.UnionWith(Enumerable.Range(from, to - from + 1));
             else if (!each.AsSpan().ContainsAny('*', '?') || data.Names?.Contains(each) == true) found.Add(data.Column(each, $"column of problem.{key}"));
             else
             {
                 int[] fitting = [.. Enumerable.Range(0, data.Width).Where(k => data.Names is not null && FileSystemName.MatchesSimpleExpression(each, data.Names[k], ignoreCase: false))];
-                if (fitting.Length == 0) throw InputException.At(data.Source, $"no column '{each}'", $"a pattern of problem.{key} that matches a column").In(each);
+                if (fitting.Length + lists.Length == 0)
+                    throw InputException.At(data.Source, $"no column '{each}'", $"a pattern of problem.{key} that matches a column")
+                        .In(each);
                 found.UnionWith(fitting);
             }
         }

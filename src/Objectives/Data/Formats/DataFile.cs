@@ -8,7 +8,8 @@ namespace Gossip.Objectives;
 public static class DataFile
 {
     /// <summary>The kinds of files, for messages.</summary>
-    public const string Kinds = ".csv, .tsv, .xlsx, .parquet, .arrow, .feather, .jsonl, .arff, .libsvm, .svm, .npy, .npz, or …-idx3-ubyte";
+    public const string Kinds =
+        ".csv, .tsv, .xlsx, .parquet, .arrow, .feather, .jsonl, .arff, .libsvm, .svm, .npy, .npz, .safetensors, or …-idx3-ubyte";
 
     /// <summary>
     /// Reads one file. The targets are the columns of <paramref name="target"/>, or else one called y, label or target, or else the
@@ -45,8 +46,11 @@ public static class DataFile
                 FileKind.Libsvm => LibsvmFile.Read(path, options.FirstIndex, reading),
                 FileKind.Idx => IdxFile.Read(path, reading),
                 FileKind.Numpy when options.Target is null && LabelFileLocator.Of(path) is { } labels => NumpyFile.Read(path, reading).With(NumpyFile.Read(labels, reading)),
+                FileKind.Numpy when options.Target is null =>
+                    NumpyFile.Read(path, reading) with { Notes = LabelFileLocator.NoteOnUnused(path) },
                 FileKind.Numpy => NumpyFile.Read(path, reading),
                 FileKind.Zipped => NumpyArchive.Read(path, options, reading),
+                FileKind.Tensors => SafetensorsFile.Read(path, options, reading),
                 FileKind.Parquet => ParquetFile.Read(path, options, reading),
                 FileKind.Arrow => ArrowFile.Read(path, options, reading),
                 _ => throw InputException.At(path, "a file of unknown kind", $"{Kinds}; docs/how-to/plug-ins.md shows how to add one"),
@@ -68,7 +72,9 @@ public static class DataFile
     internal static byte[] Hash(string path, ColumnOptions options, FileHashes hashes) => options.GivenAs(path)?.Hash() ?? Convert.FromHexString(hashes.Of(path) ?? "");
 
     /// <summary>Whether a file holds samples by its name, and is not the labels to another file's samples.</summary>
-    internal static bool IsFeatureFile(string path) => FileKind.OfName(path) is not null && !LabelFileLocator.IsLabels(path);
+    /// <remarks>A safetensors file does not, since it may be a model.</remarks>
+    internal static bool IsFeatureFile(string path) =>
+        FileKind.OfName(path) is not (null or FileKind.Tensors) && !LabelFileLocator.IsLabels(path);
 
     internal static bool IsSparse(string path) => FileKind.Of(path) is var kind && (kind == FileKind.Libsvm || kind == FileKind.Zipped && NumpyArchive.IsSparse(path));
 

@@ -91,7 +91,9 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
         // a README or some settings in JSON may stand beside the folders of sites
         if (files.Any(DataFile.IsFeatureFile) || files.Length > 1 && !files.Any(Path.HasExtension)) return files;
         string?[] sites = [.. SiteFiles.Subfolders(folder, pattern).Select(SiteFiles.OfFolder)];
-        return sites.Any(site => site is not null) ? sites : files;
+        if (sites.Any(site => site is not null)) return sites;
+        // beside other data, a safetensors file is a model
+        return files.Length > 0 ? files : SiteFiles.Tensors(folder, pattern);
     }
 
     private static DataSource Shards(string path, string folder, IEnumerable<string?> found) =>

@@ -26,7 +26,7 @@ internal static class DefaultTarget
             : last;
         int rival = named.FirstOrDefault(k => k != target, target == y ? target : last);
         string earlier = y < 0 && target != last ? options.Contrast(Editions.NamedTarget) : "";
-        if (rival != target)
+        if (rival != target && !data.Lists.Any(list => list.Columns.Contains(rival)))
             notes.Add($"the target is column {data.NameOf(target)}, not {data.NameOf(rival)}; problem.target selects another{earlier}");
         return target;
     }

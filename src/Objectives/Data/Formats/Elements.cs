@@ -24,7 +24,7 @@ internal static class Elements
             for (int k = 0; k < count; k++) values[place?.Invoke(done + k) ?? done + k] = decode(block.AsSpan(k * size, size));
             done += count;
         }
-        return Whole(values, from, path);
+        return values;
     }
 
     /// <summary>The same for bytes, which are copied as they are.</summary>
@@ -32,7 +32,7 @@ internal static class Elements
     {
         byte[] values = new byte[Room(from, path, rows, columns, 1)];
         int read = from.ReadAtLeast(values, values.Length, throwOnEndOfStream: false);
-        return read == values.Length ? Whole(values, from, path) : throw Short(path, rows, columns, read);
+        return read == values.Length ? values : throw Short(path, rows, columns, read);
     }
 
     /// <summary>Refuses the first number without an end; NaN is a gap.</summary>
@@ -44,8 +44,10 @@ internal static class Elements
     }
 
     /// <summary>Refuses a file that goes on, so that its header tells of less than there is.</summary>
-    private static T[] Whole<T>(T[] values, Stream from, string path) =>
-        from.ReadByte() < 0 ? values : throw InputException.At(path, "data after the last record", "one array");
+    public static void RequireEnd(Stream from, string path)
+    {
+        if (from.ReadByte() >= 0) throw InputException.At(path, "data after the last record", "one array");
+    }
 
     private static int Room(Stream from, string path, int rows, int columns, int size)
     {

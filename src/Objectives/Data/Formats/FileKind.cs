@@ -8,6 +8,7 @@ namespace Gossip.Objectives;
 internal static partial class FileKind
 {
     public const string Csv = ".csv", Arff = ".arff", Excel = ".xlsx", JsonLines = ".jsonl", Libsvm = ".libsvm", Numpy = ".npy", Zipped = ".npz", Parquet = ".parquet", Arrow = ".arrow", Idx = ".idx";
+    public const string Tensors = Safetensors.Ending;
 
     /// <summary>What a name says; null where it says nothing.</summary>
     public static string? OfName(string path)
@@ -20,7 +21,7 @@ internal static partial class FileKind
             ".libsvm" or ".svm" or ".svmlight" => Libsvm,
             ".jsonl" or ".ndjson" => JsonLines,
             ".arrow" or ".feather" => Arrow,
-            Arff or Excel or Numpy or Zipped or Parquet or Idx => Path.GetExtension(name).ToLowerInvariant(),
+            Arff or Excel or Numpy or Zipped or Parquet or Idx or Tensors => Path.GetExtension(name).ToLowerInvariant(),
             _ => null,
         };
     }

@@ -40,7 +40,9 @@ internal static class IdxFile
                 else width = checked(width * length);
             }
             Capacity.Require(rows, width, path);
-            return ((int)width, Values(stream, path, type, (int)rows, (int)width));
+            Numbers values = Values(stream, path, type, (int)rows, (int)width);
+            Elements.RequireEnd(stream, path);
+            return ((int)width, values);
         }
         catch (Exception error) when (error is EndOfStreamException or InvalidDataException)
         {

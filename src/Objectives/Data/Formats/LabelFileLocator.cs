@@ -17,6 +17,16 @@ internal static class LabelFileLocator
     /// <summary>Whether samples to which this file holds the labels stand beside it.</summary>
     public static bool IsLabels(string path) => Swapped(path, toLabels: false).Any(other => File.Exists(other) && Of(other) is not null);
 
+    /// <summary>A note where labels stand beside embeddings. Pairing them would change what existing experiments mean.</summary>
+    public static string[] NoteOnUnused(string path)
+    {
+        string name = Path.GetFileName(path);
+        string labels = name.Replace("embeddings", "labels", StringComparison.Ordinal);
+        if (labels == name || !File.Exists(Path.Combine(Path.GetDirectoryName(path) ?? "", labels))) return [];
+        string paired = name.Replace("embeddings", "features", StringComparison.Ordinal);
+        return [$"the target is the last column of {name}; rename the file to {paired} to take the targets from {labels}"];
+    }
+
     private static IEnumerable<string> Swapped(string path, bool toLabels)
     {
         string folder = Path.GetDirectoryName(path) ?? "", name = Path.GetFileName(path);

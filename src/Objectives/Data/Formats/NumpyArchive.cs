@@ -5,13 +5,11 @@ using Gossip.Objectives.Data.Formats;
 namespace Gossip.Objectives;
 
 /// <summary>
-/// NumPy's <c>.npz</c>: the features are the array X, x_train, features, images or data, the targets y, y_train, labels or target. An archive
+/// NumPy's <c>.npz</c>: features and targets are <see cref="NamedArrays"/>. An archive
 /// of one array is as the array alone. A <see cref="SparseArchive"/> has its targets in such an array, in a file beside it, or in a column.
 /// </summary>
 internal static class NumpyArchive
 {
-    private static readonly string[] s_features = ["X", "x", "X_train", "x_train", "features", "images", "data"], s_targets = ["y", "Y", "y_train", "labels", "target", "targets"];
-
     public static bool IsSparse(string path)
     {
         using Stream file = DataFile.Open(path, null);
@@ -33,16 +31,14 @@ internal static class NumpyArchive
         using ZipArchive archive = new(file);
         Dictionary<string, ZipArchiveEntry> arrays = archive.Entries.Where(entry => entry.Name.EndsWith(".npy", StringComparison.Ordinal)).DistinctBy(entry => entry.Name).ToDictionary(entry => entry.Name[..^4]);
         if (arrays.Count == 1) return Array(arrays.Values.Single());
-        string? features = s_features.FirstOrDefault(arrays.ContainsKey), targets = s_targets.FirstOrDefault(arrays.ContainsKey);
         if (SparseArchive.IsIn(archive))
         {
             RawData matrix = SparseArchive.Read(archive, path);
-            if (targets is not null) return matrix.With(Array(arrays[targets]));
+            if (NamedArrays.Targets.FirstOrDefault(arrays.ContainsKey) is { } targets) return matrix.With(Array(arrays[targets]));
             return options.Target is null && LabelFileLocator.Of(Path.ChangeExtension(path, ".npy")) is { } labels ? matrix.With(NumpyFile.Read(labels, reading))
                 : options.Target is null ? matrix with { Notes = ["the last column of the sparse matrix is the target; an array y in the archive, or y.npy beside X.npz, gives another"] } : matrix;
         }
-        return features is not null && targets is not null ? Array(arrays[features]).With(Array(arrays[targets]))
-            : throw InputException.At(path, arrays.Count == 0 ? "no arrays" : $"arrays {string.Join(", ", arrays.Keys.Take(8))}", "X and y, or one array");
+        return NamedArrays.Read(path, arrays.Keys, options, name => Array(arrays[name]));
 
         RawData Array(ZipArchiveEntry entry)
         {

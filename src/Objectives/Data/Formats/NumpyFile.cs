@@ -3,12 +3,13 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives;
 
 /// <summary>
-/// NumPy's <c>.npy</c>, versions 1 to 3 (NEP 1): one array, whose dimensions but the first make a row, little-endian f4, f8, i4, i8, or
-/// u1, b1, in C or Fortran order.
+/// NumPy's <c>.npy</c>, versions 1 to 3 (NEP 1): one array, whose dimensions but the first make a row, of a
+/// <see cref="NumberType"/>, in C or Fortran order.
 /// </summary>
 internal static partial class NumpyFile
 {
@@ -26,18 +27,11 @@ internal static partial class NumpyFile
     {
         try
         {
-            (string type, bool fortran, int rows, int columns) = Header(stream, path);
+            (NumberType type, bool fortran, int rows, int columns) = Header(stream, path);
             Func<int, int>? place = fortran && columns > 1 ? k => k % rows * columns + k / rows : null;
-            Numbers values = type switch
-            {
-                "<f8" => new Numbers<double>(Elements.Finite(Elements.Read(stream, path, rows, columns, 8, BinaryPrimitives.ReadDoubleLittleEndian, place), path, columns)),
-                "<f4" => new Numbers<float>(Elements.Finite(Elements.Read(stream, path, rows, columns, 4, BinaryPrimitives.ReadSingleLittleEndian, place), path, columns)),
-                "<i8" => new Numbers<double>(Elements.Read<double>(stream, path, rows, columns, 8, bytes => BinaryPrimitives.ReadInt64LittleEndian(bytes), place)),
-                "<i4" => new Numbers<double>(Elements.Read<double>(stream, path, rows, columns, 4, bytes => BinaryPrimitives.ReadInt32LittleEndian(bytes), place)),
-                _ when place is null => new Numbers<byte>(Elements.Read(stream, path, rows, columns)),
-                _ => new Numbers<byte>(Elements.Read(stream, path, rows, columns, 1, bytes => bytes[0], place)),
-            };
-            return new RawData(path, null, columns, values, null) { HasGaps = type is "<f8" or "<f4" && values.HasGaps };
+            Numbers values = type.Read(stream, path, rows, columns, place);
+            Elements.RequireEnd(stream, path);
+            return new RawData(path, null, columns, values, null) { HasGaps = type.Numpy is ['<', 'f', _] && values.HasGaps };
         }
         catch (EndOfStreamException)
         {
@@ -45,7 +39,7 @@ internal static partial class NumpyFile
         }
     }
 
-    private static (string Type, bool Fortran, int Rows, int Columns) Header(Stream stream, string path)
+    private static (NumberType Type, bool Fortran, int Rows, int Columns) Header(Stream stream, string path)
     {
         Span<byte> start = stackalloc byte[8];
         stream.ReadExactly(start);
@@ -58,9 +52,10 @@ internal static partial class NumpyFile
         var text = new byte[size];
         stream.ReadExactly(text);
         string header = Encoding.UTF8.GetString(text);
-        string type = Entry(header, Descr());
-        if (type is not ("<f8" or "<f4" or "<i8" or "<i4" or "|u1" or "|b1"))
-            throw InputException.At(path, $"numbers of type '{type}'", "<f8, <f4, <i8, <i4, |u1 or |b1");
+        string name = Entry(header, Descr());
+        NumberType type = NumberType.All.FirstOrDefault(each => each.Numpy == name)
+            ?? throw InputException.At(path, $"numbers of type '{name}'",
+                string.Join(", ", NumberType.All.Select(each => each.Numpy).OfType<string>()));
         string[] shape = Entry(header, Shape()).Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         bool fortran = Entry(header, Order()) == "True";
         if (shape.Length == 0 || shape.Length > 2 && fortran) throw InputException.At(path, $"an array of {shape.Length} dimensions{(fortran ? " in Fortran order" : "")}", "1 or 2");

@@ -19,6 +19,9 @@ internal static class ParquetFile
     /// <summary>A column holds some megabytes of pages while it is read, so threads take a few columns at a time. Each group reads the footer anew.</summary>
     private const int GroupColumns = 8, MostGroups = 16;
 
+    /// <summary>So many rows are decoded at a time to find the length of a column's lists.</summary>
+    private const int ProbeRows = 16;
+
     private delegate FileReader Opener(ReaderProperties? bytes, ArrowReaderProperties? values);
 
     public static unsafe RawData Read(string path, ColumnOptions options, ReadOptions? reading)
@@ -42,14 +45,25 @@ internal static class ParquetFile
         }
     }
 
-    /// <summary>The rows and columns that the footer of a file states.</summary>
+    /// <summary>The rows and columns that the footer of a file states. A list counts with its mean length.</summary>
     public static (long Rows, int Columns) Shape(string path)
     {
         using (Stream file = DataFile.OpenSeekable(path, null)) ParquetFooter.Check(file, path);
         try
         {
             using ParquetFileReader footer = new(Path.GetFullPath(path));
-            return (Rows(footer, path), footer.FileMetaData.NumColumns);
+            long rows = Rows(footer, path);
+            double values = 0;
+            for (int g = 0; g < footer.FileMetaData.NumRowGroups; g++)
+            {
+                using RowGroupReader group = footer.RowGroup(g);
+                for (int leaf = 0; leaf < group.MetaData.NumColumns; leaf++)
+                {
+                    using ColumnChunkMetaData chunk = group.MetaData.GetColumnChunkMetaData(leaf);
+                    values += chunk.NumValues;
+                }
+            }
+            return (rows, Math.Max(footer.FileMetaData.NumColumns, int.CreateSaturating(values / Math.Max(1, rows))));
         }
         catch (ParquetException)
         {
@@ -64,27 +78,38 @@ internal static class ParquetFile
         using ParquetFileReader footer = reader.ParquetReader;
         SchemaDescriptor schema = footer.FileMetaData.Schema;
         Node[] fields = schema.GroupNode.Fields;
-        Cells cells = new(path, [.. fields.Select(field => field.Name)], options, Cells.Record);
+        int[] leaves = new int[fields.Length];
+        for (int k = 1; k < fields.Length; k++) leaves[k] = leaves[k - 1] + Leaves(fields[k - 1]);
+        bool[] isFlat = [.. fields.Select(field => field is PrimitiveNode && field.Repetition != Repetition.Repeated)];
+        string?[] faults = new string?[fields.Length];
+        ArrowTable table = new(path, [.. fields.Select(field => field.Name)], options, LengthOf);
+        Cells cells = table.Cells;
         cells.AddRows(Rows(footer, path));
-        List<(int Leaf, int Column)> flat = [];
-        int leaf = 0;
-        foreach ((int column, Node field) in fields.Index())
+        List<(int Leaf, int Field)> flat = [];
+        List<List<(int Leaf, int Field)>> groups = [];
+        long width = 0;
+        for (int k = 0; k < fields.Length; k++)
         {
-            if (field is PrimitiveNode && field.Repetition != Repetition.Repeated) flat.Add((leaf, column));
-            else cells.GiveUp(column, "nested values");
-            leaf += Leaves(field);
+            if (table.ListOf(k) is not null) groups.Add([(leaves[k], k)]);
+            else if (isFlat[k]) flat.Add((leaves[k], k));
+            else cells.GiveUp(table.ColumnOf(k), faults[k] ?? "nested values");
+            width += table.ListOf(k)?.Length ?? (isFlat[k] ? 1 : 0);
         }
         int count = Math.Min(MostGroups, (flat.Count + GroupColumns - 1) / GroupColumns);
-        long numbers = (long)cells.Rows * flat.Count, done = 0;
-        Cores.For(count, numbers, k => Decode(flat[(k * flat.Count / count)..((k + 1) * flat.Count / count)]));
-        return cells.Done();
+        groups.AddRange(Enumerable.Range(0, count).Select(k => flat[(k * flat.Count / count)..((k + 1) * flat.Count / count)]));
+        long numbers = cells.Rows * width, done = 0;
+        Cores.For(groups.Count, numbers, k => Decode(groups[k]));
+        return table.Done();
 
-        void Decode(List<(int Leaf, int Column)> group)
+        int LengthOf(int k) => isFlat[k] || Leaves(fields[k]) != 1 ? 0 : FirstLength(open, leaves[k], out faults[k]);
+
+        void Decode(List<(int Leaf, int Field)> group)
         {
-            if (TryDecode(open, group, cells, Advance) is not { } reason) return;
+            if (TryDecode(open, group, table, Advance) is not { } found) return;
             // one column spoils the batches of its group
-            if (group is [var only]) cells.GiveUp(only.Column, $"data that cannot be decoded ({reason})");
-            else group.ForEach(each => Decode([each]));
+            if (group is not [var only]) group.ForEach(each => Decode([each]));
+            else if (table.ListOf(only.Field) is { } list) table.GiveUp(list, found);
+            else cells.GiveUp(table.ColumnOf(only.Field), found);
         }
 
         void Advance(long more)
@@ -108,8 +133,50 @@ internal static class ParquetFile
 
     private static int Leaves(Node node) => node is GroupNode group ? group.Fields.Sum(Leaves) : 1;
 
-    /// <summary>Fills some columns. Returns why that failed, or null.</summary>
-    private static string? TryDecode(Opener open, List<(int Leaf, int Column)> columns, Cells cells, Action<long> advance)
+    /// <summary>Fills the columns of some fields. Returns what it found instead of their values, or null.</summary>
+    private static string? TryDecode(Opener open, List<(int Leaf, int Field)> group, ArrowTable table, Action<long> advance)
+    {
+        int width = group.Sum(each => table.ListOf(each.Field)?.Length ?? 1);
+        try
+        {
+            int[] fields = [.. group.Select(each => each.Field)];
+            int rows = 0;
+            foreach (RecordBatch batch in Batches(open, [.. group.Select(each => each.Leaf)], BatchNumbers / width + 1))
+            {
+                if (batch.Length > table.Cells.Rows - rows) return Undecodable("more rows than the file states");
+                ArrowColumns.Copy(batch, fields, table, rows);
+                rows += batch.Length;
+                if (batch.Length > 0) advance((long)batch.Length * width);
+            }
+            return rows == table.Cells.Rows ? null : Undecodable("fewer rows than the file states");
+        }
+        catch (Exception error) when (IsOfLibrary(error))
+        {
+            return Undecodable(error.Message);
+        }
+    }
+
+    private static int FirstLength(Opener open, int leaf, out string? fault)
+    {
+        fault = null;
+        try
+        {
+            return ArrowTable.FirstLength(Batches(open, [leaf], ProbeRows).Select(batch => batch.Column(0)));
+        }
+        catch (Exception error) when (IsOfLibrary(error))
+        {
+            fault = Undecodable(error.Message);
+            return 0;
+        }
+    }
+
+    private static bool IsOfLibrary(Exception error) => error is not (InputException or OperationCanceledException or OutOfMemoryException);
+
+    private static string Undecodable(string reason) =>
+        $"data that cannot be decoded ({reason.Split('\n')[0].Split("Error: ")[^1].Split("')")[0].Trim()})";
+
+    /// <summary>Decodes some columns, so many rows at a time. Each batch lives until the next is read.</summary>
+    private static IEnumerable<RecordBatch> Batches(Opener open, int[] leaves, int rows)
     {
         using ReaderProperties bytes = ReaderProperties.GetDefaultReaderProperties();
         // page by page: a row group may be the whole table
@@ -117,29 +184,13 @@ internal static class ParquetFile
         bytes.EnablePageChecksumVerification();
         using ArrowReaderProperties values = ArrowReaderProperties.GetDefault();
         values.PreBuffer = false;
-        values.BatchSize = BatchNumbers / columns.Count + 1;
+        values.BatchSize = rows;
         values.UseThreads = false;
         // nanoseconds end in 2262
         values.CoerceInt96TimestampUnit = Apache.Arrow.Types.TimeUnit.Microsecond;
-        try
-        {
-            using FileReader reader = open(bytes, values);
-            using IArrowArrayStream batches = reader.GetRecordBatchReader(columns: [.. columns.Select(each => each.Leaf)]);
-            int[] places = [.. columns.Select(each => each.Column)];
-            int rows = 0;
-            while (batches.ReadNextRecordBatchAsync().AsTask().GetAwaiter().GetResult() is { } batch)
-            {
-                using RecordBatch held = batch;
-                if (batch.Length > cells.Rows - rows) return "more rows than the file states";
-                ArrowColumns.Copy(batch, places, cells, rows);
-                rows += batch.Length;
-                if (batch.Length > 0) advance((long)batch.Length * columns.Count);
-            }
-            return rows == cells.Rows ? null : "fewer rows than the file states";
-        }
-        catch (Exception error) when (error is not (InputException or OperationCanceledException or OutOfMemoryException))
-        {
-            return error.Message.Split('\n')[0].Split("Error: ")[^1].Split("')")[0].Trim();
-        }
+        using FileReader reader = open(bytes, values);
+        using IArrowArrayStream batches = reader.GetRecordBatchReader(columns: leaves);
+        while (batches.ReadNextRecordBatchAsync().AsTask().GetAwaiter().GetResult() is { } batch)
+            using (batch) yield return batch;
     }
 }

@@ -15,7 +15,7 @@ public static class Safetensors
     /// <summary>How such files are called.</summary>
     public const string Ending = ".safetensors";
 
-    private const int MostHeader = 100_000_000;
+    internal const int MostHeader = 100_000_000;
 
     /// <summary>Writes the arrays that a vector is made of, as 32-bit or 64-bit floats.</summary>
     public static void Write(Stream to, IReadOnlyList<NamedArray> arrays, ReadOnlySpan<double> vector, bool isSingle)
@@ -53,21 +53,25 @@ public static class Safetensors
     internal static IReadOnlySet<string> NamesIn(string path) =>
         Header(path, InputFile.Bytes(path, "parameters of a model")).Header.EnumerateObject().Select(entry => entry.Name).ToHashSet();
 
-    private static void Fill(Span<double> to, NamedArray array, JsonElement entry, ReadOnlySpan<byte> data, string path)
+    /// <summary>What the header says of one array.</summary>
+    internal static (string Type, long[] Shape, long[] Offsets) Entry(JsonElement entry, string place)
     {
-        string place = $"{path}, {array.Name}";
-        string type;
-        long[] shape, offsets;
         try
         {
-            type = entry.GetProperty("dtype").GetString() ?? "";
-            shape = entry.GetProperty("shape").Deserialize<long[]>() ?? [];
-            offsets = entry.GetProperty("data_offsets").Deserialize<long[]>() ?? [];
+            string type = entry.GetProperty("dtype").GetString() ?? "";
+            long[] shape = entry.GetProperty("shape").Deserialize<long[]>() ?? [];
+            return (type, shape, entry.GetProperty("data_offsets").Deserialize<long[]>() ?? []);
         }
         catch (Exception error) when (error is KeyNotFoundException or JsonException or InvalidOperationException)
         {
             throw InputException.At(place, "an incomplete entry", "dtype, shape and data_offsets");
         }
+    }
+
+    private static void Fill(Span<double> to, NamedArray array, JsonElement entry, ReadOnlySpan<byte> data, string path)
+    {
+        string place = $"{path}, {array.Name}";
+        (string type, long[] shape, long[] offsets) = Entry(entry, place);
         if (!shape.SequenceEqual(array.Shape)) throw InputException.At(place, $"shape [{string.Join(", ", shape)}]", $"[{string.Join(", ", array.Shape)}] as in the model");
         int each = type switch { "F64" => 8, "F32" => 4, "F16" or "BF16" => 2, _ => throw InputException.At(place, $"numbers of type {type}", "F64, F32, F16 or BF16") };
         if (offsets is not [var from, var end] || from < 0 || end > data.Length || end - from != each * array.Size)
@@ -87,7 +91,7 @@ public static class Safetensors
         }
     }
 
-    private static (JsonElement Header, int Begin) Header(string path, byte[] bytes)
+    internal static (JsonElement Header, int Begin) Header(string path, byte[] bytes)
     {
         const string Expected = "a valid safetensors file";
         if (bytes.Length < 8) throw InputException.At(path, $"{bytes.Length} bytes", Expected);

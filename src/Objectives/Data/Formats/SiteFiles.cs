@@ -9,7 +9,7 @@ internal static class SiteFiles
     /// <summary>The data files directly in a folder, in natural order. Lock files and hidden files are left out.</summary>
     public static string[] In(string folder, string pattern = "*")
     {
-        string[] all = [.. List(folder, pattern, Directory.GetFiles).Where(file => !IsLitter(file)).Order(NaturalOrder.Comparer)];
+        string[] all = All(folder, pattern);
         string[] files = [.. all.Where(DataFile.IsFeatureFile)];
         // Files without a known ending count where no other is there.
         if (files.Length == 0)
@@ -21,6 +21,10 @@ internal static class SiteFiles
             ? files
             : [.. all.Where(file => IsJsonData(file) || Path.GetExtension(pattern) is ".txt" or ".dat" or ".data")];
     }
+
+    /// <summary>The safetensors files directly in a folder, in natural order.</summary>
+    public static string[] Tensors(string folder, string pattern) =>
+        [.. All(folder, pattern).Where(file => FileKind.OfName(file) == FileKind.Tensors)];
 
     /// <summary>The subfolders of a folder, in natural order. The root of a volume has <c>lost+found</c>, which only root may read.</summary>
     public static string[] Subfolders(string folder, string pattern = "*") =>
@@ -99,6 +103,9 @@ internal static class SiteFiles
             ? names
             : [.. parts.Select(each => SameText.Normalise(string.Join('/', each[depth..])))];
     }
+
+    private static string[] All(string folder, string pattern) =>
+        [.. List(folder, pattern, Directory.GetFiles).Where(file => !IsLitter(file)).Order(NaturalOrder.Comparer)];
 
     private static string Name(string part, bool isFile) =>
         SameText.Normalise(isFile ? Path.GetFileNameWithoutExtension(Unpacking.NameOf(part)) : TableParts.PartitionOf(part)?.Value ?? part);

@@ -21,6 +21,7 @@ internal static class TableParts
         Cells? cells = null;
         string[] names = [];
         List<string> notes = [];
+        ListColumn[]? lists = null;
         foreach (string file in SiteFiles.Below(folder))
         {
             RawData part = DataFile.ReadRaw(file, options, reading);
@@ -34,6 +35,7 @@ internal static class TableParts
             if (all.Length != names.Length || all.Except(names).Any())
                 throw InputException.At(file, $"the columns {WordList.Of(all)}", $"those of the other parts: {WordList.Of(names)}");
             cells ??= new(folder, names, options, Cells.Record);
+            lists ??= [.. part.Lists.Select(list => list with { First = partitions.Length + list.First })];
             Append(cells, part, [.. partitions.Select(each => each.Value)], [.. names.Select(name => Array.IndexOf(all, name))]);
             foreach ((int column, string found) in part.Unreadable)
                 cells.GiveUp(Array.IndexOf(names, own[column]), found);
@@ -44,6 +46,7 @@ internal static class TableParts
         return (cells ?? throw InputException.At(folder, "no data files", "the parts of a table")).Done() with
         {
             Notes = [.. notes.Distinct()],
+            Lists = lists ?? [],
         };
     }
 

@@ -90,6 +90,18 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         }
     }
 
+    /// <summary>Sets the cells of a row from a column on; NaN is a gap.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void SetRow(int row, int first, ReadOnlySpan<double> numbers)
+    {
+        Span<double> cells = _values[row];
+        for (int k = 0; k < numbers.Length; k++)
+        {
+            if (double.IsFinite(numbers[k]) && first + k != _client) cells[first + k] = numbers[k];
+            else SetOther(row, first + k, numbers[k]);
+        }
+    }
+
     /// <summary>Sets a cell as <see cref="AddText"/> would.</summary>
     public void SetText(int row, int column, ReadOnlySpan<char> text)
     {

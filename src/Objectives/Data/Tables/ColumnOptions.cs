@@ -106,6 +106,9 @@ public sealed record ColumnOptions
     /// <summary>The names of the feature columns, in the order in which every file's are taken; null: the order of the first file.</summary>
     internal IReadOnlyList<string>? Order { get; init; }
 
+    /// <summary>The only columns that are made of lists, such as a model's features; null: those that the other options select.</summary>
+    internal IReadOnlyList<string>? Needed { get; init; }
+
     /// <summary>The tables that a program has given as arrays, in the order of their nodes; null where all are files.</summary>
     internal IReadOnlyList<GivenRows>? Given { get; init; }
 

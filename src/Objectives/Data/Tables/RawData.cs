@@ -28,8 +28,14 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>Where the first text of a column stands, as a message begins.</summary>
     public IReadOnlyDictionary<int, string> Found { get; init; } = new Dictionary<int, string>();
 
-    /// <summary>What was found in the columns that could not be read, such as lists. They are refused only where they are used.</summary>
+    /// <summary>What was found in the columns that could not be read, such as maps. They are refused only where they are used.</summary>
     public IReadOnlyDictionary<int, string> Unreadable { get; init; } = new Dictionary<int, string>();
+
+    /// <summary>The lists that became several columns.</summary>
+    public IReadOnlyList<Data.Formats.ListColumn> Lists { get; init; } = [];
+
+    /// <summary>Whether the <see cref="Labels"/> are the array that <see cref="ColumnOptions.Target"/> names.</summary>
+    public bool HasNamedTarget { get; init; }
 
     /// <summary>The columns in which some number was written with leading zeros, or in quotes that others lack.</summary>
     public IReadOnlyCollection<int> Padded { get; init; } = [];
@@ -159,7 +165,13 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     public void RequireReadable(Func<int, bool> isUsed)
     {
         foreach ((int column, string found) in Unreadable.OrderBy(each => each.Key))
-            if (isUsed(column)) throw InputException.At(Source, $"{found} in column {NameOf(column)}", $"{Cells.Expected}; problem.drop: {NameOf(column)} removes the column").In(NameOf(column));
+        {
+            if (!isUsed(column)) continue;
+            string? list = Lists.FirstOrDefault(each => each.Columns.Contains(column))?.Name;
+            string name = list ?? NameOf(column);
+            string expected = list is null ? Cells.Expected : "equally long lists of numbers";
+            throw InputException.At(Source, $"{found} in column {name}", $"{expected}; problem.drop: {name} removes the column").In(name);
+        }
     }
 
     /// <summary>Refuses gaps in a column.</summary>
