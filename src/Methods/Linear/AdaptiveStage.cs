@@ -9,10 +9,13 @@ namespace Gossip.Methods.Linear;
 internal sealed record AdaptiveStage
 {
     /// <summary>The length of <see cref="ToArray"/>.</summary>
-    public const int Numbers = 16;
+    public const int Numbers = 17;
 
     /// <summary>L over the steepest secant of the last two stages.</summary>
     private const double Margin = 1.1;
+
+    /// <summary>The curvature along a stage's step over μ. What is left to go is flatter than the way so far.</summary>
+    private const double Flattening = 5;
 
     /// <summary>A stage lasts so many √(L/μ) units of time.</summary>
     private const double Stretch = 1.4;
@@ -24,6 +27,9 @@ internal sealed record AdaptiveStage
     private const double MostRiseOfL = 4,
         MostFallOfL = 3,
         MostFallOfMu = 4;
+
+    /// <summary>Secants no longer show a steep direction that has converged. If it has undone a stage, L stays for so many.</summary>
+    private const int StagesHeld = 12;
 
     /// <summary>The margin grows by this factor after a stage that failed although no secant was above L.</summary>
     private const double Wariness = 1.25;
@@ -81,6 +87,9 @@ internal sealed record AdaptiveStage
     /// <summary>The steepest secant of the stage before.</summary>
     private double Steepest { get; init; }
 
+    /// <summary>The stages for which L may not fall.</summary>
+    private int Hold { get; init; }
+
     /// <summary>What failed stages have made of <see cref="Margin"/>.</summary>
     private double Caution { get; init; } = Margin;
 
@@ -128,13 +137,14 @@ internal sealed record AdaptiveStage
             Noise = numbers[13],
             Blur = numbers[14],
             Most = numbers[15],
+            Hold = (int)Math.Round(numbers[16]),
         };
 
     public double[] ToArray()
     {
         bool hasValue = Math.Abs(Value) < Largest;
         double[] flags = [hasValue ? 1 : 0, hasValue ? Value : 0, HasMomentum ? 1 : 0, IsAtRest ? 1 : 0];
-        return [L, Mu, Start, Length, .. flags, Steepest, Caution, LeastL, Fallen, Left, Noise, Blur, Math.Min(Most, Largest)];
+        return [L, Mu, Start, Length, .. flags, Steepest, Caution, LeastL, Fallen, Left, Noise, Blur, Math.Min(Most, Largest), Hold];
     }
 
     /// <summary>|Δg|²/⟨Δg, Δx⟩, which is at most L for a convex function. Diverging rows count as a steep secant.</summary>
@@ -198,7 +208,7 @@ internal sealed record AdaptiveStage
         double l = Math.Clamp(L, 1 / Largest, Largest);
         double μ = Math.Clamp(Mu, l / LargestCondition, l / LongStepConstants.LeastCondition);
         double leastL = IsProbe ? 0 : Math.Min(LeastL, l);
-        double flattest = Math.Clamp(curvature / 2, l / LargestCondition, μ);
+        double flattest = Math.Clamp(curvature / Flattening, l / LargestCondition, μ);
         if (!IsProbe)
             flattest = Math.Min(flattest, leastL / LongStepConstants.LeastCondition);
         double gradient = Vectors.Norm(at.Gradient);
@@ -234,12 +244,13 @@ internal sealed record AdaptiveStage
             return AfterProbe(steepest);
         steepest = Math.Min(steepest, MostRiseOfL * L);
         // Steps within the noise show no secants, however steep the objectives are.
-        double leastL = L * step > 100 * Noise ? L / MostFallOfL : L;
+        double leastL = Hold == 0 && L * step > 100 * Noise ? L / MostFallOfL : L;
         return this with
         {
             L = Math.Max(Caution * Math.Max(steepest, Steepest), leastL),
-            Mu = IsAtRest ? Mu : Math.Max(curvature / 2, Mu / MostFallOfMu),
+            Mu = IsAtRest ? Mu : Math.Max(curvature / Flattening, Mu / MostFallOfMu),
             Steepest = steepest,
+            Hold = Math.Max(0, Hold - 1),
         };
     }
 
@@ -251,7 +262,14 @@ internal sealed record AdaptiveStage
         // Momentum may overshoot, and at rest the loss cannot fall. Any other failure says that the steps were too long.
         bool hasOtherCause = HasMomentum || IsAtRest;
         double caution = hasOtherCause || steepest >= L ? Caution : Wariness * Caution;
-        return this with { L = Math.Max(caution * steepest, hasOtherCause ? L : Wariness * L), Caution = caution, Steepest = steepest };
+        bool wasHidden = steepest > L && Cut * Steepest < L;
+        return this with
+        {
+            L = Math.Max(caution * steepest, hasOtherCause ? L : Wariness * L),
+            Caution = caution,
+            Steepest = steepest,
+            Hold = wasHidden ? StagesHeld : Hold,
+        };
     }
 
     private AdaptiveStage AfterProbe(double steepest) =>
