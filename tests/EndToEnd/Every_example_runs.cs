@@ -65,7 +65,7 @@ public sealed class Every_example_runs : IDisposable
     {
         Finished finished = _shell.Inside("run", Path.Combine(Repository.Root, "examples/quickstart.yaml"));
         finished.Code.ShouldBe(0);
-        finished.Out.ShouldStartWith("quickstart: reached error 8.");
+        finished.Out.ShouldStartWith("quickstart: reached error 9.");
         finished.Out.TrimEnd().ShouldEndWith("report: " + Path.Combine("runs", "quickstart", "report.html"));
     }
 
