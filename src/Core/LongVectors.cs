@@ -6,8 +6,8 @@ namespace Gossip.Core;
 /// </summary>
 internal static class LongVectors
 {
-    /// <summary>The numbers from which on a vector counts as long: 16 MB.</summary>
-    public const int Least = 1 << 21;
+    /// <summary>The numbers from which on a vector counts as long: 8 MB.</summary>
+    private const int Least = 1 << 20;
 
     /// <summary>The numbers that may be made between two collections, 128 MB. Copying them takes longer than a collection does.</summary>
     private const long Budget = 1 << 24;
@@ -28,10 +28,22 @@ internal static class LongVectors
         return vector.ToArray();
     }
 
+    /// <summary>Two or three vectors, one after the other.</summary>
+    public static double[] Joined(ReadOnlySpan<double> first, ReadOnlySpan<double> second, ReadOnlySpan<double> third = default)
+    {
+        int length = first.Length + second.Length + third.Length;
+        MakeRoom(length);
+        double[] joined = GC.AllocateUninitializedArray<double>(length);
+        first.CopyTo(joined);
+        second.CopyTo(joined.AsSpan(first.Length));
+        third.CopyTo(joined.AsSpan(first.Length + second.Length));
+        return joined;
+    }
+
     /// <summary>Gives the memory of dead vectors back to the system, after a stage that has made many of this length.</summary>
     public static void Release(int length)
     {
-        if (length >= Least / 2)
+        if (length >= Least)
             GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
     }
 

@@ -10,5 +10,5 @@ public static class Padding
     public static int Of(int length) => (length + Lanes - 1) & -Lanes;
 
     /// <summary>A padded copy of a vector.</summary>
-    public static double[] Copy(ReadOnlySpan<double> x) => [.. x, .. new double[Of(x.Length) - x.Length]];
+    public static double[] Copy(ReadOnlySpan<double> x) => LongVectors.Joined(x, stackalloc double[Of(x.Length) - x.Length]);
 }

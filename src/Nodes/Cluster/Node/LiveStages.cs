@@ -112,23 +112,30 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
     public void Begin(ReadOnlySpan<double> present, ReadOnlySpan<double> saved, SecondPoint source)
     {
         ReadOnlySpan<double> anchor = present.IsEmpty ? [] : stages.AnchorOf(epoch);
-        means[EraMean.Present].Give(present.IsEmpty ? [] : [.. present, .. rows.Combination(rows.Method.Rest!.Lead)]);
+        means[EraMean.Present].Give(present, present.IsEmpty ? [] : rows.Combination(rows.Method.Rest!.Lead));
         means[EraMean.Saved].Give(anchor.IsEmpty ? saved : anchor, (int)(anchor.IsEmpty ? source : SecondPoint.StartOfStage));
     }
 
     public void GiveGradient(ReadOnlySpan<double> gradient) =>
-        GradientAt(NextPoint!.Value).Give(gradient.IsEmpty ? [] : [.. gradient, .. _adaptation.Tally(rows.Value, gradient)]);
+        GradientAt(NextPoint!.Value).Give(gradient, gradient.IsEmpty ? [] : _adaptation.Tally(rows.Value, gradient));
 
-    public bool Advance() => End is not null && (!NeedsSecondSum || GradientAt(EraMean.Saved).IsKnown);
+    public bool Advance()
+    {
+        if (!HasPoints)
+            return false;
+        means[EraMean.Present].Release();
+        means[EraMean.Saved].Release();
+        return End is not null && (!NeedsSecondSum || GradientAt(EraMean.Saved).IsKnown);
+    }
 
     public AgreedStart Finish()
     {
-        double[] momentum = means[EraMean.Present].Mean is { IsEmpty: false } both ? [.. both[Dimension..]] : new double[Dimension];
+        ReadOnlySpan<double> momentum = means[EraMean.Present].Mean is { IsEmpty: false } both ? both[Dimension..] : new double[Dimension];
         (AdaptiveStage next, bool isUndone) = Decide(momentum);
         EraMean point = isUndone ? EraMean.Saved : EraMean.Present;
-        double[] x = [.. PointOf(point)];
+        ReadOnlySpan<double> x = PointOf(point);
         if (!next.HasMomentum)
-            Array.Clear(momentum);
+            momentum = LongVectors.New(Dimension);
         rows.Rebase(epoch.Kernel.For(next), means.Time);
         rows.Reset(x, IsWhole(point) ? GradientAt(point).Deviation() : Broken(Dimension));
         rows.Push(momentum);
@@ -137,12 +144,12 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
         means[EraMean.Present].Forget();
         means[EraMean.Saved].Forget();
         LinearMethod method = rows.Method;
-        return AgreedStart.Plain with { Message = method.Compression is null ? [] : method.Rest!.MessageAt(method, x, momentum) };
+        return AgreedStart.Plain with { Message = method.Compression is null ? [] : method.Rest!.MessageAt(method, [.. x], [.. momentum]) };
     }
 
     private static double[] Broken(int length) => [.. Enumerable.Repeat(double.NaN, length)];
 
-    private (AdaptiveStage Stage, bool IsUndone) Decide(double[] momentum)
+    private (AdaptiveStage Stage, bool IsUndone) Decide(ReadOnlySpan<double> momentum)
     {
         if (!HasSecondPoint)
             return (_stage?.From(End!, means.Time) ?? AdaptiveStage.First(End!, means.Time), false);

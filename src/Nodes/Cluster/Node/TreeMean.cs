@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -44,10 +45,14 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     public int Rank => (int)_total![OfRank];
 
     /// <summary>Gives this node's vector, with a rank above 0. An empty vector, or one that is not finite, counts as none.</summary>
-    public void Give(ReadOnlySpan<double> vector, int rank = 1)
+    public void Give(ReadOnlySpan<double> vector, int rank = 1) => Give(vector, [], rank);
+
+    /// <summary>The same for a vector in two parts.</summary>
+    public void Give(ReadOnlySpan<double> vector, ReadOnlySpan<double> rest, int rank = 1)
     {
-        double[] own = [rank, 1, .. vector];
-        (_own, HasOwn) = (vector.IsEmpty || !Array.TrueForAll(own, double.IsFinite) ? [0, 0] : own, true);
+        bool counts = !vector.IsEmpty && IsFinite(vector) && IsFinite(rest);
+        _own = counts ? LongVectors.Joined([rank, 1], vector, rest) : [0, 0];
+        HasOwn = true;
         AddUp();
     }
 
@@ -59,14 +64,17 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
             if (message.IsEmpty)
                 Repeat();
             else if (message.Length >= Head)
-                PassDown([.. message]);
+                PassDown(LongVectors.Copy(message));
         }
         else if (kind == EdgeMessageKind.Subtotal && children.Contains(from) && message.Length >= Head)
         {
             if (_total is not null)
                 send(EdgeMessageKind.Total, from, _total);
-            else if (_below.TryAdd(from, [.. message]))
+            else if (!_below.ContainsKey(from))
+            {
+                _below[from] = LongVectors.Copy(message);
                 AddUp();
+            }
         }
     }
 
@@ -93,7 +101,7 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     /// </summary>
     public double[] Deviation()
     {
-        double[] deviation = new double[Mean.Length];
+        double[] deviation = LongVectors.New(Mean.Length);
         if (parent is not null)
             AddExcess(+1, _subtotal!, deviation);
         foreach (double[] subtotal in _below.Values)
@@ -114,8 +122,9 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     /// <summary>Adds what a subtree has beyond its share of the mean.</summary>
     private void AddExcess(int sign, double[] subtotal, double[] to)
     {
+        ReadOnlySpan<double> mean = Mean;
         for (int c = 0; c < Math.Min(to.Length, subtotal.Length - Head); c++)
-            to[c] += sign * (subtotal[Head + c] - subtotal[Count] * Mean[c]);
+            to[c] += sign * (subtotal[Head + c] - subtotal[Count] * mean[c]);
     }
 
     private void AddUp()
@@ -141,10 +150,18 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
             send(EdgeMessageKind.Total, child, total);
     }
 
+    private static bool IsFinite(ReadOnlySpan<double> vector)
+    {
+        foreach (double number in vector)
+            if (!double.IsFinite(number))
+                return false;
+        return true;
+    }
+
     private static double[] Add(double[] sum, double[] part)
     {
         if (part[OfRank] > sum[OfRank])
-            return [.. part];
+            return LongVectors.Copy(part);
         if (part[OfRank] == sum[OfRank] && part.Length == sum.Length)
             for (int c = Count; c < sum.Length; c++)
                 sum[c] += part[c];
