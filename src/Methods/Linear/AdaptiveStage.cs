@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Methods.Linear;
 
 /// <summary>
@@ -172,7 +174,7 @@ internal sealed record AdaptiveStage
     /// <param name="time">The time now.</param>
     public (AdaptiveStage Stage, bool IsUndone) Next(PooledPoint start, PooledPoint end, double[] momentum, double steepest, double time)
     {
-        double[] step = [.. end.X];
+        double[] step = LongVectors.Copy(end.X);
         Vectors.Add(-1, start.X, step);
         double slopeAtEnd = Vectors.Dot(end.Gradient, step);
         double rise = end.Value - start.Value;
@@ -261,11 +263,14 @@ internal sealed record AdaptiveStage
         steepest = Math.Min(steepest, MostRiseOfL * L);
         // Momentum may overshoot, and at rest the loss cannot fall. Any other failure says that the steps were too long.
         bool hasOtherCause = HasMomentum || IsAtRest;
-        double caution = hasOtherCause || steepest >= L ? Caution : Wariness * Caution;
+        bool isUnexplained = !hasOtherCause && steepest < L;
+        double caution = isUnexplained ? Wariness * Caution : Caution;
         bool wasHidden = steepest > L && Cut * Steepest < L;
         return this with
         {
             L = Math.Max(caution * steepest, hasOtherCause ? L : Wariness * L),
+            // A larger L alone makes the stage longer, so that it would go the same way again.
+            Mu = isUnexplained ? Wariness * Wariness * Mu : Mu,
             Caution = caution,
             Steepest = steepest,
             Hold = wasHidden ? StagesHeld : Hold,
