@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
-using Gossip.Methods.Messages;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Wire;
@@ -10,25 +9,6 @@ using Gossip.Objectives;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Nodes.Live;
-
-/// <summary>Where a node stands in its era.</summary>
-internal enum NodeState
-{
-    /// <summary>It has no epoch in which it takes part.</summary>
-    Apart,
-
-    /// <summary>The members take their census.</summary>
-    Counting,
-
-    /// <summary>The members agree on their rows, and on the rates of their edges.</summary>
-    Starting,
-
-    /// <summary>Its clocks tick.</summary>
-    Ticking,
-
-    /// <summary>Its clocks stand still until the members change, since going on without the absent nodes would spoil the model.</summary>
-    Waiting,
-}
 
 /// <summary>
 /// A node in real time: its rows, its links and its Poisson clocks. It knows no wall clock, thread or socket: its owner moves it from tick to
@@ -59,7 +39,7 @@ internal sealed class LiveNode(
     /// <summary>A node that has not been checked on for so many seconds was suspended.</summary>
     private const double Asleep = 1;
 
-    private readonly Dictionary<int, Link> _links = [];
+    private readonly NodeLinks _links = new(id, post, firstRoundTrip);
     private readonly LiveStages? _stages = alone.Kernel.Method.Adaptation is null ? null : new();
     private EraMeans? _means;
     private Census? _census;
@@ -131,7 +111,7 @@ internal sealed class LiveNode(
     public long TotalResends { get; private set; }
 
     /// <summary>The links, one to each neighbour.</summary>
-    public IReadOnlyCollection<Link> Links => _links.Values;
+    public IReadOnlyCollection<Link> Links => _links.All;
 
     /// <summary>Told every exchange applied at this end, with its link, and every gradient, without one.</summary>
     public Action<LiveNode, Link?>? Applied { get; init; }
@@ -172,14 +152,12 @@ internal sealed class LiveNode(
     public bool HasStarted => _ticks is not null;
 
     /// <summary>The neighbour whose message it waits for, at an exchange or in the start of an era; null for none.</summary>
-    public int? Awaited => IsStarting ? _means!.Awaited ?? Unrated.FirstOrDefault()?.Peer : Exchange.Link?.Peer;
+    public int? Awaited => IsStarting ? _means!.Awaited ?? _links.Unrated.FirstOrDefault()?.Peer : Exchange.Link?.Peer;
 
     /// <summary>The point at which the start of the era asks for a gradient; empty where it asks for none.</summary>
     public ReadOnlySpan<double> AskedPoint => _start is IRestart restart ? restart.AskedPoint : [];
 
     private DriftWatch Drift => field ??= new(Rows);
-
-    private IEnumerable<Link> Unrated => _links.Values.Where(link => link.Rate is null);
 
     private bool HasDualRows => Rows.Method.Rest is not null;
 
@@ -309,7 +287,7 @@ internal sealed class LiveNode(
             _lineage = _lineage with { Weight = _lineage.Weight + Epoch.Members.Length * (now - _checkedAt) };
         _checkedAt = now;
         if (IsStarting && _means!.Resend(now))
-            foreach (Link link in Unrated)
+            foreach (Link link in _links.Unrated)
                 link.SendRate();
         Exchange.Link?.AskIfOverdue(Exchange.BegunAt, now);
     }
@@ -323,7 +301,7 @@ internal sealed class LiveNode(
         if (header.Epoch == Epoch.Id && header.Era > Era)
             BeginEra(Epoch, header.Era);
         bool isOfThisEra = header.Epoch == Epoch.Id && header.Era == Era;
-        Link? link = _links.GetValueOrDefault(header.From);
+        Link? link = _links.Find(header.From);
         switch (header.Kind)
         {
             case EdgeMessageKind.Message when isOfThisEra && arrival.Numbers.Length == 0:
@@ -374,8 +352,7 @@ internal sealed class LiveNode(
 
     public void Dispose()
     {
-        foreach (Link link in _links.Values)
-            link.Dispose();
+        _links.Dispose();
         Rows.Dispose();
     }
 
@@ -469,7 +446,7 @@ internal sealed class LiveNode(
             Memory?.Begin(x = Padding.Copy(x));
             Rows.Reset(x, share);
         }
-        Relink();
+        _links.BeginEra(Epoch, Era, Rows);
         if (!epoch.Has(Id))
             return;
         Become(NodeState.Counting);
@@ -509,27 +486,6 @@ internal sealed class LiveNode(
             .Select(Rows.Store.Length)
             .All(length => double.IsFinite(length) && Screen?.IsForbidden(length) != true);
 
-    /// <summary>Makes the links of the epoch. Those that stay keep their timings.</summary>
-    private void Relink()
-    {
-        foreach (Link link in _links.Values.Where(link => Epoch.Rated.Graph.IndexOf(Id, link.Peer) < 0).ToList())
-        {
-            _links.Remove(link.Peer);
-            link.Dispose();
-        }
-        int length = LiveExchange.LengthOf(Rows.Method.Compression, Dimension);
-        Coder? coder = Rows.Method.Compression?.Coder;
-        foreach (Topology.Neighbour peer in Epoch.Rated.Graph.NeighboursOf(Id))
-        {
-            if (!_links.TryGetValue(peer.Node, out Link? link))
-                link = _links[peer.Node] = new(Id, peer.Node, length, post, firstRoundTrip)
-                {
-                    Coded = coder is null ? null : Rows.Store.NewEdge(coder),
-                };
-            link.BeginEra(Epoch.Id, Era, Epoch.Admitted.IndexOf(Id, peer.Node) < 0 ? null : Rate(link));
-        }
-    }
-
     /// <summary>Takes what the members have agreed on so far: first the census and the time, then the rows of the start.</summary>
     private void FollowStart()
     {
@@ -556,7 +512,7 @@ internal sealed class LiveNode(
         }
         if (_start is IRestart restart)
             TakeModel(restart.PresentMean);
-        if (_start?.Advance() == false || Unrated.Any())
+        if (_start?.Advance() == false || _links.Unrated.Any())
             return;
         EraTime = Time;
         FinishStart(_census!);
@@ -630,7 +586,7 @@ internal sealed class LiveNode(
             _growth.Arm(census.Largest(entry => entry.Peak));
         _isAtRest |= start is IRestart && _hasLearned;
         // A code is exact to a share of what it carries, so it must carry no more than the change of the message.
-        foreach (Link link in _links.Values)
+        foreach (Link link in _links.All)
             link.Coded?.Reset(1, agreed.Message);
     }
 
