@@ -5,14 +5,6 @@ using Gossip.Core.Texts;
 
 namespace Gossip.Objectives.Data.Formats;
 
-/// <summary>Neighbouring columns of a table that are one list or one array in its file.</summary>
-internal sealed record ListColumn(string Name, int First, int Length)
-{
-    public IEnumerable<int> Columns => Enumerable.Range(First, Length);
-
-    public bool Matches(string pattern) => pattern == Name || FileSystemName.MatchesSimpleExpression(pattern, Name, ignoreCase: false);
-}
-
 /// <summary>
 /// Places the fields of an Arrow or Parquet file in a table. A list of numbers <c>e</c> becomes the columns e1, e2, …, as in JSON.
 /// A list that the options leave out stays one unreadable column, so it takes no memory and may hold anything.

@@ -32,7 +32,7 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     public IReadOnlyDictionary<int, string> Unreadable { get; init; } = new Dictionary<int, string>();
 
     /// <summary>The lists that became several columns.</summary>
-    public IReadOnlyList<Data.Formats.ListColumn> Lists { get; init; } = [];
+    public IReadOnlyList<ListColumn> Lists { get; init; } = [];
 
     /// <summary>Whether the <see cref="Labels"/> are the array that <see cref="ColumnOptions.Target"/> names.</summary>
     public bool HasNamedTarget { get; init; }
