@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Running;
+using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Experiments.Tests;
 
@@ -86,11 +87,17 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
     public void Find_the_shortest_optimum_on_whitened_columns_of_any_scale(double scale, double own)
     {
         Random random = new(4);
-        _bench.Write("rows.csv", [.. Enumerable.Range(0, 120).Select(_ => Row(random.NextDouble(), random.NextDouble()))]);
+        double[][] rows = [.. Enumerable.Range(0, 120).Select(_ => Row(random.NextDouble(), random.NextDouble()))];
+        _bench.Write("rows.csv", rows);
+        Matrix<double> table = Matrix<double>.Build.DenseOfRowArrays(rows);
+        Matrix<double> columns = table.RemoveColumn(3);
+        Vector<double> best = own == 0 ? columns.PseudoInverse() * table.Column(3) : columns.QR().Solve(table.Column(3));
 
-        Summary run = _bench.Run("problem={ data: rows.csv, loss: least-squares, whiten: true }", "stop.time=400");
+        Summary run = _bench.Run("problem={ data: rows.csv, loss: least-squares, whiten: true }", "stop={ time: 400 }", "record.state=true");
 
-        run.StopReason.ShouldBe(StopReason.Error);
+        run.StopReason.ShouldBe(StopReason.Time);
+        foreach (double[] x in _bench.Estimates())
+            best.Select((number, c) => Math.Abs(x[c] / number - 1)).Max().ShouldBeLessThan(1e-3);
 
         double[] Row(double a, double b) => [scale * a, b, (own == 0 ? a + b : own * random.NextDouble()), a - b + random.NextDouble()];
     }
@@ -107,10 +114,9 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
             class Model:
                 def __init__(self, node):
                     self.gradient = lambda x, draw: {gradient}
+                    self.measure = lambda x: (x - node) @ (x - node) / 2
                 def start(self):
                     return numpy.ones(2)
-                def measure(self, x):
-                    return numpy.nan
             gossip.serve(Model)
             """
         );
