@@ -3,7 +3,7 @@ import numpy as np, gossip
 
 
 class Robust:
-    mu, l = 0.01, 1.2    # strong convexity and smoothness of the loss
+    mu, l = 0.01, 1.2    # strong convexity and smoothness, if you know them
 
     def __init__(self, node):
         random = np.random.default_rng([gossip.seed, node])

@@ -217,7 +217,7 @@ public sealed class An_invitation : IDisposable
 
     [Theory]
     [InlineData("a median needs the rows of all sites", "problem.missing=median")]
-    [InlineData("not strongly convex", "problem.l2=0", "method=dadao")]
+    [InlineData("a proof needs this constant", "problem.l2=0", "method={name: dadao, constants: certified}")]
     [InlineData("at least 3 sites", "method=newton", "graph=complete:2", "exchange.secure=true")]
     [InlineData("stop.error needs exact gradients", "problem.l2=0", "method=ad-psgd", "stop.error=0.001")]
     public void Is_not_written_if_no_site_could_join(string refusal, params string[] changes)

@@ -48,7 +48,8 @@ public sealed class Bad_input_is_one_line_and_leaves_nothing : IDisposable
     [InlineData("problem: { data: oneclass.csv, loss: logistic, l2: 0.1 }\ngraph: ring:4", "oneclass.csv: found ")]
     [InlineData("problem: { data: shards, loss: least-squares, l2: 0.1 }\ngraph: ring:4", "shards: found 3 files, expected 4, one for each node of the graph")]
     [InlineData("problem: { data: data.csv, loss: logistic }\ngraph: ring:4", "data.csv")]
-    [InlineData("problem: { data: labels.csv, loss: logistic }\ngraph: ring:4", "bad.yaml:1: problem: found mu = 0: this loss is not strongly convex on these data, expected l2 above zero")]
+    [InlineData("problem: { data: labels.csv, loss: logistic }\ngraph: ring:4\nmethod: { name: dadao, constants: certified }",
+        "bad.yaml:3: method.constants: found 'certified', expected adaptive, or problem.mu: a proof needs this constant")]
     // graph and rates
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: apart.edges", "apart.edges: found 2 separate parts")]
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: negative.edges", "negative.edges, line 2: found '-1', expected a rate")]

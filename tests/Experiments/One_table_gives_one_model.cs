@@ -156,8 +156,8 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [Theory]
     [InlineData("start.from=auto")]
     [InlineData("start.from=last/model.json")]
-    [InlineData("start.from=last/model.json", "problem.regulariser={ l1: 0.01 }")]
-    [InlineData("start.from=last/model.json", "problem.domain={ ball: 0.5 }")]
+    [InlineData("start.from=last/model.json", "problem.regulariser={ l1: 0.01 }", "method.constants=tuned")]
+    [InlineData("start.from=last/model.json", "problem.domain={ ball: 0.5 }", "method.constants=tuned")]
     public void And_free_intercepts_of_several_classes_have_one_optimum(params string[] changes)
     {
         Draw(1, classes: 3);

@@ -12,6 +12,9 @@ internal static class StoredNumbers
         + "forecast_rate held_back slowdown_causes optimum_residual measured_rate convergence_rate notes"
     ).Split(' ');
 
+    /// <summary>Text for people that only a run with a warning has. Earlier releases also warned of models whose loss was good.</summary>
+    private const string Warning = "advice";
+
     public static void FolderShouldStay(string then, string now, double relative = 1e-6, double absolute = 1e-12)
     {
         foreach (string name in Directory.GetFiles(then).Select(file => Path.GetFileName(file)))
@@ -69,7 +72,8 @@ internal static class StoredNumbers
         (then, now) switch
         {
             (JsonObject keys, JsonObject present) => keys.SelectMany(pair =>
-                !present.ContainsKey(pair.Key) ? [$"{place}.{pair.Key} is gone"]
+                pair.Key == Warning ? []
+                : !present.ContainsKey(pair.Key) ? [$"{place}.{pair.Key} is gone"]
                 : Free.Contains(pair.Key) ? []
                 : Differences($"{place}.{pair.Key}", pair.Value, present[pair.Key], tolerance)
             ),
