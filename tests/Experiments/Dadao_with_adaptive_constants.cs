@@ -93,7 +93,11 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
         Matrix<double> columns = table.RemoveColumn(3);
         Vector<double> best = own == 0 ? columns.PseudoInverse() * table.Column(3) : columns.QR().Solve(table.Column(3));
 
-        Summary run = _bench.Run("problem={ data: rows.csv, loss: least-squares, whiten: true }", "stop={ time: 400 }", "record.state=true");
+        Summary run = _bench.Run(
+            "problem={ data: rows.csv, loss: least-squares, whiten: true }",
+            "stop={ time: 400 }",
+            "record.state=true"
+        );
 
         run.StopReason.ShouldBe(StopReason.Time);
         foreach (double[] x in _bench.Estimates())
