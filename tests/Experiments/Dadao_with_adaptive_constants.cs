@@ -95,11 +95,11 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
 
         Summary run = _bench.Run(
             "problem={ data: rows.csv, loss: least-squares, whiten: true }",
-            "stop={ time: 400 }",
+            "stop={ error: 1e-10, time: 400 }",
             "record.state=true"
         );
 
-        run.StopReason.ShouldBe(StopReason.Time);
+        run.StopReason.ShouldBe(StopReason.Error);
         foreach (double[] x in _bench.Estimates())
             best.Select((number, c) => Math.Abs(x[c] / number - 1)).Max().ShouldBeLessThan(1e-3);
 

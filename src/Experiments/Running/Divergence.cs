@@ -11,9 +11,7 @@ internal static class Divergence
     /// <summary>How large error and loss are beside the start, the larger of the two; NaN where one of them is no number any more.</summary>
     public static double Of(Row start, Row now)
     {
-        // Stages undo every rise of the loss. Where their error grows all the same, the optimum that it refers to is inexact.
-        bool isInexact = !double.IsNaN(now[Columns.ExcessLoss]) && double.IsFinite(now["relative_squared_distance"]);
-        double size = isInexact || double.IsNaN(start["relative_squared_distance"]) ? 0 : GrowthOfError(start, now);
+        double size = double.IsNaN(start["relative_squared_distance"]) ? 0 : GrowthOfError(start, now);
         if (!double.IsNaN(start["loss"])) size = Math.Max(size, now["loss"] / Math.Max(1, Math.Abs(start["loss"])));
         return size;
     }

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Problems;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
 using static Gossip.Objectives.PaddedLayout;
@@ -26,6 +27,9 @@ internal sealed class Newton
 
     /// <summary>The least multiple of L that is added.</summary>
     private const double Damping = 1e-6;
+
+    /// <summary>A diagonal entry below this share of the largest would drown in the trace that is added to the others.</summary>
+    private const double Faint = 1e-9;
 
     private readonly Problem _problem;
     private readonly ITwiceDifferentiable[] _objectives;
@@ -72,6 +76,7 @@ internal sealed class Newton
             if (isNewton) damping = Math.Max(10 * damping, Damping);
             inverse = null;
         }
+        if (_isDense && !(_problem.Mu > 0)) Shorten();
         double value = _problem.Value(_x);
         return new Optimum(_x, value, _residual, steps)
         {
@@ -98,15 +103,33 @@ internal sealed class Newton
         return false;
     }
 
+    /// <summary>Goes to the shortest of several optima, from which rounding has led the steps away. A loss may also be flat only nearby.</summary>
+    private void Shorten()
+    {
+        if (FlatDirections.RemoveFrom(_x, Hessian()) is not { } shortest) return;
+        double value = _problem.Value(_x);
+        double rounding = 1e-13 * (Math.Abs(value) + Math.Abs(_problem.Value(new double[_x.Length])));
+        if (!(_problem.Value(shortest) <= value + rounding)) return;
+        _x = shortest;
+        _problem.Gradient(_x, _g);
+        _residual = Norm(_g);
+    }
+
+    private Matrix<double> Hessian()
+    {
+        Matrix<double> h = Matrix<double>.Build.Dense(_problem.Dimension, _problem.Dimension);
+        for (int i = 0; i < _objectives.Length; i++)
+            if (_problem.Weight(i) > 0) _objectives[i].AddHessian(_x, _problem.Weight(i), h);
+        return h;
+    }
+
     private Func<double[], double[]> Factorised(double damping)
     {
         int d = _problem.Dimension;
-        Matrix<double> h = Matrix<double>.Build.Dense(d, d);
-        for (int i = 0; i < _objectives.Length; i++)
-            if (_problem.Weight(i) > 0) _objectives[i].AddHessian(_x, _problem.Weight(i), h);
+        Matrix<double> h = Hessian();
         // a trace of the unit matrix keeps a singular Hessian (mu = 0) factorisable
-        double most = h.Diagonal().Maximum(), ridge = most * 1e-15 + damping * (double.IsFinite(_problem.L) ? _problem.L : most);
-        for (int k = 0; k < d; k++) h[k, k] += ridge;
+        double most = h.Diagonal().Maximum(), damped = damping * (double.IsFinite(_problem.L) ? _problem.L : most);
+        for (int k = 0; k < d; k++) h[k, k] += (h[k, k] > 0 && h[k, k] < Faint * most ? h[k, k] : most) * 1e-15 + damped;
         ISolver<double> factor;
         try
         {
