@@ -67,10 +67,13 @@ public sealed class Problem
     }
 
     /// <summary><see cref="Test"/> with its device, if it has one.</summary>
-    internal IObjective? TestRows => TestSet?.All;
+    internal IObjective? TestRows => TestSet?.Without(Lost);
 
     /// <summary><see cref="TestRows"/> with the nodes at which they were held out.</summary>
     internal TestSet? TestSet { get; init; }
+
+    /// <summary>The nodes whose held-out rows no longer count.</summary>
+    internal IReadOnlyList<int> Lost { get; set; } = [];
 
     /// <summary>The tasks that the model has learned before this one, the first one first.</summary>
     public IReadOnlyList<EarlierTask> Earlier { get; private set; } = [];
@@ -207,7 +210,7 @@ public sealed class Problem
         new(Objectives, Mu, L, weights, curvature ?? Curvature)
         {
             Earlier = Earlier, IsLegacy = IsLegacy, Term = term, Start = Start, Notes = Notes, Owners = Owners, TestSet = TestSet,
-            Features = Features, OfRows = OfRows, Measures = Measures,
+            Features = Features, OfRows = OfRows, Measures = Measures, Lost = Lost,
         };
 
     /// <summary>Of the optima of softmax with free intercepts, the one that methods reach. Rounding moves Newton's steps along the others.</summary>

@@ -8,25 +8,24 @@ internal sealed class TestSet
 
     /// <summary>The rows, and what makes a loss of them. They take memory, so they are kept only if they are of several nodes.</summary>
     private readonly (Table Rows, Func<Table, IObjective> LossOf)? _source;
+    private readonly IObjective _all;
     private (int[] Excluded, IObjective Loss)? _part;
 
-    public TestSet(IObjective all) => All = all;
+    public TestSet(IObjective all) => _all = all;
 
     public TestSet(Table rows, Func<Table, IObjective> lossOf)
     {
         _nodes = [.. rows.Keys.Nodes?.Distinct() ?? []];
         _source = _nodes.Length > 1 ? (rows, lossOf) : null;
-        All = lossOf(rows);
+        _all = lossOf(rows);
     }
-
-    public IObjective All { get; }
 
     /// <summary>The loss without the rows of some nodes; null if no row is left.</summary>
     public IObjective? Without(IEnumerable<int> nodes)
     {
         int[] excluded = [.. _nodes.Intersect(nodes)];
         if (excluded.Length == 0)
-            return All;
+            return _all;
         if (excluded.Length == _nodes.Length)
             return null;
         if (_part is not { } known || !known.Excluded.SequenceEqual(excluded))

@@ -42,6 +42,7 @@ internal sealed class PresentClients
         foreach (int client in clients)
             weights[client] = _setup.Problem.Weight(client) / sum;
         Problem problem = _setup.Problem.Weighted(weights);
+        problem.Lost = [.. Enumerable.Range(0, _setup.Nodes).Except(clients)];
         Recorder recorder = _setup.Measuring(problem);
         recorder.Origin = OfAll.Origin;
         return (problem, recorder);

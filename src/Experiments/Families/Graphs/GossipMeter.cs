@@ -110,6 +110,8 @@ internal sealed class GossipMeter : ClusterMeter
     {
         string key = NodeList.Text(members);
         if (_recorders.TryGetValue(key, out Recorder? known)) return known;
-        return _recorders[key] = new(_setup, _setup.PartOf([.. members.Intersect(_setup.Honest)]), Theory.None) { Origin = _all.Origin };
+        Problem part = _setup.PartOf([.. members.Intersect(_setup.Honest)]);
+        part.Lost = [.. Enumerable.Range(0, _setup.Nodes).Except(members)];
+        return _recorders[key] = new(_setup, part, Theory.None) { Origin = _all.Origin };
     }
 }

@@ -226,7 +226,7 @@ public sealed class GossipSetup : Setup
         IObjective[] own = [.. nodes.Select(node => Problem.Objectives[node])], pooled = WeightedRows.Pooled(own);
         return new(pooled, pooled == own ? Problem.Mu : null, pooled == own ? Problem.L : null)
         {
-            Test = Problem.Test,
+            TestSet = Problem.TestSet,
             Term = Intersection.Of(nodes.Select(node => (Definition.Objectives[node] as Composite)?.Term)),
         };
     }
