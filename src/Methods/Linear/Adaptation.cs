@@ -44,21 +44,23 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     }
 
     /// <summary>What a node adds to a sum beside its preconditioned gradient: its loss, and the gradient's length.</summary>
-    public double[] Tally(double value, ReadOnlySpan<double> gradient) =>
-        [double.IsFinite(value) ? value : 0, double.IsFinite(value) ? 0 : 1, Vectors.Norm(Turned(gradient))];
+    public double[] Tally(double value, ReadOnlyMemory<double> gradient) =>
+        [double.IsFinite(value) ? value : 0, double.IsFinite(value) ? 0 : 1, PooledPoint.LengthOf(Turned(gradient))];
 
     /// <summary>The sums at a point, from the means of the nodes' preconditioned gradients and of their <see cref="Tally"/>.</summary>
-    public PooledPoint Pooled(ReadOnlySpan<double> x, ReadOnlySpan<double> gradient, ReadOnlySpan<double> tally) =>
+    public PooledPoint Pooled(ReadOnlyMemory<double> x, ReadOnlyMemory<double> gradient, ReadOnlySpan<double> tally) =>
         new(Turned(x), Turned(gradient), tally[1] > 0 ? double.NaN : tally[0], tally[2], this);
 
     /// <summary>The first point of a stage, of which only the loss is remembered.</summary>
-    public PooledPoint Remembered(ReadOnlySpan<double> x, AdaptiveStage stage) => new(Turned(x), [], stage.Value, 0, this);
+    public PooledPoint Remembered(ReadOnlyMemory<double> x, AdaptiveStage stage) => new(Turned(x), default, stage.Value, 0, this);
 
-    /// <summary>A padded copy of a vector, in the coordinates in which the method runs.</summary>
-    public double[] Turned(ReadOnlySpan<double> vector)
+    /// <summary>A vector in the coordinates in which the method runs. It is a copy only where these are not the model's own.</summary>
+    public ReadOnlyMemory<double> Turned(ReadOnlyMemory<double> vector)
     {
-        double[] turned = Padding.Copy(vector);
-        Whitening?.Turn(turned);
+        if (Whitening is null)
+            return vector;
+        double[] turned = Padding.Copy(vector.Span);
+        Whitening.Turn(turned);
         return turned;
     }
 }

@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Methods.Linear;
 
 /// <summary>
@@ -116,7 +114,7 @@ internal sealed record AdaptiveStage
     /// <summary>The first stage of a run.</summary>
     public static AdaptiveStage First(PooledPoint at, double time)
     {
-        double l = Vectors.Norm(at.Gradient) / (ProbeStep * Math.Max(1, Vectors.Norm(at.X)));
+        double l = PooledPoint.LengthOf(at.Gradient) / (ProbeStep * Math.Max(1, PooledPoint.LengthOf(at.X)));
         return new AdaptiveStage { L = l > 0 ? l : 1, Mu = Largest }.From(at, time);
     }
 
@@ -172,14 +170,18 @@ internal sealed record AdaptiveStage
     /// <param name="momentum">The mean of x̃ − x, in the coordinates of the points.</param>
     /// <param name="steepest">The largest <see cref="SteepnessOf"/> at any node.</param>
     /// <param name="time">The time now.</param>
-    public (AdaptiveStage Stage, bool IsUndone) Next(PooledPoint start, PooledPoint end, double[] momentum, double steepest, double time)
+    public (AdaptiveStage Stage, bool IsUndone) Next(
+        PooledPoint start,
+        PooledPoint end,
+        ReadOnlyMemory<double> momentum,
+        double steepest,
+        double time
+    )
     {
-        double[] step = LongVectors.Copy(end.X);
-        Vectors.Add(-1, start.X, step);
-        double slopeAtEnd = Vectors.Dot(end.Gradient, step);
+        double slopeAtEnd = end.SlopeAlong(start, end);
         double rise = end.Value - start.Value;
         // The trapezoid rule ties the two slopes to the rise. It is exact for a quadratic, and so near the optimum, where values blur.
-        double slopeAtStart = start.Gradient.Length == 0 ? 2 * rise - slopeAtEnd : Vectors.Dot(start.Gradient, step);
+        double slopeAtStart = start.Gradient.Length == 0 ? 2 * rise - slopeAtEnd : start.SlopeAlong(start, end);
         bool isBlurred = !(Math.Abs(rise) > Blur && rise >= slopeAtStart && rise <= slopeAtEnd);
         if (isBlurred && start.Gradient.Length > 0)
             rise = (slopeAtStart + slopeAtEnd) / 2;
@@ -191,13 +193,13 @@ internal sealed record AdaptiveStage
         if (hasOverflown || isDoubtful || !(rise < 0))
             return ((isTelling ? AfterFailure(steepest) : this).From(start, time), true);
 
-        double length = Vectors.Norm(step);
+        double length = end.DistanceFrom(start);
         double curvature = (slopeAtEnd - slopeAtStart) / length / length;
         AdaptiveStage next = isTelling ? AfterSuccess(steepest, length, curvature) : this;
         next = (next with { Fallen = Fallen - rise }).From(end, time, curvature);
         // What the last stage has gained counts as left. So a flat direction has one more stage to show itself.
         double left = Math.Max(next.Left, isTelling ? -rise : Left + rise);
-        bool keepsMomentum = !IsProbe && Vectors.Dot(end.Gradient, momentum) < 0;
+        bool keepsMomentum = !IsProbe && end.SlopeAlong(momentum) < 0;
         return (next with { Left = left, Most = next.Most == 0 ? 0 : Math.Max(next.Most, left), HasMomentum = keepsMomentum }, false);
     }
 
@@ -213,8 +215,8 @@ internal sealed record AdaptiveStage
         double flattest = Math.Clamp(curvature / Flattening, l / LargestCondition, μ);
         if (!IsProbe)
             flattest = Math.Min(flattest, leastL / LongStepConstants.LeastCondition);
-        double gradient = Vectors.Norm(at.Gradient);
-        double size = Vectors.Norm(at.X);
+        double gradient = PooledPoint.LengthOf(at.Gradient);
+        double size = PooledPoint.LengthOf(at.X);
         double rounding = at.Adaptation.Rounding;
         double hidden = Math.Min(flattest, at.Adaptation.FlattestBeside(l));
         bool isAtRest = gradient <= rounding * (at.Spread + leastL * size);
@@ -287,14 +289,3 @@ internal sealed record AdaptiveStage
 /// <param name="Square">|Δg|².</param>
 /// <param name="Inner">⟨Δg, Δx⟩.</param>
 internal readonly record struct Secant(double Square, double Inner);
-
-/// <summary>What the sums at a common point have told. Vectors are padded, and in the coordinates in which the method runs.</summary>
-/// <param name="X">The point.</param>
-/// <param name="Gradient">The mean of the nodes' gradients.</param>
-/// <param name="Value">The mean of their losses; NaN where one has none that is finite.</param>
-/// <param name="Spread">The mean length of their gradients.</param>
-/// <param name="Adaptation">What is known of the objective and of the precision.</param>
-internal sealed record PooledPoint(double[] X, double[] Gradient, double Value, double Spread, Adaptation Adaptation)
-{
-    public bool IsFinite => double.IsFinite(Spread);
-}

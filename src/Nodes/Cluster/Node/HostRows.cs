@@ -87,13 +87,10 @@ internal sealed unsafe class HostRows : IRowStore
     public void Add(ImmutableArray<double> weights, int vector)
     {
         Span<double> v = Settled(vector);
+        for (int first = 0; first < _padded; first += Block)
         for (int r = 0; r < weights.Length; r++)
-        {
-            Span<double> row = Vector(r);
-            double weight = weights[r];
-            for (int c = 0; c < _dimension && weight != 0; c++)
-                row[c] += weight * v[c];
-        }
+            if (weights[r] != 0)
+                AddProducts(weights[r], v.Slice(first, Math.Min(Block, _dimension - first)), Vector(r)[first..]);
     }
 
     public void Aim(Lapse lapse)
@@ -122,8 +119,13 @@ internal sealed unsafe class HostRows : IRowStore
         for (int first = 0; first < _padded; first += Block)
         {
             lapse.Kernel.OfBlock(LengthAt(first)).Estimate(RowsAt(first), flow, _blocks.Pointer);
-            for (int c = first; c < Math.Min(first + Block, _dimension); c++)
-                sums[c % sums.Length] += signs[c / sums.Length] * _blocks.Pointer[c - first];
+            for (int c = first, end = Math.Min(first + Block, _dimension); c < end; )
+            {
+                (int stretch, int bucket) = Math.DivRem(c, sums.Length);
+                int count = Math.Min(sums.Length - bucket, end - c);
+                AddProducts(signs[stretch], _blocks.Slice(c - first, count), sums.AsSpan(bucket));
+                c += count;
+            }
         }
     }
 
@@ -262,6 +264,18 @@ internal sealed unsafe class HostRows : IRowStore
         ReadRounded(theirs, first, w);
         Vectors.SubtractFrom(m, w);
         return w;
+    }
+
+    /// <summary>y ← y + a·x for the length of x. Each product is rounded, as in the engines of virtual time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void AddProducts(double a, ReadOnlySpan<double> x, Span<double> y)
+    {
+        ReadOnlySpan<Vector512<double>> from = Vectors.Of(x);
+        Span<Vector512<double>> to = Vectors.Of(y);
+        for (int k = 0; k < from.Length; k++)
+            to[k] += a * from[k];
+        for (int c = from.Length * Padding.Lanes; c < x.Length; c++)
+            y[c] += a * x[c];
     }
 
     private static void ReadRounded(MessageBuffer message, int first, Span<double> to)

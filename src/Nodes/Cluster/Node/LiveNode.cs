@@ -474,7 +474,7 @@ internal sealed class LiveNode(
             Radius = hasRows ? Drift.Radius() : 0,
             HasDrifted = hasRows && Drift.HasDrifted,
             TimeWithAll = TimeWithAll,
-            Stage = _stages?.Entry() ?? [],
+            Stage = _stages?.Entry(Epoch) ?? [],
         };
     }
 
@@ -591,8 +591,7 @@ internal sealed class LiveNode(
     }
 
     /// <summary>An own vector for a sum, or none if the screen forbids its length: a broken objective would else move all nodes.</summary>
-    private ReadOnlySpan<double> Screened(ReadOnlySpan<double> vector) =>
-        Screen?.IsForbidden(Clipping.Length(vector)) == true ? [] : vector;
+    private double[] Screened(double[] vector) => Screen?.IsForbidden(Clipping.Length(vector)) == true ? [] : vector;
 
     private EdgeHeader HeaderOf(EdgeMessageKind kind, int to) => new(kind, Id, to, Epoch.Id, Era, 0, Time, 0);
 }

@@ -11,7 +11,7 @@ namespace Gossip.Nodes.Cluster.Node;
 internal sealed class LiveStages
 {
     /// <summary>The numbers of a node's part in the census.</summary>
-    public const int Numbers = 1 + AdaptiveStage.Numbers;
+    public const int Numbers = 2 + AdaptiveStage.Numbers;
 
     /// <summary>The first point of the stage, and its members; null where the node has not seen that point.</summary>
     private (double[] X, int[] Members)? _anchor;
@@ -35,19 +35,24 @@ internal sealed class LiveStages
         return !Stage!.IsCutBy(_steepest);
     }
 
-    /// <summary>The node's part in the census: its steepest secant, and its stage.</summary>
-    public double[] Entry() => [_steepest, .. Stage?.ToArray() ?? new double[AdaptiveStage.Numbers]];
+    /// <summary>The node's part in the census: its steepest secant, whether it has the stage's first point, and its stage.</summary>
+    public double[] Entry(MembershipView epoch) =>
+        [_steepest, AnchorOf(epoch).IsEmpty ? 0 : 1, .. Stage?.ToArray() ?? new double[AdaptiveStage.Numbers]];
 
     /// <summary>The stage of the model that goes on; null where it has none.</summary>
     public static AdaptiveStage? StageOf(Census census) =>
-        census.Current.Order().Select(node => AdaptiveStage.Of(census[node].Stage.AsSpan(1))).FirstOrDefault(stage => stage.L > 0);
+        census.Current.Order().Select(node => AdaptiveStage.Of(census[node].Stage.AsSpan(2))).FirstOrDefault(stage => stage.L > 0);
 
     /// <summary>The steepest secant of the model that goes on.</summary>
     public static double SteepestOf(Census census) => census.Largest(entry => entry.Stage[0]);
 
+    /// <summary>Whether all members have begun the stage together, so that each has its first point.</summary>
+    public static bool HaveAnchor(Census census, MembershipView epoch) =>
+        epoch.Members.All(node => census.Current.Contains(node) && census[node].Stage[1] > 0.5);
+
     /// <summary>The first point of the stage, if that had the same members; else empty.</summary>
-    public ReadOnlySpan<double> AnchorOf(MembershipView epoch) =>
-        _anchor is var (x, members) && epoch.Members.SequenceEqual(members) ? x : [];
+    public ReadOnlyMemory<double> AnchorOf(MembershipView epoch) =>
+        _anchor is var (x, members) && epoch.Members.SequenceEqual(members) ? x : default;
 
     /// <summary>Goes on with a stage that others have begun, or that a checkpoint has kept.</summary>
     /// <param name="stage">The stage.</param>
@@ -82,25 +87,29 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
 {
     private readonly Adaptation _adaptation = epoch.Kernel.Method.Adaptation!;
     private readonly AdaptiveStage? _stage = LiveStages.StageOf(census);
+
+    /// <summary>Then the second point need not travel.</summary>
+    private readonly bool _allHaveAnchor = LiveStages.HaveAnchor(census, epoch);
     private PooledPoint? _end;
 
-    public ReadOnlySpan<double> PresentMean => means[EraMean.Present].IsKnown ? PointOf(EraMean.Present) : [];
+    public ReadOnlySpan<double> PresentMean => means[EraMean.Present].IsKnown ? PointOf(EraMean.Present).Span : [];
 
-    public ReadOnlySpan<double> AskedPoint => NextPoint is { } point ? PointOf(point) : [];
+    public ReadOnlySpan<double> AskedPoint => NextPoint is { } point ? PointOf(point).Span : [];
 
     public bool MayOverflow => NextPoint == EraMean.Present && HasSecondPoint;
 
     private int Dimension => rows.Dimension;
 
-    private bool HasPoints => means[EraMean.Present].IsKnown && means[EraMean.Saved].IsKnown;
+    private bool HasPoints => means[EraMean.Present].IsKnown && (_allHaveAnchor || means[EraMean.Saved].IsKnown);
 
-    private bool HasSecondPoint => _stage is not null && !means[EraMean.Saved].Mean.IsEmpty;
+    private bool HasSecondPoint => _stage is not null && (_allHaveAnchor || !means[EraMean.Saved].Mean.IsEmpty);
+
+    private bool IsSecondPointAnchor => _allHaveAnchor || means[EraMean.Saved].Rank == (int)SecondPoint.StartOfStage;
 
     /// <summary>Null until the sum at the members' mean is known.</summary>
     private PooledPoint? End => _end ??= HasPoints && GradientAt(EraMean.Present).IsKnown ? Pooled(EraMean.Present) : null;
 
-    private bool NeedsSecondSum =>
-        HasSecondPoint && !(means[EraMean.Saved].Rank == (int)SecondPoint.StartOfStage && _stage!.IsClearlyAbove(End!));
+    private bool NeedsSecondSum => HasSecondPoint && !(IsSecondPointAnchor && _stage!.IsClearlyAbove(End!));
 
     private EraMean? NextPoint =>
         !HasPoints ? null
@@ -111,13 +120,14 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
     /// <summary>Gives the node's estimate with its momentum, and its second point.</summary>
     public void Begin(ReadOnlySpan<double> present, ReadOnlySpan<double> saved, SecondPoint source)
     {
-        ReadOnlySpan<double> anchor = present.IsEmpty ? [] : stages.AnchorOf(epoch);
+        ReadOnlySpan<double> anchor = present.IsEmpty ? [] : stages.AnchorOf(epoch).Span;
         means[EraMean.Present].Give(present, present.IsEmpty ? [] : rows.Combination(rows.Method.Rest!.Lead));
-        means[EraMean.Saved].Give(anchor.IsEmpty ? saved : anchor, (int)(anchor.IsEmpty ? source : SecondPoint.StartOfStage));
+        if (!_allHaveAnchor)
+            means[EraMean.Saved].Give(anchor.IsEmpty ? saved : anchor, (int)(anchor.IsEmpty ? source : SecondPoint.StartOfStage));
     }
 
-    public void GiveGradient(ReadOnlySpan<double> gradient) =>
-        GradientAt(NextPoint!.Value).Give(gradient, gradient.IsEmpty ? [] : _adaptation.Tally(rows.Value, gradient));
+    public void GiveGradient(double[] gradient) =>
+        GradientAt(NextPoint!.Value).Give(gradient, gradient.Length == 0 ? [] : _adaptation.Tally(rows.Value, gradient));
 
     public bool Advance()
     {
@@ -130,26 +140,28 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
 
     public AgreedStart Finish()
     {
-        ReadOnlySpan<double> momentum = means[EraMean.Present].Mean is { IsEmpty: false } both ? both[Dimension..] : new double[Dimension];
+        ReadOnlyMemory<double> both = means[EraMean.Present].HeldMean;
+        ReadOnlyMemory<double> momentum = both.IsEmpty ? new double[Dimension] : both[Dimension..];
         (AdaptiveStage next, bool isUndone) = Decide(momentum);
         EraMean point = isUndone ? EraMean.Saved : EraMean.Present;
-        ReadOnlySpan<double> x = PointOf(point);
-        if (!next.HasMomentum)
-            momentum = LongVectors.New(Dimension);
+        ReadOnlySpan<double> x = PointOf(point).Span;
         rows.Rebase(epoch.Kernel.For(next), means.Time);
         rows.Reset(x, IsWhole(point) ? GradientAt(point).Deviation() : Broken(Dimension));
-        rows.Push(momentum);
+        if (next.HasMomentum)
+            rows.Push(momentum.Span);
         stages.Begin(next, x, epoch);
         // A child gives its gradient only when it has these means.
         means[EraMean.Present].Forget();
         means[EraMean.Saved].Forget();
         LinearMethod method = rows.Method;
-        return AgreedStart.Plain with { Message = method.Compression is null ? [] : method.Rest!.MessageAt(method, [.. x], [.. momentum]) };
+        if (method.Compression is null)
+            return AgreedStart.Plain;
+        return AgreedStart.Plain with { Message = method.Rest!.MessageAt(method, [.. x], next.HasMomentum ? momentum.ToArray() : null) };
     }
 
     private static double[] Broken(int length) => [.. Enumerable.Repeat(double.NaN, length)];
 
-    private (AdaptiveStage Stage, bool IsUndone) Decide(ReadOnlySpan<double> momentum)
+    private (AdaptiveStage Stage, bool IsUndone) Decide(ReadOnlyMemory<double> momentum)
     {
         if (!HasSecondPoint)
             return (_stage?.From(End!, means.Time) ?? AdaptiveStage.First(End!, means.Time), false);
@@ -158,7 +170,10 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
     }
 
     /// <summary>Where no member has a finite estimate, the point is none either.</summary>
-    private ReadOnlySpan<double> PointOf(EraMean point) => means[point].Mean.IsEmpty ? Broken(Dimension) : means[point].Mean[..Dimension];
+    private ReadOnlyMemory<double> PointOf(EraMean point) =>
+        point == EraMean.Saved && _allHaveAnchor ? stages.AnchorOf(epoch)
+        : means[point].Mean.IsEmpty ? Broken(Dimension)
+        : means[point].HeldMean[..Dimension];
 
     private TreeMean GradientAt(EraMean point) => means[point == EraMean.Present ? EraMean.PresentGradient : EraMean.SavedGradient];
 
@@ -167,7 +182,7 @@ internal sealed class StageEnd(EraMeans means, LiveRows rows, MembershipView epo
 
     private PooledPoint Pooled(EraMean point)
     {
-        ReadOnlySpan<double> mean = IsWhole(point) ? GradientAt(point).Mean : Broken(Dimension + Adaptation.TallyLength);
-        return _adaptation.Pooled(PointOf(point), mean[..Dimension], mean[Dimension..]);
+        ReadOnlyMemory<double> mean = IsWhole(point) ? GradientAt(point).HeldMean : Broken(Dimension + Adaptation.TallyLength);
+        return _adaptation.Pooled(PointOf(point), mean[..Dimension], mean.Span[Dimension..]);
     }
 }

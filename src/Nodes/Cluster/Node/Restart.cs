@@ -33,7 +33,7 @@ internal interface IRestart : IEraStart
     void Begin(ReadOnlySpan<double> present, ReadOnlySpan<double> saved, SecondPoint source);
 
     /// <summary>Takes the gradient at <see cref="AskedPoint"/>. An empty one counts as none.</summary>
-    void GiveGradient(ReadOnlySpan<double> gradient);
+    void GiveGradient(double[] gradient);
 }
 
 /// <summary>
@@ -71,7 +71,7 @@ internal sealed class Restart(EraMeans means, LiveRows rows, IProximal? term) : 
         means[EraMean.Saved].Give(saved, (int)source);
     }
 
-    public void GiveGradient(ReadOnlySpan<double> gradient) => GradientAt(NextPoint!.Value).Give(gradient);
+    public void GiveGradient(double[] gradient) => GradientAt(NextPoint!.Value).Give(gradient);
 
     /// <summary>Nodes may have different sets, and so judge the two points differently: the majority decides.</summary>
     public bool Advance()

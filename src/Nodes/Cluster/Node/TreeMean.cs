@@ -36,7 +36,10 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     public int? Awaited => !HasOwn || IsKnown ? null : children.Except(_below.Keys).Cast<int?>().FirstOrDefault() ?? parent;
 
     /// <summary>The mean; empty where no node had a vector.</summary>
-    public ReadOnlySpan<double> Mean => _total.AsSpan(Head);
+    public ReadOnlySpan<double> Mean => HeldMean.Span;
+
+    /// <summary>The same for a caller that keeps it.</summary>
+    public ReadOnlyMemory<double> HeldMean => _total.AsMemory(Head);
 
     /// <summary>How many vectors are in the mean.</summary>
     public int Vectors => (int)_total![Count];
