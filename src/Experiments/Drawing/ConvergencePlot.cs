@@ -46,7 +46,6 @@ public static class ConvergencePlot
         IAxis y = IAxis.Covering(error.Values, [.. bound.Values, .. expected.Values.Where(double.IsFinite)]);
         Curve[] parts =
         [
-            new("distance", "distance", FromFirstMove(points.Of("mean_squared_distance"))),
             new("consensus", "consensus", FromFirstMove(points.Of("consensus_distance"))),
             new("suboptimality", "suboptimality", FromFirstMove(points.Of("suboptimality"))),
         ];
@@ -56,7 +55,7 @@ public static class ConvergencePlot
             isWallsOwn
                 ? new("Error against wall time", "simulated time, in gradients on a node of speed 1", wall, [error, expected, bound], y)
                 : new("Error against time", Time, time, [error, expected, bound], y),
-            new("Distance, consensus and suboptimality", Time, time, parts, IAxis.Covering(parts.SelectMany(p => p.Values), [])),
+            new("Consensus and suboptimality", Time, time, parts, IAxis.Covering(parts.SelectMany(p => p.Values), [])),
         ];
     }
 
