@@ -34,7 +34,7 @@ public sealed class A_job_on_GPUs
 
     /// <summary>With a claim for one machine, a results pod that started elsewhere would keep the training pods from starting.</summary>
     [Theory]
-    [InlineData("gpu.count=1")]
+    [InlineData("gpu.count=1,results.replicas=1")]
     [InlineData(Shared)]
     public void Keeps_the_pool_for_that_with_a_claim_for_one_machine_or_without_GPUs(string values)
     {
@@ -43,6 +43,23 @@ public sealed class A_job_on_GPUs
         results.Tolerations.ShouldHaveSingleItem();
         results.Affinity.NodeAffinity.ShouldNotBeNull();
     }
+
+    [Theory]
+    [InlineData("gpu.count=1", 0)]
+    [InlineData(@"resources.limits.nvidia\.com/gpu=1", 0)]
+    [InlineData("gpu.count=1,results=null", 0)]
+    [InlineData($"gpu.count=1,{Shared}", 1)]
+    [InlineData("gpu.count=0", 1)]
+    [InlineData("results.replicas=0", 0)]
+    public void Runs_that_pod_only_on_demand_where_it_would_decide_the_machine(string values, int replicas) =>
+        Objects(values).OfType<V1Deployment>().Single().Spec.Replicas.ShouldBe(replicas);
+
+    [Theory]
+    [InlineData("results.replicas=1", "results.replicas: 1, but that pod could take the claim to a machine without GPUs")]
+    [InlineData("results.replicas=1,nodeSelector.pool=gpus,results.nodeSelector.pool=small", "results.nodeSelector: another pool")]
+    [InlineData("gpu.device=cuda:1", "gpu.device: cuda:1, but gpu.count is 1")]
+    public void Refuses_values_with_which_it_could_not_start(string values, string told) =>
+        Chart.Refusal("--set", $"mode=job,gpu.count=1,{values}").ShouldContain(told);
 
     [Fact]
     public void Takes_a_placement_of_its_own_for_that()
@@ -116,9 +133,14 @@ public sealed class A_job_on_GPUs
     /// <summary>The first Job, and the pod that hands out its model.</summary>
     private static (V1Job Job, V1PodTemplateSpec Results) Render(string values, params string[] more)
     {
+        List<object> all = Objects(values, more);
+        return (all.OfType<V1Job>().First(), all.OfType<V1Deployment>().Single().Spec.Template);
+    }
+
+    private static List<object> Objects(string values, params string[] more)
+    {
         (int code, string said) = Chart.Render(["--set", $"mode=job,{values}", .. more]);
         code.ShouldBe(0, said);
-        List<object> all = KubernetesYaml.LoadAllFromString(said, CustomResources.Kinds, strict: true);
-        return (all.OfType<V1Job>().First(), all.OfType<V1Deployment>().Single().Spec.Template);
+        return KubernetesYaml.LoadAllFromString(said, CustomResources.Kinds, strict: true);
     }
 }

@@ -74,19 +74,6 @@ public sealed class Changes_of_a_release(TestCluster cluster)
     }
 
     [FullFact]
-    public void Give_each_pod_a_GPU()
-    {
-        using Operator user = new(cluster.Idle, "gpus");
-        user.Files.Write("network.yaml", "problem: { loss: torch }\ngraph: ring:4\n");
-        user.Follow("GPUs");
-        // A machine has two GPUs, so four pods need several.
-        user.Run("kubectl wait job/network-gossip --for=jsonpath='{.status.ready}'=4 --timeout=1h");
-        string pod = "{.spec.template.spec.containers[0].image} {.spec.template.spec.containers[0].resources.limits}";
-        user.Run($"kubectl get job network-gossip -o jsonpath='{pod}'")
-            .ShouldBe("""registry.example/gossip:0.6.0-cuda {"memory":"8Gi","nvidia.com/gpu":"1"}""");
-    }
-
-    [FullFact]
     public void Replace_the_pod_of_a_dead_machine_after_the_cure()
     {
         using Operator user = new(cluster.Idle, "dead");

@@ -16,9 +16,12 @@ job:
   labels: {}
   annotations: {}
 
-# The machines of the pod that hands out a job's model. Each value that is empty is that of the training pods. But where these have GPUs
-# and a claim that is ReadWriteMany, this pod keeps only their selection of kubernetes.io/arch and kubernetes.io/os.
+# The pod that hands out a job's model.
 results:
+  # 1: it always runs. 0: `kubectl scale` starts it. auto: 0 where pods have GPUs and their claim is not ReadWriteMany, else 1.
+  replicas: auto
+  # Its machines. Each value that is empty is that of the training pods. But where these have GPUs, it keeps only their selection of
+  # kubernetes.io/arch and kubernetes.io/os, unless it always runs on their ReadWriteOnce claim. With such a claim, it tolerates their pool.
   nodeSelector: {}
   tolerations: []
   affinity: {}
@@ -99,6 +102,7 @@ checkpoints:
   whenDeleted: Retain
 
 # GPUs of each pod; above 0 objectives compute on `device`: cuda:N, or round-robin over all GPUs of the pod.
+# Such pods tolerate the taint that is named after `resource`, unless `tolerations` has that key.
 gpu:
   count: 0
   resource: nvidia.com/gpu

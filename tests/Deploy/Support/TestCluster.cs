@@ -14,7 +14,7 @@ public sealed class TestCluster : IDisposable
     internal ClusterProcess Real { get; } =
         new("kubelet", "kubelet kube-proxy coredns containerd ctr runc buildah catatonit busybox iptables conntrack curl");
 
-    /// <summary>Four machines whose pods start no process.</summary>
+    /// <summary>Four plain machines and two with GPUs, whose pods start no process.</summary>
     internal ClusterProcess Idle { get; } = new("idle", "");
 
     public void Dispose()

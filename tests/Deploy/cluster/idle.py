@@ -9,19 +9,25 @@ NAMES = [f"machine-{number}" for number in range(4)]
 # Only pods that ask for this machine run on it, so a test may let it die.
 SPARE = NAMES[-1]
 
+# Machines with four GPUs each, which are tainted as those of a cloud are.
+POOL = [f"gpus-{number}" for number in range(2)]
+GPU = "nvidia.com/gpu"
+
 
 def start(api: Api, state: Path) -> None:
-    for name in NAMES:
+    for name in NAMES + POOL:
         _register(api, name)
     _write_docker(state)
     api.watch("/api/v1/pods", lambda pod, exists: _see(api, state, pod) if exists and "nodeName" in pod["spec"] else None)
 
 
 def _register(api: Api, name: str) -> None:
-    room = {"cpu": "64", "memory": "256Gi", "pods": "110", "nvidia.com/gpu": "2"}
+    room = {"cpu": "64", "memory": "256Gi", "pods": "110"} | ({GPU: "4"} if name in POOL else {})
     status = {"capacity": room, "allocatable": room, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": now()}]}
     labels = {"kubernetes.io/hostname": name, "topology.kubernetes.io/zone": "only"}
     taints = [{"key": "spare", "effect": "NoSchedule"}] if name == SPARE else []
+    if name in POOL:
+        taints.append({"key": GPU, "value": "present", "effect": "NoSchedule"})
     api.call("POST", "/api/v1/nodes", {"metadata": {"name": name, "labels": labels}, "spec": {"taints": taints}, "status": status})
 
 

@@ -2,7 +2,7 @@
 
     python3 main.py STATE kubelet|idle
 
-`kubelet` has one real machine. `idle` has four machines whose pods start no process, for what only the control plane does.
+`kubelet` has one real machine. `idle` has six machines whose pods start no process, for what only the control plane does.
 STATE is a new folder. The program prints "ready" and the process whose network the cluster has, or "refused" and what this computer
 does not allow, or "failed" and why the kubelet did not start although it was allowed.
 When its input closes, it removes the cluster with its cgroups and its folder. The network has no route out.

@@ -35,7 +35,7 @@ which has a nodeSelector, tolerations and an affinity.
 */}}
 {{- define "gossip.placement" -}}
 {{- $affinity := deepCopy (.wanted.affinity | default dict) -}}
-{{- if and .claim (not (has "ReadWriteMany" .root.Values.checkpoints.accessModes)) -}}
+{{- if and .claim (include "gossip.isClaimOfOneMachine" .root) -}}
 {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (dict "gossip/claim" (trimPrefix "checkpoints-" .claim))) -}}
 {{- $near := $affinity.podAffinity | default dict -}}
 {{- $key := "requiredDuringSchedulingIgnoredDuringExecution" -}}
@@ -52,16 +52,56 @@ affinity: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end -}}
 
+{{/* "true" where the pods that train ask for GPUs, else nothing. */}}
+{{- define "gossip.hasGpus" -}}
+{{- $limit := get (.Values.resources.limits | default dict) .Values.gpu.resource -}}
+{{- if or (gt (int .Values.gpu.count) 0) (gt (int $limit) 0) }}true{{ end -}}
+{{- end -}}
+
+{{/* "true" where only one machine at a time can mount a claim of checkpoints, else nothing. */}}
+{{- define "gossip.isClaimOfOneMachine" -}}
+{{- if not (has "ReadWriteMany" .Values.checkpoints.accessModes) }}true{{ end -}}
+{{- end -}}
+
+{{/* The machines that the training pods ask for. A pool with GPUs usually has a taint that is named after their resource. */}}
+{{- define "gossip.trainingPlacement" -}}
+{{- $wanted := pick .Values "nodeSelector" "tolerations" "affinity" -}}
+{{- $tolerations := .Values.tolerations | default list -}}
+{{- $isOpen := include "gossip.hasGpus" . -}}
+{{- range $tolerations }}{{ if eq (toString .key) $.Values.gpu.resource }}{{ $isOpen = false }}{{ end }}{{ end -}}
+{{- if $isOpen -}}
+{{- $_ := set $wanted "tolerations" (append $tolerations (dict "key" .Values.gpu.resource "operator" "Exists" "effect" "NoSchedule")) -}}
+{{- end -}}
+{{- toYaml $wanted -}}
+{{- end -}}
+
 {{/*
-The machines that the results pod asks for. It stays for ever, so it keeps off the machines with GPUs wherever its claim allows that.
-The image still needs the same kind of processor.
+The number of results pods. This pod has no GPU. With a claim for one machine, it would draw the training pods to its own machine, or
+keep theirs running after the job. So it then runs only while somebody fetches the model.
+*/}}
+{{- define "gossip.resultsReplicas" -}}
+{{- $given := toString (dig "replicas" "auto" (.Values.results | default dict)) -}}
+{{- if ne $given "auto" }}{{ $given }}
+{{- else if and (include "gossip.hasGpus" .) (include "gossip.isClaimOfOneMachine" .) }}0
+{{- else }}1
+{{- end -}}
+{{- end -}}
+
+{{/*
+The machines that the results pod asks for. It needs no machine with GPUs unless it stays beside the training pods, but the image needs
+the same kind of processor. It tolerates their machines if its claim may be bound to one of them.
 */}}
 {{- define "gossip.resultsPlacement" -}}
-{{- $wanted := pick .Values "nodeSelector" "tolerations" "affinity" -}}
-{{- if and (gt (int .Values.gpu.count) 0) (has "ReadWriteMany" .Values.checkpoints.accessModes) -}}
-{{- $wanted = dict "nodeSelector" (pick (.Values.nodeSelector | default dict) "kubernetes.io/arch" "kubernetes.io/os") -}}
+{{- $wanted := include "gossip.trainingPlacement" . | fromYaml -}}
+{{- $processor := pick (.Values.nodeSelector | default dict) "kubernetes.io/arch" "kubernetes.io/os" -}}
+{{- if not (include "gossip.hasGpus" .) -}}
+{{- else if not (include "gossip.isClaimOfOneMachine" .) -}}
+{{- $wanted = dict "nodeSelector" $processor -}}
+{{- else if eq (include "gossip.resultsReplicas" .) "0" -}}
+{{- $wanted = dict "nodeSelector" $processor "tolerations" $wanted.tolerations -}}
 {{- end -}}
-{{- range $key, $value := .Values.results }}{{ if $value }}{{ $_ := set $wanted $key $value }}{{ end }}{{ end -}}
+{{- $own := omit (.Values.results | default dict) "replicas" -}}
+{{- range $key, $value := $own }}{{ if $value }}{{ $_ := set $wanted $key $value }}{{ end }}{{ end -}}
 {{- toYaml $wanted -}}
 {{- end -}}
 

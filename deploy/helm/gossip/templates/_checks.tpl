@@ -14,6 +14,7 @@
 {{- fail "podSecurityContext.fsGroup: Kubernetes would give that group all files on the claims of data.claimPerPod; supplementalGroups instead, or mode=job" -}}
 {{- end -}}
 {{- include "gossip.checkMode" . -}}
+{{- include "gossip.checkGpus" . -}}
 {{- include "gossip.checkChange" . -}}
 {{- if .Values.tls.enabled -}}
 {{- if and .Values.tls.existingSecret .Values.tls.certManager.enabled -}}
@@ -71,6 +72,30 @@
 {{- end -}}
 {{- else if (.Values.site).outboundOnly -}}
 {{- fail "site.outboundOnly: true without site.invitation; the Secret with the invitation" -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Values with which pods would never get their GPU. */}}
+{{- define "gossip.checkGpus" -}}
+{{- $count := int .Values.gpu.count -}}
+{{- $device := .Values.gpu.device | default "" -}}
+{{- if and (gt $count 0) (hasPrefix "cuda:" $device) (ge (int (trimPrefix "cuda:" $device)) $count) -}}
+{{- fail (printf "gpu.device: %s, but gpu.count is %d; a number below that, or round-robin" $device $count) -}}
+{{- end -}}
+{{- $followsResults := and (include "gossip.isClaimOfOneMachine" .) (eq (include "gossip.resultsReplicas" .) "1") -}}
+{{- if and (include "gossip.isJob" .) (include "gossip.hasGpus" .) $followsResults -}}
+{{- $results := include "gossip.resultsPlacement" . | fromYaml -}}
+{{- $machines := omit ($results.nodeSelector | default dict) "kubernetes.io/arch" "kubernetes.io/os" -}}
+{{- if not (or $machines ($results.affinity).nodeAffinity) -}}
+{{- $cure := "auto, a nodeSelector that names the pool, or checkpoints.accessModes={ReadWriteMany}" -}}
+{{- fail (printf "results.replicas: 1, but that pod could take the claim to a machine without GPUs; %s" $cure) -}}
+{{- end -}}
+{{- range $key, $value := .Values.nodeSelector -}}
+{{- if ne (get $machines $key | default $value) $value -}}
+{{- $cure := "the pool of nodeSelector, or results.replicas=auto" -}}
+{{- fail (printf "results.nodeSelector: another %s, where the training pods cannot follow their claim; %s" $key $cure) -}}
+{{- end -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 

@@ -41,7 +41,8 @@ spec:
   {{- with .Values.runtimeClassName }}
   runtimeClassName: {{ . }}
   {{- end }}
-  {{- include "gossip.placement" (dict "root" . "claim" $pod.claim "wanted" .Values) | nindent 2 }}
+  {{- $wanted := include "gossip.trainingPlacement" . | fromYaml }}
+  {{- include "gossip.placement" (dict "root" . "claim" $pod.claim "wanted" $wanted) | nindent 2 }}
   topologySpreadConstraints:
     {{- if .Values.topologySpreadConstraints }}
     {{- toYaml .Values.topologySpreadConstraints | nindent 4 }}

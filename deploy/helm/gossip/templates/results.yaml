@@ -1,14 +1,14 @@
 {{- if include "gossip.isJob" . }}
 {{- $name := include "gossip.name" . }}
 {{- $claim := printf "checkpoints-%s%s" $name (ternary "-0" "" (not (empty .Values.data.claimPerPod))) }}
-# Nothing can run in a pod that has completed. This one stays, and hands the model out during the job and after it.
+# Nothing can run in a pod that has completed. This one hands the model out during the job and after it.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ $name }}-results
   labels: {{- include "gossip.labels" . | nindent 4 }}
 spec:
-  replicas: 1
+  replicas: {{ include "gossip.resultsReplicas" . }}
   strategy: { type: Recreate }
   selector:
     matchLabels:
@@ -63,7 +63,7 @@ spec:
         {{- include "gossip.accessVolumes" . | nindent 8 }}
         - name: checkpoints
           persistentVolumeClaim: { claimName: {{ $claim }} }
-        {{- if and .Values.data.claimPerPod (not (has "ReadWriteMany" .Values.checkpoints.accessModes)) }}
+        {{- if and .Values.data.claimPerPod (include "gossip.isClaimOfOneMachine" .) (eq (include "gossip.resultsReplicas" .) "1") }}
         # not mounted: it keeps this pod, and so pod 0, on a machine that can reach the data of pod 0
         - name: data
           persistentVolumeClaim: { claimName: data-{{ $name }}-0, readOnly: true }
