@@ -96,6 +96,16 @@ internal static class Editions
         "makes it 0"
     );
 
+    public static readonly EditionRule LabelsOfEmbeddings = new(
+        7,
+        "`embeddings.npy` beside `labels.npy`",
+        "takes the last feature for the target",
+        "takes the labels"
+    )
+    {
+        IsCorrection = true,
+    };
+
     // Formulas and studies
 
     public static readonly EditionRule FactorsOfR = new(
@@ -313,6 +323,13 @@ internal static class Editions
         "the name `d-sgd`",
         "takes it for dgd",
         "runs D-SGD, which steps before it averages"
+    );
+
+    public static readonly EditionRule PeersByDefault = new(
+        7,
+        "a module with BatchNorm or dropout, without a `method`",
+        "runs ad-psgd in evaluation mode",
+        "runs peers in training mode"
     );
 
     public static readonly EditionRule BoundsByWork = new(

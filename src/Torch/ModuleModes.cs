@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using TorchSharp;
 
@@ -26,6 +27,20 @@ internal static class ModuleModes
         if (hasStatistics && !hasModes)
             return [$"BatchNorm of {name} is fixed in one mode, as torch.jit.trace leaves it; torch.jit.script lets it train"];
         return [];
+    }
+
+    /// <summary>Whether the TorchSharp module that a function makes has such a layer. A trial would need the shape of its rows.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public static bool HasLayerWithModes(Delegate makeModule)
+    {
+        lock (Generator)
+        {
+            torch.nn.Module module = ((Func<torch.nn.Module>)makeModule)();
+            IEnumerable<string> layers = module.modules().Select(layer => layer.GetType().Name);
+            return layers.Any(name =>
+                name.Contains("BatchNorm", StringComparison.Ordinal) || name.Contains("Dropout", StringComparison.Ordinal)
+            );
+        }
     }
 
     private static bool HasModes(Network network, ThreadModule replica, bool returnsLoss)

@@ -26,6 +26,9 @@ public sealed class Network : IModel
     private readonly PassSize _hostPass, _devicePass;
     private string? _statistics;
 
+    /// <summary>Whether the device that it has opened still waits for rows to be checked with.</summary>
+    private bool _isUnchecked;
+
     /// <summary>Makes it, once; mistakes in options and files are <see cref="InputException"/>s.</summary>
     public Network(NetworkOptions options, int features, int classes)
     {
@@ -48,8 +51,9 @@ public sealed class Network : IModel
         if (options.IsPrepared || Remote is not null) return;
         IReadOnlyList<string> found = _placement.IsCpu ? [] : _trials.Prepare(_placement.Of(options.FirstNode));
         _placement = _placement.Faster(options.Auto ?? new(), options.FirstNode, () => _trials.Time(_placement.Of(options.FirstNode)));
-        _notes.AddRange([.. _placement.Notes, .. _placement.IsCpu ? [] : found]);
-        if (_placement.IsCpu && options.AllowsTf32) _notes.Add("problem.device: the CPU has no TF32, so it computes in float32");
+        Note([.. _placement.Notes, .. _placement.IsCpu ? [] : found]);
+        if (_placement.IsCpu && options.AllowsTf32) Note("problem.device: the CPU has no TF32, so it computes in float32");
+        _isUnchecked = !_placement.IsCpu;
         if (!_placement.IsCpu || !MixesPrecision) return;
         first.MixesPrecision = true;
         Check(first, asInSteps: true);
@@ -63,9 +67,6 @@ public sealed class Network : IModel
         ? [$"{Path.GetFileName(script)} is a program that runs with your permissions: use only TorchScript that you trust", .. field ??= ModuleModes.Notes(this, _options), .. _notes]
         : _options.SeedsModule && _options.Module is not null ? [.. field ??= ModuleModes.Notes(this, _options), .. _notes]
         : _notes;
-
-    /// <summary>The notes that only a process with the devices can give.</summary>
-    internal IReadOnlyList<string> DeviceNotes => _notes;
 
     /// <summary>The parameters' names and shapes in their order in x.</summary>
     public IReadOnlyList<NamedArray> Parameters { get; }
@@ -110,8 +111,16 @@ public sealed class Network : IModel
         made.Node = node;
         if (_placement.IsCpu) return made;
         DeviceMemory.CountRows(made.Bytes);
-        made.CheckDevice = () => _trials.Compare(made.Device);
+        Table first = rows.Take([.. Enumerable.Range(0, Math.Min(rows.Rows, NetworkTrials.MostRows))]);
+        made.CheckDevice = () => _trials.Compare(made.Device, () => RowsOn(torch.CPU, first, 0).Data);
+        if (made.Device.index == _placement.Of(_options.FirstNode).index) CheckFirstDevice(() => RowsOn(torch.CPU, first, 0).Data);
         return made;
+    }
+
+    /// <summary>Checks the device that it has opened with the first rows that it is given, which are on the host.</summary>
+    internal void CheckFirstDevice(NetworkTrials.OwnRows rows)
+    {
+        if (Interlocked.Exchange(ref _isUnchecked, false)) Note(_trials.Examine(_placement.Of(_options.FirstNode), rows));
     }
 
     /// <summary>The processes that compute in the place of this one; null where it computes itself.</summary>
@@ -120,11 +129,12 @@ public sealed class Network : IModel
     /// <summary>An objective on any device.</summary>
     internal TorchRows RowsOn(torch.Device device, Table rows, double l2) => _options.ReturnsLoss ? new TorchLoss(this, rows, l2, device) : new TorchObjective(this, rows, l2, device);
 
-    /// <summary>An objective of rows that stay on the host, and visit this process's device pass by pass.</summary>
-    internal TorchRows RowsOf(torch.Tensor rows, torch.Tensor targets)
+    /// <summary>An objective of rows that stay on the host, and visit a device pass by pass: by default, that of this process.</summary>
+    internal TorchRows RowsOf(torch.Tensor rows, torch.Tensor targets, torch.Device? device = null)
     {
         int outputs = _options.ReturnsLoss ? Classes : 1, features = (int)Shape.Aggregate((product, size) => product * size);
-        return RowsOn(_placement.Of(0), new("rows of the launcher", new NumberedNames(features), new double[features], new double[outputs], outputs: outputs), 0).With(rows, targets);
+        Table empty = new("rows of the host", new NumberedNames(features), new double[features], new double[outputs], outputs: outputs);
+        return RowsOn(device ?? _placement.Of(0), empty, 0).With(rows, targets);
     }
 
     /// <summary>The size of its passes over all rows.</summary>
@@ -160,13 +170,22 @@ public sealed class Network : IModel
         _replicas.Clear();
     }
 
-    /// <summary>Frees the start and the idle modules, for a run that trains modules of its own on some devices. These are checked first.</summary>
-    internal void Shed(IEnumerable<torch.Device> devices)
+    /// <summary>Frees the start and the idle modules, for a run that trains modules of its own. Its devices are checked first.</summary>
+    internal void Shed(IEnumerable<TorchRows> nodes)
     {
-        foreach (torch.Device device in devices.Where(device => device.type != DeviceType.CPU)) _trials.Compare(device);
+        foreach (TorchRows rows in nodes) rows.CheckDevice?.Invoke();
         Start = [];
         foreach (ThreadModule idle in _replicas.Values.SelectMany(bag => bag).Where(idle => idle.Device.type != DeviceType.CPU)) idle.Dispose();
         _replicas.Clear();
+    }
+
+    private void Note(params IEnumerable<string> notes)
+    {
+        foreach (string note in notes)
+        {
+            _notes.Add(note);
+            _options.Noted?.Invoke(note);
+        }
     }
 
     private ConcurrentBag<ThreadModule> Bag(torch.Device device) => _replicas.GetOrAdd(device.ToString(), _ => []);

@@ -51,6 +51,9 @@ public sealed record NetworkOptions
     /// <summary>A node of this process, whose device is checked.</summary>
     internal int FirstNode { get; init; }
 
+    /// <summary>Hears each note that only a process with the devices can give.</summary>
+    internal Action<string>? Noted { get; init; }
+
     /// <summary>The rows of a step; null for all.</summary>
     internal int? Batch { get; init; }
 

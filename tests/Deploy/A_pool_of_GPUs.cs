@@ -1,6 +1,6 @@
 namespace Gossip.Deploy.Tests;
 
-/// <summary>Where the real scheduler puts the pods of a job, among plain machines and a tainted pool. Their pods start no process.</summary>
+/// <summary>Where the real scheduler puts the pods of a job, among plain machines and a tainted pool.</summary>
 public sealed class A_pool_of_GPUs(TestCluster cluster)
 {
     private const string Training = "-l app.kubernetes.io/name=gossip";

@@ -15,13 +15,17 @@ internal static class NetworkModels
     [MethodImpl(MethodImplOptions.NoInlining)]
     public static Func<int, int, IModel> Of(Experiment experiment, int firstNode = 0)
     {
-        NetworkOptions options = Options(experiment) with { FirstNode = firstNode };
-        return (features, classes) =>
-        {
-            Network network = new(options, features, classes);
-            foreach (string note in network.DeviceNotes) experiment.DeviceNotes?.Add(note);
-            return network;
-        };
+        NetworkOptions options = Options(experiment) with { FirstNode = firstNode, Noted = note => experiment.DeviceNotes?.Add(note) };
+        return (features, classes) => new Network(options, features, classes);
+    }
+
+    /// <summary>Whether the modules that a caller's function makes have a layer of BatchNorm or dropout.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public static bool HasTrainingMode(Experiment experiment, Delegate makeModule)
+    {
+        Libtorch.WantsGpu |= DeviceChoice.Of(experiment) != DeviceChoice.Cpu;
+        Libtorch.Require(experiment.Place("problem", "loss"));
+        return ModuleModes.HasLayerWithModes(makeModule);
     }
 
     /// <summary>The network that an experiment trained, with the parameters in a file.</summary>

@@ -153,6 +153,9 @@ public sealed record Experiment
     /// <summary>What <see cref="NetworkDefaults"/> has filled in.</summary>
     internal IReadOnlyList<Change> Defaults { get; init; } = [];
 
+    /// <summary>The document without these <see cref="Defaults"/>; null where it has none, or further keys have been filled in.</summary>
+    internal Document? BeforeDefaults { get; init; }
+
     /// <summary>What was chosen for the user, a sentence each.</summary>
     internal IReadOnlyList<string> Choices { get; init; } = [];
 
@@ -254,8 +257,8 @@ public sealed record Experiment
     /// <summary>The same with a key that was left open.</summary>
     internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Processes = Processes, Auto = Auto, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi, Given = Given };
 
-    /// <summary>The experiment that its keys give with one more change.</summary>
-    internal Experiment With(Change change) => Of(Source.With([change]), Source.Name) is var read && Defaults.Count > 0 ? read with { Defaults = Defaults } : read;
+    /// <summary>The experiment that its keys give with one more change. The defaults of a network follow from the changed keys.</summary>
+    internal Experiment With(Change change) => Of((BeforeDefaults ?? Source).With([change]), Source.Name);
 
     /// <summary>
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give

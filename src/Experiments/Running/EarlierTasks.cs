@@ -20,6 +20,7 @@ internal static class EarlierTasks
         Experiment earlier = Experiment.Read(run?[RunFolder.Experiment] ?? path);
         if (earlier.Problem.Network is null || earlier.Privacy is not null) throw experiment.Refusal(After, "a task of a network without privacy");
         using Setup setup = Setup.Of(earlier.InOneProcess(), new() { Predicts = false, Told = options.Told, Stop = options.Stop, Later = [.. options.Later, path] });
+        if (setup.Data is null) throw experiment.Refusal(After, "a task with another method than peers, such as ad-psgd");
         if (!Shapes(setup.Data!).SequenceEqual(Shapes(problem)) || !setup.Data!.Features!.Classes.SequenceEqual(problem.Features!.Classes))
             throw experiment.Refusal(After, "a task with the same network, number of features and classes; problem.classes fixes these");
         return problem.After(new(setup.Data!, Padding.Copy(run is null ? Train(setup, named, options) : Safetensors.Read(run[RunFolder.Parameters], Parameters(problem)))));

@@ -118,6 +118,8 @@ internal static class Tuning
         string[] shown = [.. experiment.Defaults.Where(usual => usual.Path.Split('.')[^1] is "kind" or "steps" or "local-steps" or "batch" or "bits" or "decay").Select(usual => $", {usual.Path}: {usual.Value}")];
         if (experiment.Profile.IsOfPeers)
         {
+            if (experiment.Defaults.Any(usual => usual.Path == NetworkDefaults.MethodKey))
+                yield return $"no method is given: peers, for the module's training mode{experiment.Contrast(Editions.PeersByDefault)}";
             if (shown.Length > 0) yield return $"peers on {string.Join(", ", experiment.Graph.Named)}{string.Concat(shown)}";
         }
         else if (experiment.Defaults.Count > 0)

@@ -8,7 +8,9 @@ using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Training;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
+using Gossip.Methods.Peers;
 
 namespace Gossip.Experiments.Support;
 
@@ -22,7 +24,10 @@ internal static class ExperimentReader
         if (FamilyList.Read(document, path) is { } several)
             return several;
         if (new NetworkDefaults(document).Changes() is [_, ..] defaults)
-            return Read(document.With(defaults), path) with { Defaults = defaults };
+        {
+            Experiment filled = Read(document.With(defaults), path) with { Defaults = defaults, BeforeDefaults = document };
+            return PeersIfNeeded(filled, module => TorchScriptCode.HasTrainingMode(filled.Locate(module)));
+        }
         Experiment experiment = Bind(document, path);
         if (AsynchronousDefaults.Of(experiment).Concat(LiveDefaults.Of(experiment)).ToArray() is [_, ..] dependent)
             return Read(document.WithDefaults(dependent), path);
@@ -34,6 +39,31 @@ internal static class ExperimentReader
         document.Check();
         experiment = Sites.WithMovedLists(Sites.WithOrderedLists(Sites.WithImpliedClients(experiment)));
         return SupportTable.Objections(experiment, Moment.File).FirstOrDefault() is { } first ? throw first.For(experiment) : experiment;
+    }
+
+    /// <summary>
+    /// Makes <c>peers</c> the default method of a module with a training mode, which no other method uses. The experiment stays as it is
+    /// if it has a server, a step size, which would be one of SGD, or a key that peers refuse.
+    /// </summary>
+    /// <param name="experiment">The experiment, with the defaults of other networks.</param>
+    /// <param name="hasTrainingMode">Tells that of the value of <c>problem.module</c>.</param>
+    public static Experiment PeersIfNeeded(Experiment experiment, Func<string, bool> hasTrainingMode)
+    {
+        if (experiment is not { BeforeDefaults: { } open, Method: GossipSgd { StepSize: null }, Problem.Network.Module: { } module })
+            return experiment;
+        if (!experiment.Follows(Editions.PeersByDefault) || !hasTrainingMode(module))
+            return experiment;
+        try
+        {
+            Change method = open.Default(NetworkDefaults.MethodKey, PeerMethod.Word);
+            Experiment peers = Read(open.With([method]), open.Name);
+            bool isRefused = SupportTable.Objections(peers, Moment.Start).Any();
+            return isRefused ? experiment : peers with { Defaults = [method, .. peers.Defaults], BeforeDefaults = open };
+        }
+        catch (InputException)
+        {
+            return experiment;
+        }
     }
 
     /// <summary>The keys of a document with their defaults. Nothing has been checked yet, and wrong values have stand-ins.</summary>

@@ -13,6 +13,8 @@ internal sealed class NetworkDefaults(Document file)
     /// <summary>The steps of a peer between two exchanges, where the user gives none.</summary>
     public const double UsualLocalSteps = 6;
 
+    public const string MethodKey = "method.name";
+
     public const double Decay = 0.95, WarmUp = 0.05;
     private const int Batch = 16, Gradients = 2000, BetweenExchanges = 5, InRound = 10, RoundsOfEpochs = 20;
 

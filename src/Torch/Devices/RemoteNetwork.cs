@@ -84,6 +84,7 @@ internal sealed class RemoteNetwork(IDeviceProcesses processes, NetworkOptions o
             return () =>
             {
                 Network network = NetworkOf(description);
+                network.CheckFirstDevice(() => (given[1], given[2]));
                 using DisposeScope scope = torch.NewDisposeScope();
                 Array.ForEach(given, tensor => scope.Attach(tensor));
                 torch.Tensor result = Do(work, network.RowsOf(given[1], given[2]), given).DetachFromDisposeScope();

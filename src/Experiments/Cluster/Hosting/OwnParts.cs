@@ -1,5 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Config;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives;
 
@@ -13,6 +15,8 @@ internal static class OwnParts
     {
         experiment = OnDevice(experiment, options);
         Refuse(experiment, options);
+        if (options.Given.Module is { } module)
+            experiment = ExperimentReader.PeersIfNeeded(experiment, _ => NetworkModels.HasTrainingMode(experiment, module));
         GivenParts given = options.Given with
         {
             Rows = ByNode(options.Rows, options, "rows", (rows, node, _) => (rows with { Node = node }).Copy()),

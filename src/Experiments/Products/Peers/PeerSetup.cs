@@ -42,7 +42,7 @@ internal sealed class PeerSetup : Setup
         TimesOfByte = [.. EdgeTimes.OfByte(experiment, parts.Graphs[0])];
         Warnings = [.. parts.Notes([], [], [])];
         Fingerprint = new(Running.Fingerprint.DataOf(parts.Problem, null), DigestOf(_start), Running.Fingerprint.Of(Schedule), "");
-        _rows[0].Network.Shed(_rows.Select(rows => rows.Device));
+        _rows[0].Network.Shed(_rows);
     }
 
     /// <summary>The nodes that were built.</summary>

@@ -1,0 +1,81 @@
+using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Hosting;
+using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Running;
+using TorchSharp;
+
+namespace Gossip.Torch.Tests;
+
+/// <summary>A module with BatchNorm or dropout gets the one method that runs it in training mode.</summary>
+public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
+{
+    private const string Yaml = "problem: { loss: torch, module: normed.pt, data: rows.csv }\ngraph: complete:2";
+
+    private readonly Lab _lab = new();
+
+    public A_module_without_a_method()
+    {
+        foreach (string file in (string[])["normed.pt", "traced.pt", "mlp.pt"])
+            File.Copy(Repository.PathOf($"tests/Torch/data/{file}"), _lab[file]);
+    }
+
+    public void Dispose() => _lab.Dispose();
+
+    [Theory]
+    [InlineData("seed=1", "peers")]
+    [InlineData("reading=7", "peers")]
+    [InlineData("runtime=cluster", "peers")]
+    [InlineData("reading=6", "ad-psgd")]
+    [InlineData("problem.module=mlp.pt", "ad-psgd")]
+    [InlineData("problem.module=traced.pt", "ad-psgd")]
+    [InlineData("problem.module=rows.csv", "ad-psgd")]
+    [InlineData("problem.module=missing.pt", "ad-psgd")]
+    [InlineData("method.step-size=0.1", "ad-psgd")]
+    [InlineData("exchange.bits=4", "ad-psgd")]
+    [InlineData("runtime=cluster;stop.accuracy=0.9", "ad-psgd")]
+    [InlineData("graph=null;clients=2", "fedavg")]
+    public void Gets_peers_unless_its_file_asks_for_something_else(string changes, string method) =>
+        Read(changes.Split(';')).Method.Name.ShouldBe(method);
+
+    [Fact]
+    public void Trains_its_statistics_and_leaves_a_file_that_names_the_method()
+    {
+        List<string> notes = [];
+
+        Summary run = Runner.Run(Read("stop.time=300"), new() { Folder = _lab["out"], Notice = notes.Add }).Summary;
+
+        run.Accuracy!.Value.ShouldBeGreaterThan(0.95);
+        Objectives.Safetensors.Read(_lab["out/model.safetensors"], [new("norm.running_var", [40])]).ShouldAllBe(variance => variance < 0.9);
+        notes.ShouldContain(note => note.StartsWith("no method is given: peers") && note.Contains("reading: 6 runs ad-psgd"));
+        Experiment.Read(_lab["out/experiment.yaml"], ["reading=6"]).Method.Name.ShouldBe("peers");
+    }
+
+    [Fact]
+    public void Keeps_the_method_of_a_stored_run() =>
+        StoredEdition.Keep(Read(), edition: 6, notice: null)!.Settings().ShouldBe(Read("reading=6").Settings());
+
+    [Theory]
+    [InlineData(true, "peers")]
+    [InlineData(false, "ad-psgd")]
+    public void Gets_peers_from_a_program_too(bool hasDropout, string method)
+    {
+        GossipNodeOptions options = new()
+        {
+            Nodes = [0, 1],
+            Module = () =>
+                torch.nn.Sequential(torch.nn.Linear(64, 3), hasDropout ? torch.nn.Sequential(torch.nn.Dropout()) : torch.nn.Tanh()),
+        };
+
+        ProcessPlan.Of(Read("problem.module=given"), options).Experiment.Method.Name.ShouldBe(method);
+    }
+
+    [Fact]
+    public void Is_refused_as_an_earlier_task()
+    {
+        File.WriteAllText(_lab["first.yaml"], Yaml);
+
+        _lab.Refusal(Yaml.Replace("rows.csv", "rows.csv, after: first.yaml")).ShouldContain("a task with another method than peers");
+    }
+
+    private Experiment Read(params string[] changes) => Experiment.Parse(Yaml, _lab["experiment.yaml"], changes);
+}
