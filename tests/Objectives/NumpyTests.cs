@@ -36,6 +36,8 @@ public sealed class NumpyTests : IDisposable
     [InlineData("X.npy", "labels.npy")]
     [InlineData("X_train.npy", "y_train.npy.gz")]
     [InlineData("train-features.npy", "train-labels.npy")]
+    [InlineData("embeddings.npy", "labels.npy")]
+    [InlineData("train_embeddings.npy", "train_labels.npy")]
     public void Labels_are_found_beside_the_samples(string samples, string labels)
     {
         string path = _folder.Write(samples, Npy("<f8", 8, "(2, 3)", [1, 2, 3, 4, 5, 6]));
@@ -47,12 +49,15 @@ public sealed class NumpyTests : IDisposable
     }
 
     [Fact]
-    public void Labels_beside_embeddings_get_a_note()
+    public void Labels_beside_embeddings_stay_unread_in_earlier_editions()
     {
         string path = _folder.Write("embeddings.npy", Npy("<f8", 8, "(2, 2)", [1, 2, 3, 4]));
         DataFile.ReadRaw(path, new()).Notes.ShouldBeEmpty();
         _folder.Write("labels.npy", Npy("<i8", 8, "(2,)", [7, 8]));
-        DataFile.ReadRaw(path, new()).Notes.ShouldHaveSingleItem().ShouldContain("rename the file to features.npy");
+        DataFile.ReadRaw(path, new()).Notes.ShouldBeEmpty();
+        DataFile.ReadRaw(path, new() { IsEditionOpen = true }).Notes.ShouldHaveSingleItem().ShouldContain("reading: 6 takes the last");
+        TableSet.Read(path, new() { Edition = 6 }).Tables[0].Targets.ShouldBe([2, 4]);
+        DataFile.ReadRaw(path, new() { Edition = 6 }).Notes.ShouldHaveSingleItem().ShouldContain("which gives wrong results");
     }
 
     [Fact]

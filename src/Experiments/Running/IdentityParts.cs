@@ -103,9 +103,9 @@ internal static class IdentityParts
         new(PartKind.Contents, key, hash is null ? ObjectiveProbe.Unknown : $"#{hash}", item);
 
     /// <summary>The files of a table: its parts, or the table and its file of labels.</summary>
-    public static string[] FilesOf(string table) =>
+    public static string[] FilesOf(string table, int edition) =>
         Directory.Exists(table) ? SiteFiles.Below(table)
-        : LabelFileLocator.Of(table) is { } labels ? [table, labels]
+        : LabelFileLocator.Of(table, edition) is { } labels ? [table, labels]
         : [table];
 
     /// <summary>The key or the option that brings code of the user; null for none.</summary>
@@ -190,7 +190,7 @@ internal static class IdentityParts
             List<IdentityPart> parts = [];
             foreach (string table in source.Files)
             {
-                string? hash = read?.Contains(table) == false ? null : hashes.Of(FilesOf(table));
+                string? hash = read?.Contains(table) == false ? null : hashes.Of(FilesOf(table, experiment.Reading));
                 parts.Add(Contents(setting.Key, hash, source.PerNode ? Path.GetRelativePath(source.Folder, table) : ""));
             }
             if (source.PerNode && hashes.Of(Path.Combine(source.Folder, ProblemFacts.FileName)) is { } facts)

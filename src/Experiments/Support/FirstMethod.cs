@@ -52,6 +52,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     private static readonly Line s_whiten = ("  whiten: true", "trains on decorrelated columns, which is faster; the model stays the same");
 
+    private static readonly Line s_single = ("  dtype: float32", "most GPUs are at least 32 times faster than in float64");
+
     /// <summary>What the graph means to the method.</summary>
     public string OfGraph { get; private init; } = "who exchanges with whom; 'gossip graph' draws it";
 
@@ -67,7 +69,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>The lines of DADAO with adaptive constants and their goal, in the place of those with fixed constants.</summary>
     /// <param name="tables">The rows.</param>
     /// <param name="limit">The time at which the run stops at the latest.</param>
-    /// <param name="isSingle">Whether the run computes in float32, whose rounding floor is higher.</param>
+    /// <param name="isSingle">Whether the run computes in float32, as on a GPU, whose rounding floor is higher.</param>
     public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle)
     {
         Line method = ("method: { name: dadao, constants: adaptive }", "needs no common rounds, and finds its own step sizes");
@@ -75,7 +77,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{(isSingle ? 6 : 9)}, time: {limit} }}"),
             "ends when this share of the first excess loss is left; the time is only a limit"
         );
-        return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
+        Line[] record = isSingle ? [("record: { optimum: auto }", "spares the CPU the search for a large model's exact optimum")] : [];
+        return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop, .. record] };
     }
 
     /// <summary>The network of somebody who names none. It is empty for a learner of one file, which learns alone.</summary>
@@ -119,11 +122,29 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     public static FirstMethod For(Experiment draft, PreparedTables tables, string network, double time, MethodOptions? asked = null)
     {
+        // Fits need exact sums, and networks have float32 anyway.
+        bool hasChoice = !draft.Profile.IsFit && asked is not (FitOptions or PeerMethod);
+        bool addsSingle = hasChoice && draft.Problem is { Type: null, Device: not (null or "cpu") };
+        FirstMethod method = Choose(draft, tables, network, time, asked, isSingle: addsSingle || draft.Problem.IsSingle);
+        return addsSingle ? method with { OfProblem = [.. method.OfProblem, s_single] } : method;
+    }
+
+    private static FirstMethod Choose(
+        Experiment draft,
+        PreparedTables tables,
+        string network,
+        double time,
+        MethodOptions? asked,
+        bool isSingle
+    )
+    {
         long rows = tables.Nodes.Sum(table => (long)table.Rows);
         if (asked is not null)
             return Of(asked, rows, tables, network, time);
         if (HasServer(network))
             return WithServer(rows, time);
+        if (isSingle)
+            return WithClocks(rows, "float32", time);
         GraphFile[] graphs =
         [
             .. draft.Graph.Specs.Select(spec => GraphSpec.Resolve(spec, draft.Seed, draft.Folder, "--network", draft.Graph.Reading)),

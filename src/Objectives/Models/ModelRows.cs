@@ -72,7 +72,9 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     {
         FeatureMap map = model.Features;
         options = options with { Needed = [.. map.Sources, .. map.Targets] };
-        RawData data = DataFile.ReadRaw(path, options, reading);
+        // A model's file names its edition only for codes. One without a column of targets may have had labels beside embeddings.
+        bool hasOwnLabels = map.Targets.Count == 0 && FileKind.OfName(path) is (FileKind.Numpy or FileKind.Zipped);
+        RawData data = DataFile.ReadRaw(path, hasOwnLabels ? options with { Edition = Editions.Latest } : options, reading);
         bool hasCodedClasses = Codes.AreSpelt(map.Classes);
         if (!map.Reading.Follows(Editions.SpeltCodes) || !map.HasCodes)
             return data;

@@ -74,7 +74,8 @@ internal sealed class EarlierRun(Experiment experiment, MemberRequest request, I
         List<(string Role, string File)> files = Files();
         foreach ((string role, string file) in stored.Count > 0 || needsProof ? files : [])
         {
-            string hash = EarlierClusterDigests.OfTable(experiment, request.Hashes.Of(IdentityParts.FilesOf(file)) ?? "");
+            string[] parts = IdentityParts.FilesOf(file, experiment.Reading);
+            string hash = EarlierClusterDigests.OfTable(experiment, request.Hashes.Of(parts) ?? "");
             if (stored.GetValueOrDefault(role, hash) != hash)
                 return $"{Path.GetFileName(file)} has changed";
             if (needsProof && !stored.ContainsKey(role))

@@ -45,10 +45,7 @@ public static class DataFile
                 FileKind.JsonLines => JsonLinesFile.Read(path, options, reading, decoding),
                 FileKind.Libsvm => LibsvmFile.Read(path, options.FirstIndex, reading),
                 FileKind.Idx => IdxFile.Read(path, reading),
-                FileKind.Numpy when options.Target is null && LabelFileLocator.Of(path) is { } labels => NumpyFile.Read(path, reading).With(NumpyFile.Read(labels, reading)),
-                FileKind.Numpy when options.Target is null =>
-                    NumpyFile.Read(path, reading) with { Notes = LabelFileLocator.NoteOnUnused(path) },
-                FileKind.Numpy => NumpyFile.Read(path, reading),
+                FileKind.Numpy => LabelFileLocator.AddTo(NumpyFile.Read(path, reading), path, options, reading),
                 FileKind.Zipped => NumpyArchive.Read(path, options, reading),
                 FileKind.Tensors => SafetensorsFile.Read(path, options, reading),
                 FileKind.Parquet => ParquetFile.Read(path, options, reading),

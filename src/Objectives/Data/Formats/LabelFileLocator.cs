@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Objectives;
 
 /// <summary>
-/// Labels in a file of their own, found by name: X becomes y, features and images become labels, idx3 becomes idx1
+/// Labels in a file of their own, found by name: X becomes y, features, images and embeddings become labels, idx3 becomes idx1
 /// (<c>X.npy</c> and <c>y.npy</c>, <c>train-images-idx3-ubyte.gz</c> and <c>train-labels-idx1-ubyte.gz</c>).
 /// </summary>
 internal static class LabelFileLocator
@@ -11,26 +11,34 @@ internal static class LabelFileLocator
     private static readonly (string Samples, string Labels)[] Names =
         [("images-idx3", "labels-idx1"), ("images", "labels"), ("features", "labels"), ("X", "y"), ("X", "labels")];
 
-    /// <summary>The file of labels beside a file of samples, or null.</summary>
-    public static string? Of(string path) => Swapped(path, toLabels: true).FirstOrDefault(File.Exists);
+    private static readonly (string Samples, string Labels)[] s_laterNames = [.. Names, ("embeddings", "labels")];
+
+    /// <summary>The file of labels beside a file of samples, by the rules of an edition; or null.</summary>
+    public static string? Of(string path, int edition = Editions.Latest) =>
+        Swapped(path, Editions.LabelsOfEmbeddings.HoldsIn(edition) ? s_laterNames : Names, toLabels: true).FirstOrDefault(File.Exists);
 
     /// <summary>Whether samples to which this file holds the labels stand beside it.</summary>
-    public static bool IsLabels(string path) => Swapped(path, toLabels: false).Any(other => File.Exists(other) && Of(other) is not null);
+    public static bool IsLabels(string path) =>
+        Swapped(path, s_laterNames, toLabels: false).Any(other => File.Exists(other) && Of(other) is not null);
 
-    /// <summary>A note where labels stand beside embeddings. Pairing them would change what existing experiments mean.</summary>
-    public static string[] NoteOnUnused(string path)
+    /// <summary>The samples of a NumPy file with the labels beside it, and a note where these depend on the edition.</summary>
+    public static RawData AddTo(RawData samples, string path, ColumnOptions options, ReadOptions? reading)
     {
-        string name = Path.GetFileName(path);
-        string labels = name.Replace("embeddings", "labels", StringComparison.Ordinal);
-        if (labels == name || !File.Exists(Path.Combine(Path.GetDirectoryName(path) ?? "", labels))) return [];
-        string paired = name.Replace("embeddings", "features", StringComparison.Ordinal);
-        return [$"the target is the last column of {name}; rename the file to {paired} to take the targets from {labels}"];
+        if (options.Target is not null || Of(path) is not { } labels)
+            return samples;
+        EditionRule rule = Editions.LabelsOfEmbeddings;
+        bool isNew = Of(path, rule.Since - 1) is null;
+        string name = Path.GetFileName(labels);
+        if (isNew && !options.Follows(rule))
+            return samples with { Notes = [$"{name} is not read{rule.Warning(options.Edition)}"] };
+        RawData labelled = samples.With(NumpyFile.Read(labels, reading));
+        return isNew && options.IsEditionOpen ? labelled with { Notes = [$"the targets are in {name}{options.Contrast(rule)}"] } : labelled;
     }
 
-    private static IEnumerable<string> Swapped(string path, bool toLabels)
+    private static IEnumerable<string> Swapped(string path, (string Samples, string Labels)[] names, bool toLabels)
     {
         string folder = Path.GetDirectoryName(path) ?? "", name = Path.GetFileName(path);
-        foreach ((string samples, string labels) in Names)
+        foreach ((string samples, string labels) in names)
         {
             (string from, string to) = toLabels ? (samples, labels) : (labels, samples);
             for (int at = name.IndexOf(from, StringComparison.Ordinal); at >= 0; at = name.IndexOf(from, at + 1, StringComparison.Ordinal))

@@ -35,8 +35,10 @@ internal static class NumpyArchive
         {
             RawData matrix = SparseArchive.Read(archive, path);
             if (NamedArrays.Targets.FirstOrDefault(arrays.ContainsKey) is { } targets) return matrix.With(Array(arrays[targets]));
-            return options.Target is null && LabelFileLocator.Of(Path.ChangeExtension(path, ".npy")) is { } labels ? matrix.With(NumpyFile.Read(labels, reading))
-                : options.Target is null ? matrix with { Notes = ["the last column of the sparse matrix is the target; an array y in the archive, or y.npy beside X.npz, gives another"] } : matrix;
+            RawData read = LabelFileLocator.AddTo(matrix, Path.ChangeExtension(path, ".npy"), options, reading);
+            const string LastColumn =
+                "the last column of the sparse matrix is the target; an array y in the archive, or y.npy beside X.npz, gives another";
+            return options.Target is null && read is { Labels: null, Notes: [] } ? read with { Notes = [LastColumn] } : read;
         }
         return NamedArrays.Read(path, arrays.Keys, options, name => Array(arrays[name]));
 

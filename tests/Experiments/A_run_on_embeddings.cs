@@ -1,0 +1,54 @@
+using Gossip.Experiments.Running;
+using Gossip.Objectives.Models;
+
+namespace Gossip.Experiments.Tests;
+
+public sealed class A_run_on_embeddings : IDisposable
+{
+    private const int Rows = 12;
+
+    private readonly Bench _bench = new("problem: { data: embeddings.npy, loss: softmax, l2: 0.1 }\ngraph: ring:3\nmethod: newton");
+
+    public A_run_on_embeddings()
+    {
+        WriteArray("embeddings.npy", $"({Rows}, 3)", Enumerable.Range(0, 3 * Rows).Select(k => k % 3 == k / 3 % 3 ? 1 + k / 100.0 : 0));
+        WriteLabels(row => row % 3);
+    }
+
+    public void Dispose() => _bench.Dispose();
+
+    [Fact]
+    public void Takes_the_labels_beside_them_also_to_score()
+    {
+        _bench.Run();
+
+        ModelRows scored = ModelRows.Read(_bench["embeddings.npy"], TrainedModels.Read(_bench["out"]));
+
+        scored.IsLabelled.ShouldBeTrue();
+        scored.Rows.Targets.ShouldBe(Enumerable.Range(0, Rows).Select(row => (double)(row % 3)));
+    }
+
+    [Theory]
+    [InlineData(6, false)]
+    [InlineData(7, true)]
+    public void Is_another_run_with_other_labels_only_where_it_reads_them(int edition, bool differs)
+    {
+        RunIdentity Identity() => new([.. IdentityParts.OfInputs(_bench.Read($"reading={edition}"), new())]);
+        RunIdentity before = Identity();
+
+        WriteLabels(row => row % 2);
+
+        (Identity().DifferenceFrom(before) is not null).ShouldBe(differs);
+    }
+
+    private void WriteLabels(Func<int, double> label) => WriteArray("labels.npy", $"({Rows},)", Enumerable.Range(0, Rows).Select(label));
+
+    private void WriteArray(string name, string shape, IEnumerable<double> numbers)
+    {
+        byte[] header = System.Text.Encoding.ASCII.GetBytes($"{{'descr': '<f8', 'fortran_order': False, 'shape': {shape}, }}\n");
+        File.WriteAllBytes(
+            _bench[name],
+            [0x93, .. "NUMPY"u8, 1, 0, (byte)header.Length, 0, .. header, .. numbers.SelectMany(BitConverter.GetBytes)]
+        );
+    }
+}
