@@ -29,6 +29,10 @@ internal struct Counters
     public long PeakFirst;
     public long PeakSecond;
     public long Destroyed;
+    public long ProductMicroseconds;
+    public long Products;
+    public long Hung;
+    public long Crowded;
 
     /// <summary>The numbers of the devices that have been used, such as "0 1".</summary>
     public readonly string Touched => $"{(TouchedFirst > 0 ? "0" : "")} {(TouchedSecond > 0 ? "1" : "")}".Trim();

@@ -17,6 +17,8 @@ public abstract class OnTheStandIn : IDisposable
     {
         (StandIn.Counters.Capacity, StandIn.Counters.Noise, StandIn.Counters.Generators) = (1L << 60, 0, 0);
         StandIn.Counters.Zeros = 0;
+        StandIn.Counters.ProductMicroseconds = 0;
+        StandIn.Counters.Hung = 0;
         Lab.Dispose();
         GC.SuppressFinalize(this);
     }

@@ -11,7 +11,7 @@ version=$(sed -n 's/.*<LibtorchVersion>\(.*\)<.*/\1/p' "$root/Directory.Packages
 # compile PREFIX FOLDER: against the headers and libraries of a conda environment
 compile() {
   mkdir -p "$2"
-  [ "$2/libtorch_cuda.so" -nt standin.cpp ] ||
+  [[ $2/libtorch_cuda.so -nt standin.cpp && $2/libtorch_cuda.so -nt streams.h ]] ||
     g++ -std=c++20 -O1 -shared -fPIC -I"$1/include" standin.cpp -o "$2/libtorch_cuda.so" -Wl,-soname,libtorch_cuda.so -L"$1/lib" -ltorch_cpu -lc10
 }
 

@@ -1,6 +1,7 @@
 // A stand-in for libtorch_cuda.so, for tests alone. It presents two CUDA devices that have ordinary memory and the CPU's kernels.
 // Like CUDA, it refuses operators whose tensors lie on different devices. Unlike CUDA, it counts what each device does.
-// It shows nothing of cuDNN, TF32, streams, speed, or the loading of NVIDIA's libraries.
+// It queues work by stream, as streams.h says, and refuses a buffer that two streams use without an order between them.
+// It shows nothing of cuDNN, TF32, speed, or the loading of NVIDIA's libraries.
 #include <ATen/CPUGeneratorImpl.h>
 #include <ATen/Context.h>
 #include <ATen/EmptyTensor.h>
@@ -18,11 +19,13 @@
 #include <map>
 #include <mutex>
 
+#include "streams.h"
+
 using namespace c10;
 using at::Tensor;
 using Number = std::atomic<long>;
 
-// Settings and counters. Support/Counters.cs has the same layout.
+// Settings and counters. Support/Counters.cs and benchmarks/cards.py have the same layout.
 struct Counters {
   Number devices;      // STANDIN_DEVICES: 0 is a machine without a GPU
   Number capacity;     // STANDIN_CAPACITY: the bytes of each device
@@ -40,7 +43,14 @@ struct Counters {
   Number zeros;        // STANDIN_ZEROS: 1 makes all downloads zero
   Number peak[2];      // the most bytes in use
   Number destroyed;    // 1 once the end of the process has destroyed a static object that was made at its first use
+  Number product_microseconds;  // STANDIN_PRODUCT_MICROSECONDS: how long a product of two matrices keeps its stream busy
+  Number products;     // such products so far; the gradient of a linear loss has two
+  Number hung;         // while bit k is set, the products on device k do not end
+  Number crowded;      // STANDIN_CROWDED: 1 lets such a product hold up all streams of its device
 };
+
+// Further devices share the counters and the generator of the second.
+static int SlotOf(DeviceIndex device) { return std::min<int>(device, 1); }
 
 static long Setting(const char* name, long usual) {
   const char* text = getenv(name);
@@ -61,6 +71,8 @@ static Counters& Open() {
   made.noise = Setting("STANDIN_NOISE", 0);
   made.large = Setting("STANDIN_LARGE", 4096);
   made.zeros = Setting("STANDIN_ZEROS", 0);
+  made.product_microseconds = Setting("STANDIN_PRODUCT_MICROSECONDS", 0);
+  made.crowded = Setting("STANDIN_CROWDED", 0);
   return made;
 }
 
@@ -74,7 +86,17 @@ extern "C" void standin_set_device(int index) { current = index; }
 extern "C" int cudaDriverGetVersion(int* version) { return *version = Setting("STANDIN_DRIVER", 12080), 0; }
 extern "C" int cudaGetDeviceCount(int* count) { return *count = counters.devices, Setting("STANDIN_DRIVER", 12080) < 12000 ? 35 : 0; }
 extern "C" int cudaSetDevice(int index) { return current = index, 0; }
-extern "C" int cudaMemGetInfo(long* free, long* all) { return *all = counters.capacity, *free = *all - counters.peak[current], 0; }
+extern "C" int cudaMemGetInfo(long* free, long* all) {
+  return *all = counters.capacity, *free = *all - counters.peak[SlotOf(current)], 0;
+}
+
+// Of libtorch's interface for C. A stream's handle is its number.
+extern "C" int aoti_torch_get_current_cuda_stream(int device, long* stream) { return *stream = streams::current[device], 0; }
+extern "C" int torch_set_current_cuda_stream(long stream, int device) { return streams::current[device] = stream, 0; }
+extern "C" int torch_get_cuda_stream_from_pool(bool, int, long* stream) {
+  static Number taken;
+  return *stream = 1 + taken++ % streams::pool_size, 0;
+}
 
 static long ThreadNanoseconds() {
   timespec now;
@@ -94,21 +116,24 @@ struct Allocation {
   DataPtr host;
   long bytes;
   DeviceIndex device;
-  ~Allocation() { counters.held[device] -= bytes; }
+  streams::Uses uses{device};
+  ~Allocation() { counters.held[SlotOf(device)] -= bytes; }
 };
+
+static void Release(void* allocation) { delete static_cast<Allocation*>(allocation); }
 
 // Declares host memory to be memory of the current device.
 static DataPtr Adopt(DataPtr host, long bytes) {
   static struct Late { ~Late() { counters.destroyed = 1; } } late;
   static const char* error = getenv("STANDIN_ERROR");  // what every allocation fails with
   TORCH_CHECK(!error, error);
-  bool fits = counters.held[current] + bytes <= counters.capacity;
+  int slot = SlotOf(current);
+  bool fits = counters.held[slot] + bytes <= counters.capacity;
   TORCH_CHECK_WITH(OutOfMemoryError, fits, "CUDA out of memory. Tried to allocate ", bytes, " bytes. GPU ", int(current), " is full.");
-  counters.peak[current] = std::max<long>(counters.peak[current], counters.held[current] += bytes);
-  counters.touched[current]++;
+  counters.peak[slot] = std::max<long>(counters.peak[slot], counters.held[slot] += bytes);
+  counters.touched[slot]++;
   void* address = host.get();
-  auto release = [](void* allocation) { delete static_cast<Allocation*>(allocation); };
-  return {address, new Allocation{std::move(host), bytes, current}, release, Device(kCUDA, current)};
+  return {address, new Allocation{std::move(host), bytes, current}, Release, Device(kCUDA, current)};
 }
 
 static struct : Allocator {
@@ -141,11 +166,34 @@ static struct : Allocator {
   void copy_data(void* to, const void* from, size_t bytes) const override { memcpy(to, from, bytes); }
 } pinned_memory;
 
+// ---- Streams
+
+// Queues a read or a write of a tensor on this thread's stream. It covers all bytes from the tensor's first number to its last.
+static const Tensor& Queued(const Tensor& tensor, bool writes) {
+  if (!tensor.is_cuda() || tensor.numel() == 0) return tensor;
+  long first = tensor.storage_offset(), last = first, size = tensor.element_size();
+  for (long axis = 0; axis < tensor.dim(); axis++) last += (tensor.size(axis) - 1) * tensor.stride(axis);
+  const char* broken = tensor.storage().data_ptr().cast_context<Allocation>(Release)->uses.Add(first * size, (last + 1) * size, writes);
+  TORCH_CHECK(!broken, broken);
+  return tensor;
+}
+
+static bool Hangs(DeviceIndex device) { return counters.hung >> device & 1; }
+
+static void QueueProduct() {
+  counters.products++;
+  streams::Occupy(current, std::chrono::microseconds(counters.product_microseconds.load()), Hangs(current));
+}
+
+static void AwaitStream(DeviceIndex device) {
+  streams::Await(device, counters.crowded, [=] { return Hangs(device); });
+}
+
 // ---- Random numbers
 
 static at::Generator& GeneratorOf(DeviceIndex device) {
   static at::Generator own[] = {at::detail::createCPUGenerator(), at::detail::createCPUGenerator()};
-  return own[device < 0 ? current : device];
+  return own[SlotOf(device < 0 ? current : device)];
 }
 
 // While it lives, the CPU's kernels draw from the generator of the current device.
@@ -176,9 +224,12 @@ struct Guard : impl::DeviceGuardImplInterface {
     setDevice(device);
     return before;
   }
-  Stream getStream(Device device) const override { return Stream(Stream::DEFAULT, device); }
-  Stream getDefaultStream(Device device) const override { return getStream(device); }
-  Stream exchangeStream(Stream stream) const override { return stream; }
+  static long& StreamOn(Device device) { return streams::current[device.has_index() ? device.index() : current]; }
+  Stream getStream(Device device) const override { return Stream(Stream::UNSAFE, device, StreamOn(device)); }
+  Stream getDefaultStream(Device device) const override { return Stream(Stream::DEFAULT, device); }
+  Stream exchangeStream(Stream stream) const override {
+    return Stream(Stream::UNSAFE, stream.device(), std::exchange(StreamOn(stream.device()), stream.id()));
+  }
   void record(void**, const Stream&, const DeviceIndex, const EventFlag) const override {}
   void block(void*, const Stream&) const override {}
   bool queryEvent(void*) const override { return true; }
@@ -195,7 +246,7 @@ struct CUDAHooks : CUDAHooksInterface {
   int getNumGPUs() const override { return counters.devices; }
   DeviceIndex deviceCount() const override { return counters.devices; }
   DeviceIndex getCurrentDevice() const override { return current; }
-  bool hasPrimaryContext(DeviceIndex device) const override { return counters.touched[device] > 0; }
+  bool hasPrimaryContext(DeviceIndex device) const override { return counters.touched[SlotOf(device)] > 0; }
   const Generator& getDefaultGenerator(DeviceIndex device) const override { return GeneratorOf(device); }
   void deviceSynchronize(DeviceIndex) const override {}
   Allocator* getPinnedMemoryAllocator() const override { return &pinned_memory; }
@@ -262,36 +313,43 @@ static bool ChangesOnlyLayout(const FunctionSchema& schema) {
   return (alias && !alias->isWrite()) || schema.name() == "aten::set_" || schema.name() == "aten::resize_";
 }
 
+static bool IsWritten(const FunctionSchema& schema, size_t argument) {
+  const AliasInfo* alias = schema.arguments()[argument].alias_info();
+  return alias && alias->isWrite();
+}
+
 // Runs any operator by its kernel for the CPU.
 static void RunOnHost(const OperatorHandle& op, Stack* stack) {
   const FunctionSchema& schema = op.schema();
   size_t count = schema.arguments().size(), first = stack->size() - count;
   OptionalDeviceGuard guard(DeviceOf(schema, stack->data() + first));
-  counters.touched[current]++;
+  counters.touched[SlotOf(current)]++;
   if (ChangesOnlyLayout(schema)) return op.callBoxedForDispatchKey(DispatchKey::CPU, *stack);
 
   KernelTime time;
   std::optional<DeviceDraws> draws;
   if (counters.generators && op.hasTag(at::Tag::nondeterministic_seeded)) draws.emplace();
   Stack given(stack->begin() + first, stack->end());
-  for (size_t k = 0; k < count; k++) (*stack)[first + k] = WithTensors(given[k], SeenByHost);
+  for (size_t k = 0; k < count; k++)
+    (*stack)[first + k] = WithTensors(given[k], [&](const Tensor& tensor) { return SeenByHost(Queued(tensor, IsWritten(schema, k))); });
   Stack seen(stack->begin() + first, stack->end());
   op.redispatchBoxed(DispatchKeySet(DispatchKey::CPU), stack);
 
   // A kernel may have resized an output, which the device's tensor has to follow.
   for (size_t k = 0; k < count; k++) {
-    const AliasInfo* alias = schema.arguments()[k].alias_info();
-    if (!alias || !alias->isWrite() || !given[k].isTensor()) continue;
+    if (!IsWritten(schema, k) || !given[k].isTensor()) continue;
     const Tensor &output = given[k].toTensor(), &written = seen[k].toTensor();
-    if (output.sizes() != written.sizes()) SeenByHost(output.resize_(written.sizes())).copy_(written);
+    if (output.sizes() != written.sizes()) SeenByHost(Queued(output.resize_(written.sizes()), true)).copy_(written);
   }
   for (size_t r = first; r < stack->size(); r++) {
     (*stack)[r] = WithTensors((*stack)[r], [&](const Tensor& result) {
       for (size_t k = 0; k < count; k++)
         if (seen[k].isTensor() && seen[k].toTensor().is_same(result)) return given[k].toTensor();
-      return SeenByDevice(result);
+      return Tensor(Queued(SeenByDevice(result), true));
     });
   }
+  if (schema.name() == "aten::mm") QueueProduct();
+  if (op.hasTag(at::Tag::data_dependent_output)) AwaitStream(current);
 }
 
 // Flips the last bit of one number that is not zero, and of another one at the next call.
@@ -309,7 +367,10 @@ static void Spoil(Tensor& tensor) {
 static Tensor& Copy(Tensor& to, const Tensor& from, bool non_blocking) {
   KernelTime time;
   impl::ExcludeDispatchKeyGuard plain(autograd_dispatch_keyset_with_ADInplaceOrView);
-  SeenByHost(to).copy_(SeenByHost(from));
+  SeenByHost(Queued(to, true)).copy_(SeenByHost(Queued(from, false)));
+  // Even a copy that is not to block does so on its way to pageable memory.
+  if (to.is_cpu() && !(non_blocking && IsPinned(to.data_ptr()))) AwaitStream(from.get_device());
+  if (from.is_cpu() && !non_blocking) AwaitStream(to.get_device());
   long bytes = to.nbytes();
   bool is_large = bytes >= counters.large;
   if (from.is_cpu() || to.is_cpu()) counters.blocking += is_large && !(non_blocking && IsPinned((to.is_cpu() ? to : from).data_ptr()));
