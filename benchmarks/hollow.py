@@ -32,7 +32,7 @@ def run(*command: object) -> Cost:
         after = os.times()
         if done.returncode:
             sys.exit(done.stderr)
-        launches, peak, _ = max(struct.unpack("3q", file.read_bytes()) for file in Path(counts).iterdir())
+        launches, peak = max(struct.unpack_from("2q", file.read_bytes()) for file in Path(counts).iterdir())
     return Cost(launches, peak, after.children_user + after.children_system - before.children_user - before.children_system, done.stdout)
 
 

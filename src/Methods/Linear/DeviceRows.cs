@@ -9,10 +9,13 @@ internal static class DeviceRows
 {
     /// <summary>A store of zeros on the objective's device; null where the rows stay on the host.</summary>
     public static IRowStore? Of(IObjective objective, LinearMethod method) =>
-        PlaceOf(objective, method) is var (device, mean) ? device.Keep(method.Rows.Length, mean) : null;
+        PlaceOf(objective, method) is ({ CanKeep: true } device, var mean) ? device.Keep(method.Rows.Length, mean) : null;
 
     /// <summary>Whether <see cref="Of"/> gives a store.</summary>
-    public static bool AreUsed(IObjective objective, LinearMethod method) => PlaceOf(objective, method) is not null;
+    public static bool AreUsed(IObjective objective, LinearMethod method) => PlaceOf(objective, method)?.Device.CanKeep == true;
+
+    /// <inheritdoc cref="IKeepsRows.Note"/>
+    public static string? NoteOf(IObjective objective, LinearMethod method) => PlaceOf(objective, method)?.Device.Note;
 
     /// <summary>Null for an objective that a feature wraps, such as privacy or a penalty, for lies and clipping, and for plug-ins' coders.</summary>
     private static (IKeepsRows Device, WeightedMean Mean)? PlaceOf(IObjective objective, LinearMethod method)
@@ -24,7 +27,7 @@ internal static class DeviceRows
         WeightedRows? weighted = whole as WeightedRows;
         IObjective plain = weighted?.Plain ?? whole;
         object data = plain is DeviceObjective linear ? linear.Device : plain;
-        return data is IKeepsRows { CanKeep: true } device
+        return data is IKeepsRows device
             ? (device, new((IFiniteSum)plain, weighted?.Weight ?? 1, batches) { Free = FreeIntercepts.Of(whole) })
             : null;
     }
@@ -34,6 +37,9 @@ internal static class DeviceRows
 internal interface IKeepsRows
 {
     bool CanKeep { get; }
+
+    /// <summary>Tells the user why the rows stay on the host, where a device of this kind usually keeps them; else null.</summary>
+    string? Note { get; }
 
     /// <summary>A store with so many rows of zeros.</summary>
     IRowStore Keep(int rows, WeightedMean objective);

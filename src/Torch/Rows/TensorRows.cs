@@ -26,7 +26,13 @@ internal interface ITensorLoss : IKeepsRows
     void AddGradients(torch.Tensor x, int[] rows, double scale, torch.Tensor sum);
 
     /// <summary>Exchanges go on during a gradient, and libtorch lets only one thread at a time use Apple's devices.</summary>
-    bool IKeepsRows.CanKeep => Device.type == DeviceType.CUDA;
+    bool IKeepsRows.CanKeep => Device.type == DeviceType.CUDA && RowStream.IsAvailable;
+
+    /// <summary>On the gradient's stream, every exchange would wait for the gradient, and for ever if that hangs.</summary>
+    string? IKeepsRows.Note =>
+        Device.type == DeviceType.CUDA && !RowStream.IsAvailable
+            ? $"this libtorch has no functions for streams, so {Device} keeps one stream, for gradients; the nodes' state stays on the host"
+            : null;
 
     IRowStore IKeepsRows.Keep(int rows, WeightedMean objective) =>
         DeviceFaults.Guarded(Device, () => new TensorRows(this, objective, rows));
@@ -38,12 +44,17 @@ internal interface ITensorLoss : IKeepsRows
 /// An event with the matrix M adds (M − I)·rows, so float32 rounds only the change. It takes one product of a matrix with a vector for each
 /// row. A product of two matrices would keep only ten bits in a process that allows TF32.
 /// </para>
+/// <para>
+/// Events run on the device's <see cref="RowStream"/>, and gradients on its default stream. The two share only the point and the gradient,
+/// which <see cref="HandOver"/> passes between them. Both vectors live as long as the node, since libtorch reuses freed memory at once.
+/// </para>
 /// </summary>
 internal sealed class TensorRows : IRowStore
 {
     private readonly ITensorLoss _loss;
     private readonly WeightedMean _objective;
     private readonly int _count;
+    private readonly RowStream _stream;
 
     /// <summary>The point, the gradient, the rows, the difference and the spare vector. So the vectors of each event are adjacent.</summary>
     private readonly torch.Tensor _all;
@@ -58,7 +69,8 @@ internal sealed class TensorRows : IRowStore
     public TensorRows(ITensorLoss loss, WeightedMean objective, int count)
     {
         (_loss, _objective, _count) = (loss, objective, count);
-        _all = torch.zeros([count + 4, objective.Sum.Dimension], loss.Type, loss.Device).DetachFromDisposeScope();
+        _stream = RowStream.Of(loss.Device);
+        _all = Run(() => torch.zeros([count + 4, Dimension], loss.Type, Device).DetachFromDisposeScope());
         Messages = TensorMessages.NewPool();
     }
 
@@ -100,40 +112,22 @@ internal sealed class TensorRows : IRowStore
         {
             torch.Tensor blocks = torch.zeros([signs.Length, sums.Length], _loss.Type, Device);
             blocks.view(-1).narrow(0, 0, Dimension).copy_(Estimate(lapse));
-            torch.Tensor row = DeviceMemory.Upload(signs, _loss.Type, Device).view(1, -1);
-            row.mm(blocks).view(-1).Download().CopyTo(sums);
+            blocks.t().mv(DeviceMemory.Upload(signs, _loss.Type, Device)).Download().CopyTo(sums);
         });
 
-    public void Differentiate(long draw, Pooling pooling) => DeviceFaults.Guarded(Device, () =>
-        {
-            Libtorch.StayOnThisThread();
-            using BusyClock.Stretch busy = BusyClock.Measure(Device);
-            using torch.Tensor x = Vector(WorkVector.Point);
-            using torch.Tensor gradient = Vector(WorkVector.Gradient);
-            (double ofGradient, double ofPoint) = pooling.Factors;
-            gradient.copy_(x).Scale(ofGradient * _objective.Sum.L2 + ofPoint);
-            if (_objective.Free is { AreNone: false, Width: var width })
-                using (torch.Tensor intercepts = gradient.slice(0, width - 1, Dimension, width))
-                    intercepts.zero_();
-            _loss.AddGradients(x, _objective.BatchOf(draw), ofGradient * _objective.Scale, gradient);
-            // The download of one number waits for the device. The pace of a run follows from how long gradients take.
-            return Run(() => gradient.narrow(0, 0, 1).Download()[0]);
-        });
+    public void Differentiate(long draw, Pooling pooling) => HandOver((x, gradient) => WriteGradient(x, gradient, draw, pooling));
 
     public Secant Differentiate(long draw, Pooling pooling, Whitening? whitening, bool mayOverflow)
     {
-        Differentiate(draw, pooling);
-        return Run(() =>
-        {
-            _last ??= torch.zeros([whitening is null ? 2 : 3, Dimension], _loss.Type, Device).DetachFromDisposeScope();
-            torch.Tensor x = Vector(WorkVector.Point);
-            torch.Tensor gradient = Vector(WorkVector.Gradient);
-            torch.Tensor Δx = Renew(0, x);
-            torch.Tensor Δg = Renew(1, gradient);
-            torch.Tensor Δh = whitening is null ? Δg : Renew(2, Precondition(gradient, whitening));
-            Span<double> products = torch.stack([Δh, Δx]).mv(Δg).Download();
-            return new Secant(products[0], products[1]);
-        });
+        Secant secant = default;
+        HandOver(
+            (x, gradient) =>
+            {
+                WriteGradient(x, gradient, draw, pooling);
+                secant = TakeSecant(x, gradient, whitening);
+            }
+        );
+        return secant;
     }
 
     public void Step(Lapse lapse, double time, double weight, IProximal? term)
@@ -191,10 +185,11 @@ internal sealed class TensorRows : IRowStore
     /// <summary>Sets the difference to w, and returns |w|.</summary>
     public double SetDifference(torch.Tensor w) => LengthOf(Vector(WorkVector.Difference).copy_(w));
 
-    /// <summary>Does some work on the device, frees the tensors that it has made, and words the device's faults.</summary>
+    /// <summary>Does some work on the rows' stream, frees the tensors that it has made, and words the device's faults.</summary>
     public T Run<T>(Func<T> work)
     {
         Libtorch.StayOnThisThread();
+        using RowStream.Visit visit = _stream.Enter();
         using DisposeScope scope = torch.NewDisposeScope();
         return DeviceFaults.Guarded(Device, work);
     }
@@ -212,6 +207,56 @@ internal sealed class TensorRows : IRowStore
     private static Matrix<double> MatrixOf(double[,] entries) => Matrix<double>.Build.DenseOfArray(entries);
 
     private static Vector<double> VectorOf(ImmutableArray<double> entries) => Vector<double>.Build.DenseOfEnumerable(entries);
+
+    /// <summary>
+    /// Lends the point and the gradient to work on the default stream, and is the only way there. The work begins when the earlier events
+    /// have ended on the device. The call returns when the work has ended there too, so its duration is the one that sets a run's pace.
+    /// </summary>
+    private void HandOver(Action<torch.Tensor, torch.Tensor> work) => DeviceFaults.Guarded(Device, () =>
+        {
+            Run(AwaitStream);
+            using BusyClock.Stretch busy = BusyClock.Measure(Device);
+            using torch.Tensor x = Vector(WorkVector.Point);
+            using torch.Tensor gradient = Vector(WorkVector.Gradient);
+            try
+            {
+                work(x, gradient);
+                return true;
+            }
+            finally
+            {
+                AwaitStream();
+            }
+        });
+
+    /// <summary>The download of one number waits for all earlier work of this thread's stream, and reports its faults.</summary>
+    private void AwaitStream()
+    {
+        using DisposeScope scope = torch.NewDisposeScope();
+        Vector(WorkVector.Point).narrow(0, 0, 1).cpu();
+    }
+
+    private void WriteGradient(torch.Tensor x, torch.Tensor gradient, long draw, Pooling pooling)
+    {
+        (double ofGradient, double ofPoint) = pooling.Factors;
+        gradient.copy_(x).Scale(ofGradient * _objective.Sum.L2 + ofPoint);
+        if (_objective.Free is { AreNone: false, Width: var width })
+            using (torch.Tensor intercepts = gradient.slice(0, width - 1, Dimension, width))
+                intercepts.zero_();
+        _loss.AddGradients(x, _objective.BatchOf(draw), ofGradient * _objective.Scale, gradient);
+    }
+
+    /// <summary>Preconditions the gradient, and returns the secant from the last one.</summary>
+    private Secant TakeSecant(torch.Tensor x, torch.Tensor gradient, Whitening? whitening)
+    {
+        using DisposeScope scope = torch.NewDisposeScope();
+        _last ??= torch.zeros([whitening is null ? 2 : 3, Dimension], _loss.Type, Device).DetachFromDisposeScope();
+        torch.Tensor Δx = Renew(0, x);
+        torch.Tensor Δg = Renew(1, gradient);
+        torch.Tensor Δh = whitening is null ? Δg : Renew(2, Precondition(gradient, whitening));
+        Span<double> products = torch.stack([Δh, Δx]).mv(Δg).Download();
+        return new(products[0], products[1]);
+    }
 
     /// <summary>Remembers a vector in the place of the last one, and returns their difference.</summary>
     private torch.Tensor Renew(int place, torch.Tensor vector)

@@ -89,6 +89,21 @@ public sealed class On_the_hollow_runtime : IDisposable
     }
 
     [LongFact]
+    public void The_rows_of_a_node_have_a_stream_of_their_own()
+    {
+        _variables["HOLLOW_COUNTS"] = Directory.CreateDirectory(_lab["counts"]).FullName;
+        const string Problem = "problem: { data: rows.csv, loss: softmax, l2: 1, device: cuda }";
+        File.WriteAllText(_lab["run.yaml"], $"{Problem}\ngraph: complete:2\nstop: {{ time: 20 }}");
+
+        OnHollow(0, s_gossip, "node", "run.yaml", "--nodes=0-1", $"--port={Ports.Reserve()}", "--out=out").ShouldNotContain("one stream");
+
+        long[] counts = [.. MemoryMarshal.Cast<byte, long>(Directory.GetFiles(_lab["counts"]).Select(File.ReadAllBytes).MaxBy(Launches))];
+        counts[3].ShouldBeInRange(100, counts[0] - 100);
+
+        static long Launches(byte[] file) => BitConverter.ToInt64(file);
+    }
+
+    [LongFact]
     public void A_precision_that_the_host_lacks_is_left_to_the_card()
     {
         WriteModules();

@@ -106,7 +106,8 @@ public sealed class Rows_on_a_device : OnTheStandIn
         (counted.Uploads, counted.Downloads).ShouldBe(bits == 0 ? (exchanges, exchanges) : (0, 0));
         // A code's blocks have a norm and a product in the place of their scales.
         long message = bits == 0 ? sizeof(float) * d : new RotatedCoder(bits).Bytes(d) + 12 * RotatedCoder.BlocksOf(d).Count();
-        long ofEvents = exchanges * (message + sizeof(float)) + gradients * sizeof(float);
+        // A gradient waits for both streams, each time by one number.
+        long ofEvents = exchanges * (message + sizeof(float)) + 2 * gradients * sizeof(float);
         // Once in the time that momentum lasts, each node remembers its model by 64 sums.
         (counted.Downloaded - ofEvents).ShouldBeOneOf(0, run.Nodes.Count * 64 * sizeof(float));
     }
@@ -271,6 +272,7 @@ public sealed class Rows_on_a_device : OnTheStandIn
     private LiveRehearsal Rehearse(string yaml, params string[] changes)
     {
         using GossipSetup setup = SetupOf(yaml, changes);
-        return new(setup.Definition.Method, setup.Definition.Objectives, setup.Schedule.Graphs[0], setup.Points?[0] ?? []);
+        RunDefinition all = setup.Definition;
+        return new(all.Method, all.Objectives, setup.Schedule.Graphs[0], setup.Points?[0] ?? []) { Overlaps = true };
     }
 }

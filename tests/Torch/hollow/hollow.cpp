@@ -22,6 +22,7 @@ struct Counts {
   std::atomic<long> launches;
   std::atomic<long> peak;             // the most bytes taken from the card
   std::atomic<long> attention_parts;  // the most blocks that have added to one gradient of attention, in any order
+  std::atomic<long> launches_aside;   // the kernels on other streams than the default one
 };
 
 std::string Variable(const char* name) {
@@ -206,7 +207,8 @@ void __cudaRegisterFunction(void**, const char* kernel, char*, const char* name)
 unsigned __cudaPushCallConfiguration(dim3 grid) { return next_grid = grid, 0; }
 int __cudaPopCallConfiguration(dim3* grid) { return *grid = next_grid, 0; }
 
-cudaError_t cudaLaunchKernel(const void* kernel, dim3 grid, dim3, void**, size_t, cudaStream_t) {
+cudaError_t cudaLaunchKernel(const void* kernel, dim3 grid, dim3, void**, size_t, cudaStream_t stream) {
+  card().counts.launches_aside += stream != nullptr;
   if (card().attention_kernels.count(kernel) && grid.x > card().counts.attention_parts) card().counts.attention_parts = grid.x;
   return Launch();
 }
@@ -225,6 +227,7 @@ cudaError_t cudaOccupancyMaxActiveBlocksPerMultiprocessorWithFlags(int* blocks, 
 }
 
 cudaError_t cudaDeviceGetStreamPriorityRange(int* least, int* greatest) { return *least = 0, *greatest = -5, cudaSuccess; }
+cudaError_t cudaStreamCreateWithPriority(cudaStream_t* made, unsigned, int) { return *made = cudaStream_t(malloc(1)), cudaSuccess; }
 cudaError_t cudaStreamIsCapturing(cudaStream_t, cudaStreamCaptureStatus* status) { return *status = {}, cudaSuccess; }
 
 // ---- cuBLAS and cuDNN

@@ -52,11 +52,13 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
     /// <summary>The seconds of a unit below which a node that does not wait for its gradients would outrun them.</summary>
     public double SpeedLimit => _pacer.AwaitsGradients || _spans.IsCheap ? 0 : _spans.Usual / _pacer.Delays.LongestGradient;
 
+    /// <summary>The seconds after which a gradient hangs.</summary>
+    public double Patience => Math.Max(AbsencePolicy.Hung, AbsencePolicy.HungFactor * Math.Max(_spans.Usual, _spans.Last));
+
     private Slowest? Slowest => _pacer.Paces.All.Slowest;
 
     /// <summary>Whether the gradient under way has taken far longer than this node's gradients do.</summary>
-    public bool IsHung(double now) =>
-        IsComputing && now - _begun!.At > Math.Max(AbsencePolicy.Hung, AbsencePolicy.HungFactor * Math.Max(_spans.Usual, _spans.Last));
+    public bool IsHung(double now) => IsComputing && now - _begun!.At > Patience;
 
     /// <summary>The node's gradient clock has ticked.</summary>
     public void AddTick()

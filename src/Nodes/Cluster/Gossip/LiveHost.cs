@@ -72,6 +72,7 @@ public sealed class LiveHost : ProcessHost
             _nodes[k].Resume(from);
             Notice(string.Create(CultureInfo.InvariantCulture, $"node {from.Node} resumes from its checkpoint after {from.Gradients} gradients"));
         }
+        if (DeviceRows.NoteOf(own[0].Objective, alone.Kernel.Method) is { } note) Notice(note);
         Attendance = new(this);
         Wire.ExchangeBuffers = _nodes[0].Rows.Store.Messages;
         Wire.BufferReceived = (PeerAddress from, in EdgeHeader header, MessageBuffer numbers) =>
@@ -247,7 +248,8 @@ public sealed class LiveHost : ProcessHost
         };
         return new(string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}"), [node.Id], around.Arrivals, compute => new PacedNode(node, around, compute))
         {
-            IsSmall = _definition.Dimension <= SmallModel,
+            // A node that waits for its device must not hold up the others.
+            IsSmall = _definition.Dimension <= SmallModel && node.Rows.Store is HostRows,
             HasLightWork = around.IsLight,
         };
     }

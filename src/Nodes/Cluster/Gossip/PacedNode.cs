@@ -77,7 +77,8 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
         node.Check(_now);
         if (_clock.IsRunning)
             _probes.SendDue(_now);
-        around.Pacer.Learn(node.Id, (node.IsMember ? TakeFigures() : new(0)) with { IsHung = _gradients.IsHung(_now) });
+        NodeFigures figures = node.IsMember ? TakeFigures() : new(0);
+        around.Pacer.Learn(node.Id, figures with { IsHung = _gradients.IsHung(_now), Patience = _gradients.Patience });
     }
 
     protected override void Write(double[]? mean)

@@ -29,6 +29,9 @@ internal sealed record NodeFigures(double Gradient)
     /// <summary>Whether its gradient has taken far longer than usual, and still runs.</summary>
     public bool IsHung { get; init; }
 
+    /// <summary>The seconds after which its gradient counts as hung.</summary>
+    public double Patience { get; init; } = double.PositiveInfinity;
+
     /// <summary>Its pace, where speeds are corrected for; else null.</summary>
     public Slowest? Pace { get; init; }
 
@@ -57,6 +60,7 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
 
     private readonly ConcurrentDictionary<int, NodeFigures> _figures = [];
     private readonly StragglerNotices _stragglers = new(options.NameOf, options.Notice);
+    private readonly DeviceWatch _devices = new(nodes, ticker);
     private readonly List<(double Seconds, double Time)> _marks = [];
     private double _need;
 
@@ -91,8 +95,9 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     /// <summary>A process checks on a thousand nodes a second at most, and seldom where units are long.</summary>
     protected override double Period => Math.Clamp(Math.Max(1e-3 * nodes.Count, Clock.Unit / 8), 0.025, Ticker.Idle);
 
-    /// <summary>Whether a node is one of this process, and its gradient hangs.</summary>
-    public bool IsHung(int node) => _figures.GetValueOrDefault(node)?.IsHung == true;
+    /// <summary>Whether a node is one of this process, and its gradient or its device hangs.</summary>
+    public bool IsHung(int node) =>
+        _figures.GetValueOrDefault(node) is { } figures && (figures.IsHung || _devices.BlockedFor(node) > figures.Patience);
 
     /// <summary>Takes a node's latest figures.</summary>
     public void Learn(int node, NodeFigures figures) => _figures[node] = figures;
@@ -127,6 +132,7 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
         ticker.CheckSeconds = Period;
         if (!Clock.IsRunning)
             return;
+        _devices.TellNeighbours(Now);
         bool isAtRest = members.Values.Any(node => node.IsAtRest);
         Clock.SetUnit(isAtRest ? AtRest : ObserveUnit());
         if (Overlap)

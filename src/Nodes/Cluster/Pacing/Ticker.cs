@@ -44,6 +44,9 @@ internal sealed class Ticker(MethodClock time, double checkSeconds = 0.01)
 
     private double CheckAt => _checkedAt + (time.IsRunning ? CheckSeconds : Idle);
 
+    /// <summary>For how many seconds the actor at a place among those of <see cref="Set"/> has not taken its check.</summary>
+    public double WaitingAt(int place) => Volatile.Read(ref _checks).ElementAtOrDefault(place)?.Waiting ?? 0;
+
     /// <summary>Names the actors to be checked on.</summary>
     public void Set(IEnumerable<ICanTell> nodes)
     {

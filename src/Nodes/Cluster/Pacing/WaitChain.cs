@@ -34,7 +34,7 @@ internal readonly record struct WaitCause(WaitKind Kind, int Node, int Peer = 0)
 internal sealed class WaitChain(LiveNode node)
 {
     /// <summary>Shorter waits are not worth a message. The cause of a longer one is told when it changes, and again after so long.</summary>
-    private const double Pause = 0.5;
+    public const double Pause = 0.5;
 
     /// <summary>A cause that has been heard holds so long.</summary>
     private const double Lasts = 2;
