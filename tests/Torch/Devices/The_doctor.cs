@@ -28,10 +28,24 @@ public sealed class The_doctor : IDisposable
             .ToLookup(each => (string)each!["check"]!, each => each!);
         findings
             .Select(check => check.Key)
-            .ShouldBe(["libraries", "devices", "dadao", "rows", "busy share", "busy rows", "memory", "peak", "gradients", "repeatability"]);
+            .ShouldBe([
+                "libraries",
+                "devices",
+                "dadao",
+                "rows",
+                "busy share",
+                "busy rows",
+                "memory",
+                "peak",
+                "actors",
+                "gradients",
+                "repeatability",
+            ]);
         findings["gradients"].Count().ShouldBe(1 + 2 * 7);
         ((double)findings["busy share"].Single()["value"]!).ShouldBeInRange(0.01, 1);
         findings["rows"].Count().ShouldBe(2 * 2);
+        findings["actors"].Count().ShouldBe(2 * 2);
+        findings["actors"].ShouldAllBe(run => (double)run["value"]! < 1e-12);
         ((double)findings["busy rows"].Single()["value"]!).ShouldBeInRange(0.01, 1);
         // 240 rows of 64 floats with a label, and two vectors of the cnn's parameters
         ((double)findings["memory"].Single()["value"]!).ShouldBe(240 * (64 * 4 + 8) + 2 * 4 * 13_251, 5_000);

@@ -41,6 +41,7 @@ internal static class Examination
             ("dadao", () => [RunTrials.Dadao(device, devices, stop)]),
             ("rows", () => devices.Except(["cpu"]).SelectMany(each => RowTrials.Agreement(each, stop))),
             ("busy share", () => RunTrials.Load(experiment, device, peak, stop)),
+            ("actors", () => devices.Except(["cpu"]).SelectMany(each => RowTrials.BothActors(each, stop))),
             ("gradients", () => experiment is null ? [] : GradientTrials.Of(experiment, device, stop)),
             .. devices.SelectMany(GradientTrials.On).Select(trial => ("gradients", trial)),
         ];

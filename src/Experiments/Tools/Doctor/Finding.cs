@@ -1,7 +1,7 @@
 namespace Gossip.Experiments.Tools.Doctor;
 
 /// <summary>The outcome of one check of <c>gossip doctor</c>.</summary>
-/// <param name="Check">What was checked: libraries, devices, gradients, repeatability, dadao, rows, busy share, busy rows, memory or peak.</param>
+/// <param name="Check">What was checked, such as libraries, gradients or memory. docs/reference/gpus.md lists all checks.</param>
 /// <param name="Found">What came out, in words.</param>
 /// <param name="Cure">What to do about a failure; null where the check has passed.</param>
 internal sealed record Finding(string Check, string Found, string? Cure = null)

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Gossip.Experiments.Running;
+using Gossip.Methods.Linear;
 using Gossip.Nodes;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Live;
@@ -42,6 +43,32 @@ internal static class RowTrials
     }
 
     /// <summary>
+    /// Two nodes exchange while other threads compute their gradients, on a device and then on the CPU. Both runs have the same events, so
+    /// they differ by more than rounding only if one of the device's streams has overtaken the other.
+    /// </summary>
+    public static IEnumerable<Finding> BothActors(string device, CancellationToken stop)
+    {
+        const double Tolerance = 1e-9;
+        const string Linear = "problem: { data: rows.csv, loss: softmax, l2: 4 }";
+        const string Network = "problem: { data: rows.csv, loss: torch, model: mlp, hidden: [256, 256], batch: 16, dtype: float64 }";
+        // Apple's devices keep no rows, and have no float64.
+        if (device == "mps")
+            yield break;
+        foreach ((string name, string problem) in ((string, string)[])[("dadao", Linear), ("a2cid2", Network)])
+        {
+            string keys = $"graph: 'complete:2', method: {name}, {problem}";
+            (double[] found, string? note) = RowsAfterOverlap(keys, device, stop);
+            double[] expected = RowsAfterOverlap(keys, "cpu", stop).Rows;
+            double difference = Math.Sqrt(found.Zip(expected, (x, y) => (x - y) * (x - y)).Sum() / expected.Sum(y => y * y));
+            string told = Invariant(
+                $"{name} on {device} exchanges during gradients, and differs from the CPU by {difference:0.0e0}, of {Tolerance:0e0} allowed"
+            );
+            string? cure = difference <= Tolerance ? null : Examination.SendUs;
+            yield return new("actors", note is null ? told : $"{told}; {note}", cure) { Value = difference };
+        }
+    }
+
+    /// <summary>
     /// The share of a node's time that its gradients take on a cluster, if the network costs nothing. Two nodes exchange as often as the
     /// experiment's nodes do. There is no finding for an experiment whose rows stay on the host.
     /// </summary>
@@ -67,5 +94,16 @@ internal static class RowTrials
             $"{name} on a cluster: gradients take {100 * share:0} % of the device's time; the rest is the rows and the copies of messages, without the network"
         );
         yield return new("busy rows", told) { Value = share };
+    }
+
+    /// <summary>The rows of all nodes after a short run with both actors, and the device's note on them.</summary>
+    private static (double[] Rows, string? Note) RowsAfterOverlap(string keys, string device, CancellationToken stop)
+    {
+        using Setup setup = RunTrials.OfMadeRows(keys, 64, device, stop);
+        RunDefinition definition = setup.OnClocks!;
+        double[] start = setup.Data?.Start?[0] ?? [];
+        using LiveRehearsal run = new(definition.Method, definition.Objectives, definition.Schedule.Graphs[0], start) { Overlaps = true };
+        run.Advance(12, stop);
+        return ([.. run.Nodes.SelectMany(node => node.Rows.ToArray())], DeviceRows.NoteOf(definition.Objectives[0], definition.Method));
     }
 }
