@@ -10,6 +10,8 @@ internal sealed class CheckTimeouts(ICanTell node, TimeProvider wall)
 {
     private long _sentAt;
 
+    public ICanTell Node => node;
+
     /// <summary>How long it has been in the mailbox, in seconds.</summary>
     public double Waiting => Volatile.Read(ref _sentAt) is var sent and not 0 ? wall.GetElapsedTime(sent).TotalSeconds : 0;
 

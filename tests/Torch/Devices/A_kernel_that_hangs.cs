@@ -68,6 +68,7 @@ public sealed class A_kernel_that_hangs : IDisposable
             SetHung(1 << 2);
             AwaitLine("node 2 is away: its gradient hangs");
             AwaitGradients(6);
+            Log.ShouldNotContain("is back");
 
             SetHung(0);
             AwaitLine("node 2 is back");

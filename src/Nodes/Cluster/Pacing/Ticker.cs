@@ -47,10 +47,12 @@ internal sealed class Ticker(MethodClock time, double checkSeconds = 0.01)
     /// <summary>For how many seconds the actor at a place among those of <see cref="Set"/> has not taken its check.</summary>
     public double WaitingAt(int place) => Volatile.Read(ref _checks).ElementAtOrDefault(place)?.Waiting ?? 0;
 
-    /// <summary>Names the actors to be checked on.</summary>
+    /// <summary>Names the actors to be checked on. The same actors keep their checks, which tell for how long one is blocked.</summary>
     public void Set(IEnumerable<ICanTell> nodes)
     {
-        Volatile.Write(ref _checks, [.. nodes.Select(node => new CheckTimeouts(node, time.Wall))]);
+        ICanTell[] actors = [.. nodes];
+        if (!actors.SequenceEqual(Volatile.Read(ref _checks).Select(check => check.Node)))
+            Volatile.Write(ref _checks, [.. actors.Select(node => new CheckTimeouts(node, time.Wall))]);
         CheckNow();
     }
 
