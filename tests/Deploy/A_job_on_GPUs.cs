@@ -56,6 +56,8 @@ public sealed class A_job_on_GPUs
 
     [Theory]
     [InlineData("results.replicas=1", "results.replicas: 1, but that pod could take the claim to a machine without GPUs")]
+    [InlineData("results.replicas=1,results.nodeSelector.pool=small", "results.replicas: 1, but that pod could take the claim")]
+    [InlineData("results.replicas=1,nodeSelector.card=a100,results.nodeSelector.pool=small", "results.nodeSelector: another card")]
     [InlineData("results.replicas=1,nodeSelector.pool=gpus,results.nodeSelector.pool=small", "results.nodeSelector: another pool")]
     [InlineData("gpu.device=cuda:1", "gpu.device: cuda:1, but gpu.count is 1")]
     public void Refuses_values_with_which_it_could_not_start(string values, string told) =>

@@ -15,7 +15,7 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
 
     public A_module_without_a_method()
     {
-        foreach (string file in (string[])["normed.pt", "traced.pt", "mlp.pt"])
+        foreach (string file in (string[])["normed.pt", "traced.pt", "mlp.pt", "recurrent.pt"])
             File.Copy(Repository.PathOf($"tests/Torch/data/{file}"), _lab[file]);
     }
 
@@ -28,6 +28,7 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
     [InlineData("reading=6", "ad-psgd")]
     [InlineData("problem.module=mlp.pt", "ad-psgd")]
     [InlineData("problem.module=traced.pt", "ad-psgd")]
+    [InlineData("problem.module=recurrent.pt", "ad-psgd")]
     [InlineData("problem.module=rows.csv", "ad-psgd")]
     [InlineData("problem.module=missing.pt", "ad-psgd")]
     [InlineData("method.step-size=0.1", "ad-psgd")]
@@ -70,11 +71,15 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
     }
 
     [Fact]
-    public void Is_refused_as_an_earlier_task()
+    public void Is_learned_without_peers_as_an_earlier_task_unless_it_names_them()
     {
-        File.WriteAllText(_lab["first.yaml"], Yaml);
+        File.WriteAllText(_lab["first.yaml"], Yaml + "\nstop: { time: 5 }");
+        File.WriteAllText(_lab["peers.yaml"], Yaml + "\nmethod: peers");
 
-        _lab.Refusal(Yaml.Replace("rows.csv", "rows.csv, after: first.yaml")).ShouldContain("a task with another method than peers");
+        Summary run = Runner.Run(Read("problem.after=first.yaml", "stop.time=5"), new() { Folder = _lab["out"] }).Summary;
+
+        run.StopReason.ShouldBe(StopReason.Time);
+        _lab.Refusal(Yaml.Replace("rows.csv", "rows.csv, after: peers.yaml")).ShouldContain("a task with another method than peers");
     }
 
     private Experiment Read(params string[] changes) => Experiment.Parse(Yaml, _lab["experiment.yaml"], changes);

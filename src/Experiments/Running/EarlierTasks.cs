@@ -17,7 +17,7 @@ internal static class EarlierTasks
         RunFolder? run = File.Exists(path) ? null : new(path);
         if (run is not null && !(File.Exists(run[RunFolder.Summary]) && File.Exists(run[RunFolder.Parameters]))) throw experiment.Refusal(After, "the folder of a finished run of a network, or an experiment file");
         if (options.Later.Contains(path)) throw experiment.Refusal(After, "an earlier task: this one comes after itself");
-        Experiment earlier = Experiment.Read(run?[RunFolder.Experiment] ?? path);
+        Experiment earlier = Support.ExperimentReader.WithoutDefaultPeers(Experiment.Read(run?[RunFolder.Experiment] ?? path));
         if (earlier.Problem.Network is null || earlier.Privacy is not null) throw experiment.Refusal(After, "a task of a network without privacy");
         using Setup setup = Setup.Of(earlier.InOneProcess(), new() { Predicts = false, Told = options.Told, Stop = options.Stop, Later = [.. options.Later, path] });
         if (setup.Data is null) throw experiment.Refusal(After, "a task with another method than peers, such as ad-psgd");

@@ -66,6 +66,14 @@ internal static class ExperimentReader
         }
     }
 
+    /// <summary>Takes <see cref="PeersIfNeeded"/> back for good, where peers cannot do what the experiment is needed for.</summary>
+    public static Experiment WithoutDefaultPeers(Experiment experiment)
+    {
+        if (experiment is not { BeforeDefaults: { } open, Defaults: [{ Path: NetworkDefaults.MethodKey }, ..], Method: PeerMethod })
+            return experiment;
+        return Read(open.With(new NetworkDefaults(open).Changes()), open.Name);
+    }
+
     /// <summary>The keys of a document with their defaults. Nothing has been checked yet, and wrong values have stand-ins.</summary>
     public static Experiment Bind(Document document, string path)
     {

@@ -1,16 +1,18 @@
 using System.IO.Compression;
+using System.Text;
+using System.Text.RegularExpressions;
 using Gossip.Core;
 
 namespace Gossip.Experiments.Support;
 
 /// <summary>Reads the source code in a TorchScript file, which is a zip archive. That needs no libtorch, and runs no code.</summary>
-internal static class TorchScriptCode
+internal static partial class TorchScriptCode
 {
     /// <summary>The code of large models has a few hundred kilobytes.</summary>
     private const int MostBytes = 1 << 24;
 
     /// <summary>
-    /// Whether some layer asks if it is in training mode, as BatchNorm and dropout do. A traced or frozen module never asks.
+    /// Whether it has BatchNorm or dropout, and asks if it is in training mode. A traced or frozen module never asks.
     /// False for a file that is missing or broken, which is refused when the network is built.
     /// </summary>
     public static bool HasTrainingMode(string path)
@@ -19,21 +21,24 @@ internal static class TorchScriptCode
         {
             using Stream file = InputFile.Open(path, "a TorchScript file");
             using ZipArchive archive = new(file);
-            long room = MostBytes;
+            StringBuilder all = new();
             foreach (ZipArchiveEntry entry in archive.Entries.Where(entry => entry.Name.EndsWith(".py", StringComparison.Ordinal)))
             {
-                byte[] code = new byte[Math.Clamp(entry.Length, 0, room)];
-                room -= code.Length;
+                byte[] code = new byte[Math.Clamp(entry.Length, 0, MostBytes - all.Length)];
                 using Stream source = entry.Open();
                 source.ReadExactly(code);
-                if (code.AsSpan().IndexOf("self.training"u8) >= 0)
-                    return true;
+                all.Append(Encoding.Latin1.GetString(code));
             }
-            return false;
+            string text = all.ToString();
+            return text.Contains("self.training", StringComparison.Ordinal) && LayerWithModes().IsMatch(text);
         }
         catch (Exception error) when (error is InputException or InvalidDataException or IOException)
         {
             return false;
         }
     }
+
+    /// <summary>A recurrent layer has its dropout as a constant.</summary>
+    [GeneratedRegex(@"batch_norm|(torch|functional)\.\w{0,20}dropout|dropout : Final\[float\] = 0\.\d")]
+    private static partial Regex LayerWithModes();
 }

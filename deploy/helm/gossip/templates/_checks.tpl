@@ -85,13 +85,14 @@
 {{- $followsResults := and (include "gossip.isClaimOfOneMachine" .) (eq (include "gossip.resultsReplicas" .) "1") -}}
 {{- if and (include "gossip.isJob" .) (include "gossip.hasGpus" .) $followsResults -}}
 {{- $results := include "gossip.resultsPlacement" . | fromYaml -}}
-{{- $machines := omit ($results.nodeSelector | default dict) "kubernetes.io/arch" "kubernetes.io/os" -}}
-{{- if not (or $machines ($results.affinity).nodeAffinity) -}}
+{{- $pool := omit (.Values.nodeSelector | default dict) "kubernetes.io/arch" "kubernetes.io/os" -}}
+{{- $pool = omit $pool "topology.kubernetes.io/zone" "topology.kubernetes.io/region" -}}
+{{- if not (or $pool (and (.Values.affinity).nodeAffinity ($results.affinity).nodeAffinity)) -}}
 {{- $cure := "auto, a nodeSelector that names the pool, or checkpoints.accessModes={ReadWriteMany}" -}}
 {{- fail (printf "results.replicas: 1, but that pod could take the claim to a machine without GPUs; %s" $cure) -}}
 {{- end -}}
 {{- range $key, $value := .Values.nodeSelector -}}
-{{- if ne (get $machines $key | default $value) $value -}}
+{{- if ne (get ($results.nodeSelector | default dict) $key) $value -}}
 {{- $cure := "the pool of nodeSelector, or results.replicas=auto" -}}
 {{- fail (printf "results.nodeSelector: another %s, where the training pods cannot follow their claim; %s" $key $cure) -}}
 {{- end -}}

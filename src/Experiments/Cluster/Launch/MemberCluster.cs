@@ -42,7 +42,7 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
     private static void RefuseToContinue(Experiment experiment, ClusterLaunch launch, RunOptions options)
     {
         string why = experiment.Profile.IsOfPeers
-            ? "a peer that returns takes a neighbour's model; start.from continues a run"
+            ? "a peer that returns takes a neighbour's model; start.from continues a run, and method: ad-psgd has checkpoints"
             : $"{experiment.Method.Name} takes a few passes, and begins anew";
         if ((launch.Checkpoint ?? experiment.Cluster.Checkpoint) is { } kept)
             throw InputException.At("--checkpoint", $"'{kept}'", $"none: {why}");
