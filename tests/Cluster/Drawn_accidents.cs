@@ -28,6 +28,16 @@ public sealed class Drawn_accidents
             play.RiseAtReturns().ShouldBeLessThan(RiseFactor);
         });
 
+    /// <summary>In this schedule, each eviction after a machine is given up hits the model as it swings back from the one before.</summary>
+    [Fact]
+    public Task Do_not_swing_the_model_up_after_the_optimum_has_changed() => World.With(1535, async world =>
+        {
+            Play play = await new Schedule(1535).Play(world);
+
+            play.Accidents.Count(each => each.Accident.Kind == Mishap.Term).ShouldBeGreaterThan(3);
+            play.ResultOverBest().ShouldBeLessThan(ErrorFactor);
+        });
+
     [Fact]
     public async Task Never_cost_the_best_model_nor_much_more_time_than_waiting()
     {

@@ -28,6 +28,8 @@ internal sealed class DriftWatch(LiveRows rows)
     /// </summary>
     private const int Buckets = 64;
 
+    /// <summary>The objective of the marks. The way towards another optimum says nothing of how far there is to go.</summary>
+    private ulong? _objective;
     private double[] _olderMark = [];
     private double[] _newerMark = [];
     private double _firstMarkAt;
@@ -60,13 +62,15 @@ internal sealed class DriftWatch(LiveRows rows)
     /// <summary>
     /// An era begins, which keeps the pull of some nodes. While one of an earlier loss is among them, that absence goes on.
     /// </summary>
+    /// <param name="objective">Its <see cref="Live.MembershipView.Objective"/>.</param>
     /// <param name="away">These nodes.</param>
     /// <param name="radius">The mean <see cref="Radius"/> of the members.</param>
     /// <param name="hasDrifted">Whether the model of some member has left its radius.</param>
-    public void Begin(ImmutableArray<int> away, double radius, bool hasDrifted)
+    public void Begin(ulong objective, ImmutableArray<int> away, double radius, bool hasDrifted)
     {
-        if (_olderMark.Length == 0)
+        if (objective != _objective)
         {
+            _objective = objective;
             _firstMarkAt = rows.Time;
             _newerMark = Sketch();
             Mark();

@@ -579,7 +579,7 @@ internal sealed class LiveNode(
         _lineage = new(Lineage.NameOf(Epoch, Era), census.Weight) { Objective = hasAllShares ? Epoch.Objective : null, Kept = agreed.Kept };
         if (!HasDualRows)
             return;
-        Drift.Begin(hasAllShares ? Epoch.Away : [], census.Radius, census.HasDrifted);
+        Drift.Begin(Epoch.Objective, hasAllShares ? Epoch.Away : [], census.Radius, census.HasDrifted);
         if (start is IRestart)
             _growth = new();
         else if (census.Current.Count < Epoch.Members.Length + Epoch.Away.Length)
