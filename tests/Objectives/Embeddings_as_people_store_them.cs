@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
 
@@ -90,6 +91,18 @@ public sealed class Embeddings_as_people_store_them : IDisposable
             changed[at] ^= (byte)(1 << (at % 8));
             Record.Exception(() => DataFile.Read(_folder.Write(name, changed)))?.ShouldBeOfType<InputException>($"byte {at}");
         }
+    }
+
+    [Fact]
+    public void Of_two_arrays_with_usual_names_a_note_says_which_is_read()
+    {
+        string path = Copy("half.npz", "both.npz");
+        using (ZipArchive archive = ZipFile.Open(path, ZipArchiveMode.Update))
+        using (Stream embeddings = archive.GetEntry("embeddings.npy")!.Open())
+        using (Stream data = archive.CreateEntry("data.npy").Open())
+            embeddings.CopyTo(data);
+
+        TableSet.Read(path, new()).Notes.ShouldHaveSingleItem().ShouldEndWith("'data' gives the features, and 'embeddings' is not read");
     }
 
     [Fact]

@@ -18,7 +18,12 @@ internal static class NamedArrays
         string[] others = [.. names.Where(name => name != targets)];
         string? features = others is [var only] ? only : Array.Find(s_features, others.Contains);
         if (features is not null && targets is not null)
-            return read(features).With(read(targets)) with { HasNamedTarget = named is not null };
+        {
+            RawData data = read(features).With(read(targets));
+            string? rival = s_features.Intersect(others).FirstOrDefault(name => name != features);
+            string[] notes = rival is null ? [] : [$"the array '{features}' gives the features, and '{rival}' is not read"];
+            return data with { HasNamedTarget = named is not null, Notes = [.. data.Notes, .. notes] };
+        }
         throw InputException.At(
             path,
             names.Count == 0 ? "no arrays" : $"arrays {string.Join(", ", names.Take(8))}",
