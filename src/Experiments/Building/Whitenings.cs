@@ -22,6 +22,9 @@ internal static class Whitenings
     private const double OfNumbers = 2,
         OfClasses = 0.01;
 
+    /// <summary>The same summed over many classes. A row's doubt concerns only a few of them, so a single class has less of it.</summary>
+    private const double OfAllClasses = 0.1;
+
     /// <summary>The problem whose curvature has the whitening, and for a method with a server the L that belongs to it.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="problem">The problem of this process's nodes.</param>
@@ -39,7 +42,8 @@ internal static class Whitenings
         if (!hasAll && sites is null)
             here = RowsOf(experiment, whole());
         double[] gram = sites is null ? Whitening.GramOf(here) : Total(sites, here);
-        double typical = problem.OfRows!.Labels is Labels.Signs or Labels.Classes ? OfClasses : OfNumbers;
+        int outputs = here[0].Dimension / here[0].Width;
+        double typical = problem.OfRows!.Labels is Labels.Signs or Labels.Classes ? Math.Min(OfClasses, OfAllClasses / outputs) : OfNumbers;
         Whitening whitening = new(gram, typical / nodes, here[0]);
         // Adaptive constants need no L.
         double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;

@@ -24,6 +24,9 @@ internal sealed unsafe class Whitening
     /// <summary>The rows that are multiplied at once.</summary>
     private const int Panel = 256;
 
+    /// <summary>The outputs that are turned at once, so that a row of S comes from memory once for all of them.</summary>
+    private const int Tile = 32;
+
     private const int PowerSteps = 30;
 
     /// <summary>S, a lower triangle.</summary>
@@ -109,18 +112,9 @@ internal sealed unsafe class Whitening
     /// <summary>Turns a model, or a preconditioned gradient, into the coordinates u.</summary>
     public void Turn(Span<double> x)
     {
-        double[] room = new double[_s.Stride];
-        for (int k = 0; k < Outputs; k++)
-        {
-            Span<double> u = x.Slice(k * Width, Width);
-            u.CopyTo(room);
-            fixed (double* rest = room)
-                for (int i = Width - 1; i >= 0; i--)
-                {
-                    u[i] = rest[i] / _s[i][i];
-                    Gram.AddScaled(-u[i], _s.Row(i), rest, 0, i);
-                }
-        }
+        fixed (double* room = new double[Math.Min(Tile, Outputs) * _s.Stride])
+            for (int first = 0; first < Outputs; first += Tile)
+                Substitute(x.Slice(first * Width, Math.Min(Tile, Outputs - first) * Width), room);
     }
 
     /// <summary>L of a node's objective in the coordinates u, by the power method, which approaches it from below.</summary>
@@ -226,6 +220,39 @@ internal sealed unsafe class Whitening
         foreach (ref double entry in _s[i])
             entry *= scale;
         return rest;
+    }
+
+    /// <summary>
+    /// Solves Sᵀu = x in place for some outputs, by back substitution with eight rows at a time. The room has a stride for each.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Substitute(Span<double> x, double* room)
+    {
+        int outputs = x.Length / Width;
+        for (int k = 0; k < outputs; k++)
+            x.Slice(k * Width, Width).CopyTo(new(room + k * _s.Stride, Width));
+        double** eight = stackalloc double*[8];
+        double* u = stackalloc double[8];
+        for (int first = (Width - 1) / 8 * 8; first >= 0; first -= 8)
+        {
+            int count = Math.Min(8, Width - first);
+            for (int lane = 0; lane < 8; lane++)
+                eight[lane] = _s.Row(lane < count ? first + lane : Width);
+            for (int k = 0; k < outputs; k++)
+            {
+                double* rest = room + k * _s.Stride;
+                Vector512<double> corner = Vector512.Load(rest + first);
+                Vector512<double>.Zero.Store(u);
+                for (int lane = count - 1; lane >= 0; lane--)
+                {
+                    u[lane] = corner[lane] / eight[lane][first + lane];
+                    corner -= u[lane] * Vector512.Load(eight[lane] + first);
+                }
+                new Span<double>(u, count).CopyTo(x[(k * Width + first)..]);
+                EightRows.Add(eight, -Vector512.Load(u), rest, first);
+            }
+        }
+        GC.KeepAlive(this);
     }
 
     /// <summary>to ← to + SᵀS·from, with the first rows of S, for some vectors that lie a stride apart.</summary>

@@ -46,7 +46,9 @@ public sealed class A_linear_probe : OnTheStandIn
             code.ShouldBe(0, output + error);
         }
 
-        processes.Counted.Values.Select(counted => counted.Touched).Where(devices => devices != "").ShouldNotBeEmpty();
+        // The stand-in counts all devices after the first as one.
+        string[] touched = [.. processes.Counted.Values.Select(counted => counted.Touched).Where(devices => devices != "")];
+        touched.ShouldBe(["0", "1", "1", "1"], ignoreOrder: true);
         double[] accuracies =
         [
             .. Ask("judge", "runs/probe/model.json").Split(' ').Select(text => double.Parse(text, CultureInfo.InvariantCulture)),
