@@ -37,7 +37,6 @@ internal sealed class MemoryLimit : IDisposable
     private static object? s_whole;
 
     private static readonly Lock s_telling = new();
-    private static bool s_hasTold;
 
     private readonly long _limit;
     private readonly Timer _timer;
@@ -74,7 +73,10 @@ internal sealed class MemoryLimit : IDisposable
     /// <summary>Warns once when the process comes near the limit; null without a limit.</summary>
     public static MemoryLimit? Watch(Action<string> tell) => Given is { } limit && File.Exists(Status) ? new(limit, tell) : null;
 
-    /// <summary>Names the cure for a failed allocation, once for all threads; false without a limit.</summary>
+    /// <summary>
+    /// Names the cure for a failed allocation; false without a limit. That is the last line of the process, although other threads still
+    /// tell their progress or fail too.
+    /// </summary>
     public static bool TryTellCure()
     {
         // Even these words need room, so the heap gets the rest of the limit.
@@ -84,9 +86,10 @@ internal sealed class MemoryLimit : IDisposable
             return false;
         lock (s_telling)
         {
-            if (!s_hasTold)
-                Console.Error.WriteLine($"error: {line}");
-            return s_hasTold = true;
+            TextWriter error = Console.Error;
+            Console.SetError(TextWriter.Null);
+            error.WriteLine($"error: {line}");
+            return true;
         }
     }
 
