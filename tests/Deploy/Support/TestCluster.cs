@@ -30,6 +30,8 @@ internal sealed class ClusterProcess(string kind, string programs) : IDisposable
     private const string UsualPrograms =
         "etcd kube-apiserver kube-controller-manager kube-scheduler kubectl helm ip unshare nsenter openssl python3";
 
+    private const int Attempts = 3;
+
     private readonly Lock _gate = new();
     private Process? _process;
     private string? _answer;
@@ -67,20 +69,39 @@ internal sealed class ClusterProcess(string kind, string programs) : IDisposable
         Directory.Exists(State).ShouldBeFalse();
     }
 
+    /// <summary>Nothing restarts a component of Kubernetes that gives up on a busy computer, so a failed cluster is started anew.</summary>
     private string Answer()
     {
         using Lock.Scope turn = _gate.EnterScope();
-        if (_process is null)
+        for (int attempt = 1; _answer is null; attempt++)
         {
-            ProcessStartInfo start = new("python3", ["-B", Repository.PathOf("tests/Deploy/cluster/main.py"), State, kind])
-            {
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-            };
-            start.Environment["PATH"] = SearchPath;
-            _process = Process.Start(start)!;
-            _answer = _process.StandardOutput.ReadLineAsync().WaitAsync(Effort.Patience(120)).GetAwaiter().GetResult();
+            string answer = Start();
+            if (attempt == Attempts || !answer.StartsWith("failed", StringComparison.Ordinal))
+                _answer = answer;
+            else
+                Abandon(answer);
         }
-        return _answer ?? "no answer";
+        return _answer;
+    }
+
+    private string Start()
+    {
+        ProcessStartInfo start = new("python3", ["-B", Repository.PathOf("tests/Deploy/cluster/main.py"), State, kind])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        };
+        start.Environment["PATH"] = SearchPath;
+        _process = Process.Start(start)!;
+        string? answer = _process.StandardOutput.ReadLineAsync().WaitAsync(Effort.Patience(120)).GetAwaiter().GetResult();
+        return string.IsNullOrEmpty(answer) ? "failed without an answer" : answer;
+    }
+
+    private void Abandon(string answer)
+    {
+        Console.Error.WriteLine($"the cluster starts again, since it has {answer}");
+        using Process process = _process!;
+        process.StandardInput.Close();
+        process.WaitForExit();
     }
 }
