@@ -40,20 +40,25 @@ public sealed class A_linear_probe : OnTheStandIn
         string[] commands = section.Split("```sh\n")[1].Split('\n')[..2];
         Ask("write");
 
-        foreach (string command in (string[])[commands[0] + option, commands[1]])
-        {
-            (int code, string output, string error) = processes.Gossip(command.Split(' ')[1..]);
-            code.ShouldBe(0, output + error);
-        }
+        Run(commands[0] + option);
+        int[] earlier = [.. processes.Counted.Keys];
+        Run(commands[1]);
 
-        // The stand-in counts all devices after the first as one.
-        string[] touched = [.. processes.Counted.Values.Select(counted => counted.Touched).Where(devices => devices != "")];
-        touched.ShouldBe(["0", "1", "1", "1"], ignoreOrder: true);
         double[] accuracies =
         [
             .. Ask("judge", "runs/probe/model.json").Split(' ').Select(text => double.Parse(text, CultureInfo.InvariantCulture)),
         ];
+        TestContext.Current.TestOutputHelper!.WriteLine($"accuracies: {accuracies[0]}, and {accuracies[1]} by scikit-learn");
         accuracies[0].ShouldBe(accuracies[1], tolerance: 0.005);
+        // The stand-in counts all devices after the first as one.
+        IEnumerable<string> touched = processes.Counted.ExceptBy(earlier, each => each.Key).Select(each => each.Value.Touched);
+        touched.Where(devices => devices != "").ShouldBe(["0", "1", "1", "1"], ignoreOrder: true);
+
+        void Run(string command)
+        {
+            (int code, string output, string error) = processes.Gossip(command.Split(' ')[1..]);
+            code.ShouldBe(0, output + error);
+        }
     }
 
     private string Output(string program, string[] arguments)
