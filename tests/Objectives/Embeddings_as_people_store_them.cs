@@ -22,6 +22,7 @@ public sealed class Embeddings_as_people_store_them : IDisposable
     [InlineData("fixed.parquet", null)]
     [InlineData("large.arrow", null)]
     [InlineData("tensor.arrow", null)]
+    [InlineData("categories.arrow", null)]
     public void Every_layout_gives_the_same_numbers(string name, string? target)
     {
         foreach (string path in (string[])[Of(name), Copy(name, $"{name}.gz")])
@@ -73,6 +74,7 @@ public sealed class Embeddings_as_people_store_them : IDisposable
 
     [Theory]
     [InlineData("named.npz", "found arrays vectors, species, expected X and y, or embeddings and labels; problem.target")]
+    [InlineData("texts.npz", "labels.npy: found texts or objects, expected numbers; np.unique(labels")]
     [InlineData("alone.safetensors", "found no target beside embeddings, expected an array labels or y")]
     [InlineData("eight.safetensors", "embeddings: found numbers of type F8_E4M3, expected F64, F32, F16, BF16")]
     public void Unclear_arrays_are_refused(string name, string message) =>

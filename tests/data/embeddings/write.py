@@ -29,6 +29,10 @@ with pa.ipc.new_stream("large.arrow", (large := table(pa.large_list(pa.float64()
 tensors = pa.table({"e": pa.FixedShapeTensorArray.from_numpy_ndarray(x.astype("f2")), "label": y})
 with pa.ipc.new_file("tensor.arrow", tensors.schema, options=pa.ipc.IpcWriteOptions(compression="zstd")) as file:
     file.write_table(tensors, max_chunksize=4)
+coded = table(pa.list_(pa.float32()), "f4").set_column(0, "label", pa.array(list("abcabc")).dictionary_encode())
+with pa.ipc.new_file("categories.arrow", coded.schema, options=pa.ipc.IpcWriteOptions(compression="lz4")) as file:
+    file.write_table(coded, max_chunksize=2)
+np.savez("texts.npz", embeddings=x, labels=np.array(list("abcabc")))
 
 mixed = pa.table(
     {

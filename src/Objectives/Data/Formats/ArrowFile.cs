@@ -49,6 +49,12 @@ internal static class ArrowFile
             ? new ArrowStreamReader(file, codecs, leaveOpen: true)
             : new ArrowFileReader(file, allocator: null, codecs, leaveOpen: true);
         while (reader.ReadNextRecordBatch() is { } batch)
-            using (batch) yield return batch;
+        {
+            // A batch would take its dictionaries with it, which later batches share. So the garbage collector frees such a one.
+            using RecordBatch? owned = batch.Arrays.Any(column => HasDictionary(column.Data)) ? null : batch;
+            yield return batch;
+        }
     }
+
+    private static bool HasDictionary(ArrayData column) => column.Dictionary is not null || column.Children?.Any(HasDictionary) == true;
 }

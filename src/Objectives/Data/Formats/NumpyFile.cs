@@ -53,6 +53,8 @@ internal static partial class NumpyFile
         stream.ReadExactly(text);
         string header = Encoding.UTF8.GetString(text);
         string name = Entry(header, Descr());
+        if (name is [_, 'U' or 'S' or 'O', ..])
+            throw InputException.At(path, "texts or objects", "numbers; np.unique(labels, return_inverse=True)[1] numbers the classes");
         NumberType type = NumberType.All.FirstOrDefault(each => each.Numpy == name)
             ?? throw InputException.At(path, $"numbers of type '{name}'",
                 string.Join(", ", NumberType.All.Select(each => each.Numpy).OfType<string>()));
