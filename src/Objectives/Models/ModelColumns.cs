@@ -34,6 +34,21 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
         return new(numbers, places, $"columns are taken in their order; predictions are compared with column {string.Join(", ", places.Select(data.NameOf))}");
     }
 
+    /// <summary>Refuses lists of which the model takes only a part, since these are other embeddings than it was trained on.</summary>
+    public void RequireWholeLists(RawData data)
+    {
+        foreach (ListColumn list in data.Lists)
+        {
+            int taken = list.Columns.Intersect(Features.Concat(Targets)).Count();
+            if (taken > 0 && taken < list.Length)
+                throw InputException.At(
+                    data.Source,
+                    $"lists of {list.Length} numbers in {list.Name}",
+                    $"as many as in training; if the model was trained on a part of them, add --set problem.columns={list.Name}"
+                );
+        }
+    }
+
     /// <summary>The targets of a model that has learned from lines: y, or y1, y2, and so on.</summary>
     public static string[] TargetsOfLines(IPredictor model) =>
         model.IsClassifier || model.Outputs.Count == 1 ? ["y"] : [.. model.Outputs.Select((_, o) => $"y{o + 1}")];

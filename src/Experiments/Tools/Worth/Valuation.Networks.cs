@@ -32,7 +32,8 @@ public static partial class Valuation
         List<string> notes = [$"these are rough estimates for a network, by {Catalogue.NameOf(inverse)}: {HowFarToTrust}"], ofRows = [];
         if (inverse is IdentityCurvature) notes.Add("without a curvature, the sizes of the estimates mean nothing: read only their signs and their order");
         IFiniteSum validation = options.Validation is not { } file ? (IFiniteSum)problem.Test!
-            : NetworkModels.Of(experiment)(tables.Nodes[0].Width, tables.Classes).Objective(RowsOf(file, TrainedModels.Read(path), tables, ofRows), 0, 0);
+            : NetworkModels.Of(experiment)(tables.Nodes[0].Width, tables.Classes)
+                .Objective(RowsOf(file, experiment.Problem.Table, TrainedModels.Read(path), tables, ofRows), 0, 0);
         if (options.Validation is null && experiment.Problem.TestShare is not null) notes.Add(SharedMistakes);
 
         how.Begin("inverting the curvature");

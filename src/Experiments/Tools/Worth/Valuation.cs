@@ -47,8 +47,9 @@ public static partial class Valuation
 
         PreparedTables tables = Problems.Options(experiment, setup.Nodes).ReadTables(how.Reading);
         List<string> notes = trainsAgain ? [$"the run held out no rows, so it was repeated with problem.test: {Key.Text(HeldOut)}; all numbers refer to that model"] : [], ofRows = [];
+        TrainedModel model = TrainedModel.Of(setup.Problem.OfRows!, setup.Problem.Features!, w.AsSpan(0, setup.Dimension));
         IFiniteSum validation = options.Validation is not { } file ? (IFiniteSum)setup.Problem.Test!
-            : setup.Problem.OfRows!.Of(RowsOf(file, TrainedModel.Of(setup.Problem.OfRows, setup.Problem.Features!, w.AsSpan(0, setup.Dimension)), tables, ofRows), 0, tables.Classes);
+            : setup.Problem.OfRows!.Of(RowsOf(file, experiment.Problem.Table, model, tables, ofRows), 0, tables.Classes);
         if (options.Validation is null && experiment.Problem.TestShare is not null) notes.Add(SharedMistakes);
 
         Influence influence = new(setup.Problem, validation, w);
@@ -110,11 +111,11 @@ public static partial class Valuation
 
     private static InputException TooFar(string place, double error) => InputException.At(place, $"an error of {NumberFormat.Number(error)} on the present data", "at most 1e-6: run again with exact gradients until stop.error: 1e-8");
 
-    private static Table RowsOf(string file, IPredictor model, PreparedTables training, List<string> notes)
+    private static Table RowsOf(string file, ColumnOptions chosen, IPredictor model, PreparedTables training, List<string> notes)
     {
         if (DataSource.Find(file).Files.Select(Path.GetFullPath).Intersect(training.Nodes.Select(own => Path.GetFullPath(own.Source))).Any())
             throw InputException.At("--validation", $"'{file}', which nodes train on", "other rows: these would confirm their own mistakes");
-        ModelRows read = ModelRows.Read(file, model);
+        ModelRows read = ModelRows.Read(file, model, model.Features.Reading with { Columns = chosen.Columns, Drop = chosen.Drop });
         notes.AddRange(read.Notes);
         return read.IsLabelled ? model.Features.Prepare(Gaps.WithTargets(read.Rows)).WithTargetsLess(model.Features.TargetShifts) : throw InputException.At(file, "no targets", "the columns of the training data");
     }
