@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Objectives.Models;
 
@@ -26,6 +27,31 @@ public sealed class A_run_on_embeddings : IDisposable
 
         scored.IsLabelled.ShouldBeTrue();
         scored.Rows.Targets.ShouldBe(Enumerable.Range(0, Rows).Select(row => (double)(row % 3)));
+    }
+
+    [Fact]
+    public void Scores_longer_ones_only_where_that_is_asked_for()
+    {
+        string file = Repository.PathOf("tests/data/embeddings/half.parquet");
+        File.Copy(file, _bench["half.parquet"]);
+        _bench.Run("problem.data=half.parquet", "problem.columns=[e1, e2]");
+        IPredictor model = TrainedModels.Read(_bench["out"]);
+
+        Should.Throw<InputException>(() => ModelRows.Read(file, model)).Message.ShouldContain("found lists of 3 numbers in e");
+        ModelRows.Read(file, model, new() { Columns = "e" }).Rows.Columns.ShouldBe(["e1", "e2"]);
+    }
+
+    [Theory]
+    [InlineData(100, true)]
+    [InlineData(101, false)]
+    public void Has_a_confusion_matrix_in_its_report_only_for_few_classes(int classes, bool isShown)
+    {
+        WriteArray("embeddings.npy", $"({classes}, 1)", Enumerable.Range(0, classes).Select(row => row / 100.0));
+        WriteArray("labels.npy", $"({classes},)", Enumerable.Range(0, classes).Select(row => (double)row));
+
+        _bench.Run().ConfusionMatrix!.Count.ShouldBe(classes);
+
+        File.ReadAllText(_bench["out/report.html"]).Contains("Confusion matrix").ShouldBe(isShown);
     }
 
     [Theory]

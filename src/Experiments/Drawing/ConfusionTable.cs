@@ -6,9 +6,13 @@ namespace Gossip.Experiments.Report;
 /// <param name="Whose">Which rows these are.</param>
 internal sealed record ConfusionTable(IReadOnlyList<string> Classes, IReadOnlyList<long[]> Counts, string Whose)
 {
+    /// <summary>Nobody reads a larger table, and that of 1,000 classes would take 25 MB. The summary still has its counts.</summary>
+    private const int MostClasses = 100;
+
     /// <summary>A section of a page.</summary>
     public void Write(Markup page)
     {
+        if (Classes.Count > MostClasses) return;
         page.Add($"<section aria-labelledby=\"classes\"><h2 id=\"classes\">Confusion matrix</h2><p>The classes of {Whose} and their predictions. Correct predictions are on the diagonal; recall is their share of a class.</p>");
         page.Add($"<div class=\"scroll\" tabindex=\"0\"><table class=\"numbers confusion\"><thead><tr><th scope=\"col\">actual ↓ predicted →</th>");
         foreach (string name in Classes) page.Add($"<th scope=\"col\">{name}</th>");

@@ -60,7 +60,8 @@ internal sealed class Markup
         public Hole(int literalLength, int formattedCount, Markup markup)
         {
             _to = markup;
-            _to._text.EnsureCapacity(_to._text.Length + literalLength + 8 * formattedCount);
+            // The compiler demands these counts. Reserving exactly so much would copy the whole text for each line.
+            _ = literalLength + formattedCount;
         }
 
         public void AppendLiteral(string markup) => _to._text.Append(markup);
