@@ -46,8 +46,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
     beta: null              # nesterov: the decay of the direction per exchange; default 0.9
   # for an online learner:
   curvature: null           # the curvature of the losses: convex | strongly-convex (sea-omd, oftl, ogd) | exp-concave (sea-omd)
-  domain:                   # the feasible set; default a ball of radius 1, but a box that grows for a single sea-omd on a file, and for sea-omd on a
-                            #   live stream
+  domain:                   # the feasible set; default a ball of radius 1, but all space for sea-omd on a file or a live stream
     kind: null              # all | ball | box | ellipsoid | simplex
     ball: null              # ball: the radius; default 1
     box: null               # box: [low, high] for every coordinate (required)
@@ -57,8 +56,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
   optimism: null            # the predicted next gradient: last-gradient (default; none for ogd, adagrad, ader) | none | average (of past gradients) |
                             #   hint (a line's key hint) | middle-gradient
   averaging: null           # the decay of the average per round; default 0.9
-  map: null                 # the geometry of the steps: euclidean | entropy (on the simplex) | diagonal (adagrad; also the default where sea-omd
-                            #   grows a box)
+  map: null                 # the geometry of the steps: euclidean | entropy (on the simplex) | diagonal (adagrad; the default of sea-omd in all
+                            #   space)
   diameter: null            # the diameter D; default the domain's
   gradient-bound: null      # the largest gradient norm G; default from the stream, unless it is live
   smoothness: null          # the smoothness L of the expected losses; default as for G
@@ -68,9 +67,9 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   momentum of the hypergradient; default 0.9
   # for an online learner:
   ridge: null               # exp-concave: the multiple of the identity; default 1 + βG²/2
-  mixing: null              # on a graph (sea-omd, optimistic-ftrl, ogd, adagrad): adapt-then-combine (default; step, then average with the
-                            #   neighbours) | gradient-tracking (average gradients too: two vectors) | combine-then-adapt (average, then step;
-                            #   synchronous only)
+  mixing: null              # on a graph (sea-omd, optimistic-ftrl, ogd, adagrad): adapt-then-combine (step, then average with the neighbours) |
+                            #   gradient-tracking (average gradients too: two vectors; the default of optimistic steps in a domain) |
+                            #   combine-then-adapt (average, then step; synchronous only)
   schedule: null            # on a graph: synchronous (default; all nodes in every round) | asynchronous (each by its own Poisson clock; also on a
                             #   cluster)
   deviation: null           # on a graph, synchronous: own (default; step sizes from the node's prediction errors) | shared (from their mean over all

@@ -294,6 +294,20 @@ internal static class Editions
         "takes a box that grows"
     );
 
+    public static readonly EditionRule LiveLearnerOnFiles = new(
+        7,
+        "`sea-omd` on a file, without a `domain`, or with `map: diagonal`",
+        "takes a box that grows, or on a graph a ball of radius 1",
+        "learns the rows as it does live lines, and keeps all weights of `start.from`"
+    );
+
+    public static readonly EditionRule TrackedLearners = new(
+        7,
+        "`sea-omd` and `optimistic-ftrl` in a domain on a graph, without `mixing`",
+        "averages only the models",
+        "also tracks the gradients"
+    );
+
     public static readonly EditionRule CheapMeasurements = new(
         2,
         "costly measurements, optima and comparators",
@@ -351,6 +365,13 @@ internal static class Editions
         "`latest-models` with silent clients, or with few of many at work",
         "keeps an entry and the whole share of every client",
         "takes the share of a silent client, and keeps only the latest updates of a small sample"
+    );
+
+    public static readonly EditionRule SlowClients = new(
+        7,
+        "`latest-models` with slow clients",
+        "gives them their weight slowly, or in a small sample only in part",
+        "counts their data fully from their second update on"
     );
 
     public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");

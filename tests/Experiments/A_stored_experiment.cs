@@ -63,7 +63,7 @@ public sealed class A_stored_experiment : IDisposable
         _bench.Write("rows.csv", "a,y\n-2,10\n0,11\n2,12\n");
         const string Problem = "problem={ stream: { file: rows.csv, loss: least-squares, passes: 4 }, bias: true, free-intercept: true }";
 
-        Summary first = _bench.Run("graph=null", "stop=null", "method=sea-omd", Problem);
+        Summary first = _bench.Run("graph=null", "stop=null", "method=sea-omd", "reading=6", Problem);
 
         File.ReadAllText(_bench["out/experiment.yaml"]).ShouldEndWith("  box.first-radii: [0.5, 1]\n  stop.rounds: 12\n");
         Runner

@@ -52,7 +52,7 @@ public sealed class Defaults_of_a_learner : IDisposable
 
     [Theory]
     [InlineData("method: sea-omd\nreading: 1", "default domain, a ball of radius 1")]
-    [InlineData("method: sea-omd\ngraph: ring:3", "default domain, a ball of radius 1")]
+    [InlineData("method: sea-omd\ngraph: ring:3\nreading: 6", "default domain, a ball of radius 1")]
     [InlineData("method: { name: sea-omd, domain: { ball: 1 } }", "of the domain, a ball of radius 1")]
     [InlineData("method: { name: adagrad, domain: { box: [0, 100] } }", "of the domain, its box")]
     public void Name_a_domain_that_holds_the_model_back(string keys, string note)
@@ -79,6 +79,24 @@ public sealed class Defaults_of_a_learner : IDisposable
         );
         run.Summary.Regret.HasValue.ShouldBe(isMeasured);
         _notes.Exists(note => note.StartsWith("regret is not measured", StringComparison.Ordinal)).ShouldBe(!isMeasured);
+    }
+
+    /// <summary>The best case of the paper: no drift, and hardly any noise. Only the means of the nodes differ.</summary>
+    [Theory]
+    [InlineData("sea-omd", "synchronous"), InlineData("sea-omd", "asynchronous"), InlineData("optimistic-ftrl", "synchronous")]
+    public void Let_the_regret_of_unlike_nodes_grow_no_faster_than_the_root_of_the_rounds(string method, string schedule)
+    {
+        (RegretAfter(4500) / RegretAfter(500)).ShouldBeLessThan(3);
+
+        double RegretAfter(int rounds) =>
+            Run(
+                $$"""
+                problem: { stream: { kind: iid, loss: quadratic, sigma: 0.02, heterogeneity: 0.5 } }
+                graph: ring:8
+                method: { name: {{method}}, schedule: {{schedule}} }
+                stop: { rounds: {{rounds}} }
+                """
+            ).Summary.Regret!.Value;
     }
 
     private RunResult Run(string text) =>

@@ -133,7 +133,8 @@ public sealed class Every_key_counts : IDisposable
         ["rows in order"] = "problem: { stream: { file: rows.csv, loss: softmax } }\nmethod: { name: sea-omd, domain: { ellipsoid: [1, 1, 2, 2, 3, 3, 4, 4] } }\nrecord: { every: 6 }\n",
         ["rows far out"] = "problem: { stream: { file: rows.csv, loss: huber } }\nmethod: { name: ogd, domain: ball }\nrecord: { every: 6 }\n",
         ["adagrad"] = "problem: { stream: { file: rows.csv, loss: least-squares } }\nmethod: adagrad\nrecord: { every: 6 }\n",
-        ["learners in step"] = "problem: { stream: { file: rows.csv, loss: least-squares } }\ngraph: ring:4\nmethod: sea-omd\nrecord: { every: 4 }\n",
+        ["learners in step"] = "problem: { stream: { file: rows.csv, loss: least-squares } }\ngraph: ring:4\n"
+            + "method: { name: sea-omd, domain: ball, mixing: adapt-then-combine }\nrecord: { every: 4 }\n",
         ["learners with plain steps"] = "problem: { stream: { file: rows.csv, loss: least-squares } }\ngraph: ring:4\nmethod: ogd\nrecord: { every: 4 }\n",
         ["learners with one step"] = "problem: { stream: { kind: iid } }\ngraph: ring:4\nmethod: { name: sea-omd, step-size: 0.1 }\nstop: { rounds: 20 }\nrecord: { every: 6 }\n",
         ["learners on clocks"] = "problem: { stream: { kind: iid } }\ngraph: ring:4\nmethod: { name: ogd, schedule: asynchronous }\nstop: { rounds: 20 }\nrecord: { every: 6 }\n",

@@ -35,6 +35,7 @@ public sealed class Live_rows_in_any_units
         (double Before, double Step) StepFor(double label)
         {
             SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(2, 1), hasBias: true, new SeaOmd());
+            learner.Model.IsAveraged = false;
             for (int t = 0; t < 100; t++)
                 learner.Learn([Feature.Text(0), new(1, t % 2)], [t % 10 == 0 ? 1 : -1], 1);
             double hidden = learner.Model[learner.Model.TextKey(0)].Weights[0].Hidden;
@@ -67,6 +68,34 @@ public sealed class Live_rows_in_any_units
             (predicted, positives) = t < 20_000 ? (0, 0) : (predicted + chance, positives + (isPositive ? 1 : 0));
         }
         (predicted / positives).ShouldBe(1, 0.05);
+    }
+
+    /// <summary>Three rows in a hundred are positive. The last point alone predicts from two thirds to five thirds of them.</summary>
+    [Fact]
+    public void Predict_as_many_positives_at_every_moment_and_still_follow_a_drift()
+    {
+        SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(2, 1), hasBias: true, new SeaOmd());
+        SparseLearner last = new(new LogisticRowLoss(), Labels.Signs, new(2, 1), hasBias: true, new SeaOmd());
+        last.Model.IsAveraged = false;
+        double[][] probes = [.. Enumerable.Range(0, 300).Select(_ => (double[])[Noise(), Noise()])];
+        for (int t = 1; t <= 40_000; t++)
+        {
+            ExcessOfRow(slope: 1.5);
+            if (t > 20_000 && t % 1000 == 0)
+                (probes.Sum(a => Chance(Score(learner, a))) / probes.Sum(a => Chance(1.5 * a[0] - a[1] - 4))).ShouldBeInRange(0.85, 1.2);
+        }
+        // The mean loses its lead of 8, and then has no say.
+        Enumerable.Range(0, 3000).Sum(_ => ExcessOfRow(slope: -1.5)).ShouldBeLessThan(8);
+        Point(learner).ShouldBe(Point(last), 0.1);
+
+        static double Chance(double score) => 1 / (1 + Math.Exp(-score));
+
+        double ExcessOfRow(double slope)
+        {
+            Feature[] row = [new(0, Noise()), new(1, Noise())];
+            double y = _random.NextDouble() < Chance(slope * row[0].Value - row[1].Value - 4) ? 1 : -1;
+            return Math.Log(Chance(y * last.Learn(row, [y], 1)[0]) / Chance(y * learner.Learn(row, [y], 1)[0]));
+        }
     }
 
     /// <summary>Rows have ten texts, of which a few are frequent and most are rare. Their step sizes depend most on the target.</summary>

@@ -95,6 +95,54 @@ internal sealed class ModelStart
         return x;
     }
 
+    /// <summary>
+    /// Adds to a model of a table the earlier coefficients that the table has no use for: those of the texts and gaps that it lacks, and
+    /// those of the constant columns that <c>standardise</c> has made 0.
+    /// </summary>
+    /// <param name="features">The features of the table.</param>
+    /// <param name="x">Their weights, output after output.</param>
+    public (FeatureMap Features, double[] Weights) WithUnusedWeights(FeatureMap features, double[] x)
+    {
+        double[][] outputs = [.. x.Chunk(features.Width)];
+        List<KeptColumn> columns =
+        [
+            .. features.Origins.Select(
+                (origin, k) => new KeptColumn(features.Columns[k], origin, features.Shifts[k], features.Factors[k], WeightsAt(k))
+            ),
+        ];
+        List<KeptColumn> lacking = [];
+        IReadOnlyList<(string Column, string? Text)> origins = _model.Features.Origins;
+        foreach ((int k, int slot) in SlotsIn(features).Index())
+        {
+            double[] earlier = [.. _model.Terms.Select(term => term.Coefficients[k])];
+            if (slot < 0)
+                lacking.Add(new(_model.Features.Columns[k], origins[k], Shift: 0, Factor: 1, earlier));
+            else if (features.Factors[slot] == 0)
+                columns[slot] = columns[slot] with { Factor = 1, Weights = earlier };
+        }
+        // The indicators of a column stand together.
+        foreach (KeptColumn kept in lacking)
+        {
+            int last = columns.FindLastIndex(column => column.Origin.Column == kept.Origin.Column && column.Origin.Text is not null);
+            columns.Insert(last < 0 ? columns.Count : last + 1, kept);
+        }
+        ILookup<string, string> texts = columns.ToLookup(column => column.Origin.Column, column => column.Origin.Text!);
+        FeatureMap all = features with
+        {
+            Columns = lacking.Count == 0 ? features.Columns : [.. columns.Select(column => column.Name)],
+            Shifts = [.. columns.Select(column => column.Shift)],
+            Factors = [.. columns.Select(column => column.Factor)],
+            Categories = features.Categories.Keys.ToDictionary(name => name, IReadOnlyList<string> (name) => [.. texts[name]]),
+            Fills = features.Fills.UnionBy(_model.Features.Fills, fill => fill.Key).ToDictionary(),
+        };
+        return (
+            all,
+            [.. outputs.SelectMany((own, o) => columns.Select(column => column.Weights[o]).Concat(own[features.Columns.Count..]))]
+        );
+
+        double[] WeightsAt(int k) => [.. outputs.Select(weights => weights[k])];
+    }
+
     /// <summary>Gives a sparse learner of these features the weights, the fills and the ranges with which it predicts as the model does.</summary>
     /// <exception cref="InputException">The learner lacks a feature, a class or the intercept of the model.</exception>
     public void Give(StartWeights learner, FeatureMap features)
@@ -203,4 +251,7 @@ internal sealed class ModelStart
 
     private static InputException Refusal(Experiment experiment, string found, string expected) =>
         InputException.At($"{experiment.Source.Root.Place("start")}: {experiment.Start.From}", found, expected);
+
+    /// <summary>A column of a <see cref="FeatureMap"/>, with its weight for each output.</summary>
+    private sealed record KeptColumn(string Name, (string Column, string? Text) Origin, double Shift, double Factor, double[] Weights);
 }

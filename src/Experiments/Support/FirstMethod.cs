@@ -92,8 +92,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         Find(method) switch
         {
             null => !HasServer(network),
-            SeaOmd => network == "",
-            var named => named is FitOptions or Dadao,
+            var named => named is FitOptions or Dadao or SeaOmd,
         };
 
     /// <summary>The method of a name, with its defaults; null for no name.</summary>
@@ -183,7 +182,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         };
     }
 
-    /// <summary>A single <c>sea-omd</c> finds its own domain. Other learners get a ball in the units of the target.</summary>
+    /// <summary><c>sea-omd</c> needs no domain. Other learners get a ball in the units of the target.</summary>
     private static FirstMethod OfLearner(MethodOptions method, string keys, long rows, PreparedTables tables, bool isAlone)
     {
         ColumnSums targets = ColumnSums.Of(tables.Nodes.SelectMany(table => table.Targets));
@@ -191,7 +190,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             tables.Features.Classes.Count > 0 ? RadiusOfClasses : RadiusOfNumbers * (targets.Squares > 0 ? targets.Deviation : 1);
         radius = double.Parse(radius.ToString("G2", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
         Line[] named =
-            method is SeaOmd && isAlone
+            method is SeaOmd
                 ? [($"method: {method.Name}", keys)]
                 :
                 [

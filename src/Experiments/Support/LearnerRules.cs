@@ -151,10 +151,13 @@ internal static class LearnerRules
             },
             new Rule<SeaOmd>("growing-box-on-graph", Reason.NotBuilt)
             {
-                Example = Example.Learner("method={ name: sea-omd, domain: all, map: diagonal }", "graph=ring:4"),
+                Example = Example.Learner(
+                    "method={ name: sea-omd, domain: all, map: diagonal, mixing: gradient-tracking }",
+                    "graph=ring:4"
+                ),
                 Check = (e, method) =>
-                    e.Graph.Specs.Count > 0 && method.Map == Distance.Diagonal && !e.Problem.Stream!.IsLive
-                        ? new("method.map", "euclidean, with a domain: neighbours do not share a box that grows")
+                    e.Graph.Specs.Count > 0 && method.Map == Distance.Diagonal && !e.Problem.Stream!.IsLive && !LiveDefaults.LearnsFile(e)
+                        ? new("method.map", "euclidean, with a domain: neighbours share diagonal steps only on rows, and only by averaging")
                         : null,
             },
             new Rule<SeaOmd>("hints-in-growing-box", Reason.Unsound)

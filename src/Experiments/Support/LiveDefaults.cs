@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Online;
 
@@ -14,7 +15,7 @@ internal static class LiveDefaults
         if (experiment is not { Method: SeaOmd method, Problem.Stream.IsLive: true, Privacy: null })
             yield break;
         Document file = experiment.Source;
-        if (IsPlain(experiment, method with { Pace = null, Mixing = null, Deviation = null }))
+        if (IsPlain(experiment, method))
         {
             yield return file.Default("method.domain", "all");
             yield return file.Default("method.map", "diagonal");
@@ -32,5 +33,19 @@ internal static class LiveDefaults
         !experiment.Source.Root.Child("method").Has("domain")
         && !experiment.Source.Root.Child("method").Has("map")
         && method.Optimism is not (Expectation.Hint or Expectation.MiddleGradient)
-        && method == new SeaOmd { Optimism = method.Optimism, Averaging = method.Averaging };
+        && method with
+        {
+            Pace = null,
+            Mixing = null,
+            Deviation = null,
+        } == new SeaOmd { Optimism = method.Optimism, Averaging = method.Averaging };
+
+    /// <summary>Whether the rows of a file go through the learner of live lines.</summary>
+    public static bool LearnsFile(Experiment experiment) =>
+        experiment is { Method: SeaOmd { Map: Distance.Diagonal } method, Problem.Stream.File: not null, Privacy: null }
+        && experiment.Follows(Editions.LiveLearnerOnFiles)
+        && SuitsSharing(method);
+
+    /// <summary>Whether neighbours are to share only their weights, as that learner can.</summary>
+    public static bool SuitsSharing(SeaOmd method) => method is { Mixing: not Sharing.GradientTracking, Deviation: not Deviation.Shared };
 }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
@@ -177,6 +178,22 @@ internal readonly struct FeatureState(FeaturePage page, int index)
         AppendClasses(page.KnownOutputs);
     }
 
+    /// <summary>Writes the numbers of a state that one node has taught, in bytes whose count depends only on its kind.</summary>
+    public void Save(BinaryWriter to)
+    {
+        to.Write(Rows);
+        to.Write(MemoryMarshal.AsBytes(AnyMoments));
+        to.Write(MemoryMarshal.AsBytes(Weights));
+    }
+
+    /// <summary>Reads what <see cref="Save"/> wrote, as the state of a node.</summary>
+    public void Load(BinaryReader from, int node)
+    {
+        page.RowsOf(node)[index] = from.ReadInt64();
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(AnyMoments));
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Weights));
+    }
+
     /// <summary>Writes seven bits to a byte, as <see cref="BinaryWriter.Write7BitEncodedInt64"/> does.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void WriteCount(Span<byte> to, ref int at, long count)
@@ -264,7 +281,7 @@ internal struct Weight
     /// <summary>x̂, in the units of the rows.</summary>
     public double Hidden;
 
-    /// <summary>x, which predicts.</summary>
+    /// <summary>x, the last point.</summary>
     public double Played;
 
     /// <summary>M, without a unit.</summary>
@@ -273,8 +290,19 @@ internal struct Weight
     /// <summary>The fading sum of (g − M)².</summary>
     public double Deviation;
 
-    /// <summary>How many rounds of this weight in a row have had a surprising residual; negative where they asked for a larger weight.</summary>
-    public double Surprises;
+    /// <summary>Holds <see cref="Surprises"/> or <see cref="Lag"/>, since no loss has both.</summary>
+    private double _ofLoss;
+
+    /// <summary>For numeric targets: how many rounds in a row had a surprising residual; negative where they asked for more.</summary>
+    [UnscopedRef]
+    public ref double Surprises => ref _ofLoss;
+
+    /// <summary>For probabilities: the <see cref="WeightAverage"/> less x.</summary>
+    [UnscopedRef]
+    public ref double Lag => ref _ofLoss;
+
+    /// <summary>The weight that predicts, where its mean has a share.</summary>
+    public readonly double Blended(double share) => Played + share * _ofLoss;
 
     public void Add(double change) => (Hidden, Played) = (Hidden + change, Played + change);
 
@@ -284,5 +312,6 @@ internal struct Weight
     {
         (Hidden, Played) = (double.Lerp(Hidden, other.Hidden, share), double.Lerp(Played, other.Played, share));
         (Hint, Deviation) = (double.Lerp(Hint, other.Hint, share), double.Lerp(Deviation, other.Deviation, share));
+        _ofLoss = double.Lerp(_ofLoss, other._ofLoss, share);
     }
 }

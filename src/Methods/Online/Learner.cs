@@ -13,7 +13,7 @@ namespace Gossip.Methods.Online;
 /// (Chen et al., <i>Optimistic online mirror descent for bridging stochastic and adversarial online convex optimization</i>, JMLR
 /// 2024; Sachs et al., <i>Between stochastic and adversarial online convex optimization</i>, NeurIPS 2022.)
 /// </summary>
-public sealed class Learner : IOnlineLearner
+public sealed class Learner : IOnlineLearner, ISharingLearner
 {
     private readonly LearnerMethod _method;
     private readonly Geometry _geometry;

@@ -14,6 +14,9 @@ internal sealed class LiveModel(int slots, int outputs)
     /// <summary>The key of the intercept, which counts all rows. Its moments are those of the rows' weights.</summary>
     public const int Intercept = 0;
 
+    /// <summary>The key that numeric targets use first. For probabilities, its mean is the <see cref="WeightAverage"/>'s lead.</summary>
+    public const int Lead = 1;
+
     /// <summary>States are written in blocks of so many bytes, since a call of a stream costs more than the few bytes of a number.</summary>
     private const int BlockBytes = 1 << 13;
 
@@ -28,6 +31,12 @@ internal sealed class LiveModel(int slots, int outputs)
     public int Slots => slots;
 
     public int Outputs => outputs;
+
+    /// <summary>Whether it has a <see cref="WeightAverage"/>.</summary>
+    public bool IsAveraged { get; set; }
+
+    /// <summary>The share of that mean in the weights that predict.</summary>
+    public double Blend => IsAveraged && Find(Lead) is { } lead ? WeightAverage.ShareAt(lead.Moments.Mean) : 0;
 
     public IEnumerable<FeatureState> States => _pages.States;
 
@@ -74,16 +83,33 @@ internal sealed class LiveModel(int slots, int outputs)
     /// <summary>Writes the scores of a row. Any thread may call it.</summary>
     public void Score(ReadOnlySpan<Feature> row, Span<double> scores)
     {
+        Span<double> lags = outputs <= 64 ? stackalloc double[outputs] : new double[outputs];
         lock (Gate)
-            Score(row, scores, cuts: true);
+        {
+            ScoreLast(row, scores, lags, cuts: true);
+            AddBlend(scores, lags);
+        }
     }
 
-    /// <summary>The same for the thread that changes the model. Returns whether a value lies beyond its range.</summary>
-    public bool Score(ReadOnlySpan<Feature> row, Span<double> scores, bool cuts)
+    /// <summary>Turns the scores of the last point into those that predict.</summary>
+    public void AddBlend(Span<double> scores, ReadOnlySpan<double> lags)
+    {
+        double share = Blend;
+        for (int output = 0; share > 0 && output < outputs; output++)
+            scores[output] += share * lags[output];
+    }
+
+    /// <summary>
+    /// Writes the scores of the last point, and what the mean of the weights would add to them. It is for the thread that changes the
+    /// model, and returns whether a value lies beyond its range.
+    /// </summary>
+    public bool ScoreLast(ReadOnlySpan<Feature> row, Span<double> scores, Span<double> lags, bool cuts)
     {
         bool isBeyond = false;
-        for (int output = 0; output < outputs; output++)
-            scores[output] = Find(Intercept)?.Weights[output].Played ?? 0;
+        scores.Clear();
+        lags.Clear();
+        if (Find(Intercept) is { } intercept)
+            AddWeights(intercept.Weights, 1, scores, lags);
         foreach (Feature feature in row)
         {
             int place = _places[KeyOf(feature)];
@@ -91,15 +117,13 @@ internal sealed class LiveModel(int slots, int outputs)
                 continue;
             FeatureState state = _pages[place];
             Span<Weight> weights = state.Weights;
-            for (int output = 0; output < outputs; output++)
-                scores[output] += weights[output].Played;
+            AddWeights(weights, 1, scores, lags);
             if (feature.IsText)
                 continue;
             double cut = state.Moments.Cut(feature.Value);
             double centred = (cuts ? cut : feature.Value) - state.Moments.Mean;
             isBeyond |= cut != feature.Value && state.Moments.Spread > 0;
-            for (int output = 0; output < outputs; output++)
-                scores[output] += weights[outputs + output].Played * centred;
+            AddWeights(weights[outputs..], centred, scores, lags);
         }
         return isBeyond;
     }
@@ -111,15 +135,18 @@ internal sealed class LiveModel(int slots, int outputs)
     public void WriteVector(Span<double> x, bool hasBias)
     {
         int width = slots + (hasBias ? 1 : 0);
+        double share = Blend;
         for (int output = 0; output < outputs; output++)
         {
-            double intercept = Find(Intercept)?.Weights[output].Played ?? 0;
+            double intercept = Find(Intercept)?.Weights[output].Blended(share) ?? 0;
             for (int slot = 0; slot < slots; slot++)
             {
                 FeatureState? number = Find(NumberKey(slot));
-                double weight = number?.Weights[outputs + output].Played ?? Find(TextKey(slot))?.Weights[output].Played ?? 0;
+                double weight = number?.Weights[outputs + output].Blended(share)
+                    ?? Find(TextKey(slot))?.Weights[output].Blended(share)
+                    ?? 0;
                 x[output * width + slot] = weight;
-                intercept += number?.Weights[output].Played - weight * number?.Moments.Mean ?? 0;
+                intercept += number?.Weights[output].Blended(share) - weight * number?.Moments.Mean ?? 0;
             }
             if (hasBias)
                 x[output * width + slots] = intercept;
@@ -209,13 +236,23 @@ internal sealed class LiveModel(int slots, int outputs)
         List<FeatureState> states = [];
         while (from.Read7BitEncodedInt() - 1 is var theirKey and not -1)
         {
-            int key = theirKey == Intercept ? Intercept : theirKey + 2 * (outputs - theirs);
+            int key = theirKey is Intercept or Lead ? theirKey : theirKey + 2 * (outputs - theirs);
             if ((uint)key >= _places.Length)
                 throw new InvalidDataException("a feature has no slot");
             states.Add(pages[pages.Add(key, KindOf(key))]);
             states[^1].Read(from, theirs);
         }
         return states;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void AddWeights(Span<Weight> weights, double value, Span<double> scores, Span<double> lags)
+    {
+        for (int output = 0; output < outputs; output++)
+        {
+            scores[output] += weights[output].Played * value;
+            lags[output] += weights[output].Lag * value;
+        }
     }
 
     private FeatureKind KindOf(int key) =>

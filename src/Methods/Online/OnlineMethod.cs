@@ -1,3 +1,5 @@
+using Gossip.Objectives.Streams;
+
 namespace Gossip.Methods.Online;
 
 /// <summary>
@@ -14,4 +16,7 @@ public abstract record OnlineMethod
 
     /// <summary>A learner before its first round. <paramref name="start"/> is x₁, of length d or padded; the domain's centre where it is empty.</summary>
     public abstract IOnlineLearner Start(int dimension, ReadOnlySpan<double> start = default);
+
+    /// <summary>The same for a learner that may look at the rows of its stream.</summary>
+    internal virtual IOnlineLearner StartOn(LossStream stream, ReadOnlySpan<double> start) => Start(stream.Dimension, start);
 }

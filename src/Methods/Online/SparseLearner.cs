@@ -30,6 +30,9 @@ internal sealed class SparseLearner
     /// <summary>So much of that sum never fades, so that it remembers some dozens of a rare class's rows.</summary>
     private const double Lasting = 100;
 
+    /// <summary>The calibration takes that sum to begin here, which keeps its steps short before a rare class has come.</summary>
+    private const double FirstDeviation = 4;
+
     /// <summary>A row counts as at most so many rows of the usual weight.</summary>
     private const double HeaviestRow = 1e4;
 
@@ -64,12 +67,17 @@ internal sealed class SparseLearner
     private readonly double[] _predicted;
     private readonly double[] _scores;
     private readonly double[] _slopes;
+    private readonly double[] _lags;
+    private readonly double[] _blended;
+    private readonly WeightAverage _average;
 
     /// <summary>The levels of the row's numbers, as far as all rows have them. Those of a start may cancel most of its intercept.</summary>
     private readonly double[] _commonLevels;
     private Term[] _terms = [];
     private int _termCount;
-    private double _refuted;
+
+    /// <summary>The rows of the model, with the present one.</summary>
+    private long _rows;
 
     /// <summary>A learner before its first round.</summary>
     /// <param name="loss">The loss of a row.</param>
@@ -88,13 +96,22 @@ internal sealed class SparseLearner
             Expectation.Average => (options.Decay, 1 - options.Decay),
             _ => (0, 0),
         };
-        Model = new(start.Slots, _outputs);
+        _lags = new double[_outputs];
+        _blended = new double[_outputs];
+        Model = new(start.Slots, _outputs) { IsAveraged = HasProbabilities };
+        _average = new(loss, Model);
         ReturnToStart();
     }
 
     public LiveModel Model { get; }
 
     public bool HasBias { get; }
+
+    /// <summary>Whether numbers come measured already, so that it keeps no moments and cuts none. Their ranges must be open.</summary>
+    public bool HasFixedUnits { get; init; }
+
+    /// <summary>The rows that were left out lately, less the share that is allowed.</summary>
+    public double Refuted { get; set; }
 
     /// <summary>The node whose rows it learns.</summary>
     public int Node { get; init; }
@@ -121,23 +138,24 @@ internal sealed class SparseLearner
     /// <summary>Plays a round on a row with its targets, whose loss has a weight. Returns the scores before that, until the next call.</summary>
     public double[] Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
     {
-        bool isBeyond = Model.Score(row, _predicted, cuts: true);
+        bool isBeyond = Model.ScoreLast(row, _predicted, _lags, cuts: true);
+        _predicted.CopyTo(_blended, 0);
+        Model.AddBlend(_blended, _lags);
         if (weight < 2 / LargestNumber)
-            return _predicted;
+            return _blended;
         bool isBelieved = isBeyond && IsExplainedUncut(row, y);
         bool isOutlier = isBeyond && !isBelieved && Model.Rows >= YoungRows;
         Outliers += isOutlier ? 1 : 0;
-        _refuted = Math.Max(0, _refuted - RefutedShare);
-        if (isOutlier && _refuted < MostRefuted && HasSurprisingResidual(y))
+        Refuted = Math.Max(0, Refuted - RefutedShare);
+        if (isOutlier && Refuted < MostRefuted && HasSurprisingResidual(y))
         {
-            _refuted++;
-            return _predicted;
+            Refuted++;
+            return _blended;
         }
         Array.Clear(_slopes);
         if (!isBelieved)
             _predicted.CopyTo(_scores, 0);
-        if (!HasNumericTargets)
-            _loss.AddGradient(_scores, [1], y, 1, _slopes);
+        double paid = HasNumericTargets ? 0 : _loss.AddGradient(_scores, [1], y, 1, _slopes);
         lock (Model.Gate)
         {
             FeatureState intercept = CountRow(LiveModel.Intercept);
@@ -148,8 +166,24 @@ internal sealed class SparseLearner
                 Step(output, HasNumericTargets ? MeasureResidual(output, y[output], isBelieved) : MeasureScore(output, y[0]), weight);
             if (HasNumericTargets && Model.Rows < YoungRows && HasHadBadTarget())
                 ReturnToStart();
+            if (Model.IsAveraged)
+                FollowWithMean(y, paid, weight);
         }
-        return _predicted;
+        return _blended;
+    }
+
+    /// <summary>Compares the mean of the weights with the last point on a row, and calibrates it.</summary>
+    private void FollowWithMean(ReadOnlySpan<double> y, double paid, double weight)
+    {
+        ref double lead = ref CountRow(LiveModel.Lead).Moments.Mean;
+        lead = _average.Judge(lead, _scores, _lags, y, paid, weight);
+        for (int output = 0; HasBias && output < _outputs; output++)
+        {
+            // The intercept's (g − M)² is about 2p(1 − p) in each of the rounds that its sum remembers.
+            double sum = Model[LiveModel.Intercept].Weights[output].Deviation;
+            double curvature = Math.Max((sum + FirstDeviation) / Model.Rows, (sum - Lasting) / Memory) / 2;
+            _average.Calibrate(output, _slopes[output], _lags[output], curvature, weight);
+        }
     }
 
     /// <summary>Whether the targets bear out the values that lie beyond their ranges. A class would do so by chance.</summary>
@@ -157,7 +191,7 @@ internal sealed class SparseLearner
     {
         if (!HasNumericTargets)
             return false;
-        Model.Score(row, _scores, cuts: false);
+        Model.ScoreLast(row, _scores, _lags, cuts: false);
         return 4 * _loss.Value(_scores, [1], y) < _loss.Value(_predicted, [1], y);
     }
 
@@ -180,6 +214,7 @@ internal sealed class SparseLearner
     private void ListTerms(ReadOnlySpan<Feature> row, FeatureState intercept, bool isBelieved)
     {
         _termCount = 0;
+        _rows = intercept.Rows;
         if (_terms.Length <= 2 * row.Length)
             _terms = new Term[2 * row.Length + 1];
         Array.Clear(_commonLevels);
@@ -192,7 +227,9 @@ internal sealed class SparseLearner
             FeatureState state = Model[Model.KeyOf(feature)];
             if (state.Repeats > 0)
                 state.CountRows(Author, 1, Time);
-            if (!feature.IsText)
+            if (!feature.IsText && HasFixedUnits)
+                AddTerm(state, first: _outputs, z: feature.Value);
+            else if (!feature.IsText)
                 ListNumber(state, feature.Value, intercept, isBelieved);
             else if (state.Repeats > 0)
                 AddTerm(state, first: 0, z: state.Repeats);
@@ -215,7 +252,11 @@ internal sealed class SparseLearner
             ref Weight slope = ref state.Weights[_outputs + output];
             // A slope that was learned on smaller values may be mostly noise.
             if (peak > 0 && moments.Peak > peak && (isCut || !IsEvident(slope.Hidden * peak, output)))
+            {
                 slope.Scale(peak / moments.Peak);
+                if (Model.IsAveraged)
+                    slope.Lag *= peak / moments.Peak;
+            }
             double shift = slope.Hidden * (moments.Mean - mean);
             ref Weight level = ref state.Weights[output];
             // The level of a given number takes all shifts, until it is known whether every row has the number.
@@ -240,6 +281,7 @@ internal sealed class SparseLearner
         ref Term term = ref _terms[_termCount++];
         (Weight[] weights, int offset) = state.Location;
         (term.Weights, term.First, term.Z, term.Unit, term.Pace) = (weights, offset + first, z, unit, pace);
+        term.MeanRate = Model.IsAveraged ? WeightAverage.RateOf(state.Rows, _rows) : 0;
     }
 
     /// <summary>Whether an effect on a numeric target stands out from the residuals.</summary>
@@ -391,7 +433,10 @@ internal sealed class SparseLearner
         double η = factor * term.StepSize / term.Unit;
         w.Hidden -= η * g;
         w.Hint = _optimism.Old * w.Hint + _optimism.New * g;
-        w.Played = w.Hidden - η * w.Hint;
+        double played = w.Hidden - η * w.Hint;
+        if (term.MeanRate > 0)
+            w.Lag = (1 - term.MeanRate) * (w.Lag + w.Played - played);
+        w.Played = played;
     }
 
     private bool HasHadBadTarget() => Enumerable.Range(0, _outputs).Any(output => Model[LiveModel.TargetKey(output)].Moments.IsRecovering);
@@ -420,6 +465,9 @@ internal sealed class SparseLearner
 
         /// <summary>A factor of its step size.</summary>
         public double Pace;
+
+        /// <summary>The share of this round in the mean of its weights; 0 where there is no mean.</summary>
+        public double MeanRate;
 
         /// <summary>η′ for the present output.</summary>
         public double StepSize;

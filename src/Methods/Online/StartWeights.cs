@@ -15,6 +15,23 @@ internal sealed class StartWeights(LiveModel model, bool hasBias, bool hasTexts)
 
     private int Width => model.Slots + (hasBias ? 1 : 0);
 
+    /// <summary>Trusts the weights that a model has been given, and every value of their numbers.</summary>
+    public static void TrustAll(LiveModel model)
+    {
+        foreach (FeatureState state in model.States)
+        {
+            bool isGiven = false;
+            foreach (Weight weight in state.Weights)
+                isGiven |= weight.Played != 0;
+            if (!isGiven)
+                continue;
+            foreach (ref Weight weight in state.Weights)
+                weight.Deviation = Trust;
+            if (state.Key >= model.NumberKey(0) && state.Key < model.TextKey(0))
+                state.Moments = RunningMoments.Open(0);
+        }
+    }
+
     /// <summary>Adds to what the intercept or a feature gives by being there.</summary>
     public void AddLevel(int key, int output, double level) => Add(key, output, level, Trust);
 

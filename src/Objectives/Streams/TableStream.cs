@@ -89,6 +89,10 @@ public sealed class TableStream : RowStream, IClippedRows
     /// <inheritdoc/>
     public override double Uses(long rounds) => (_uses ??= CountUses())[Math.Min(rounds, Rounds)];
 
+    /// <summary>The mean of each target over the table's rows.</summary>
+    internal IEnumerable<double> MeanTargets() =>
+        Enumerable.Range(0, _table.Outputs).Select(output => Problems.TargetSums.SumsOf(_table, output).Mean);
+
     private double[] CountUses()
     {
         double[] each = new double[_table.Rows], most = new double[Rounds + 1];

@@ -152,7 +152,7 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
     [InlineData($"{Problem}\ngraph: ring:4\nstop: {{ time: 20 }}")]
     [InlineData($"{Problem}\ngraph: ring:4\nruntime: actors\nclients: {{ weights: [0.1, 0.2, 0.3, 0.4] }}\nstop: {{ time: 20 }}")]
     [InlineData($"{Problem}\nmethod: {{ name: fedavg, local: {{ steps: 3, batch: 8 }} }}\nclients: {{ count: 4 }}\nstop: {{ time: 5 }}")]
-    [InlineData("problem: { stream: { file: rows.csv, loss: softmax, batch: 4 } }\nmethod: sea-omd\ngraph: ring:4")]
+    [InlineData("problem: { stream: { file: rows.csv, loss: softmax, batch: 4 } }\nmethod: { name: sea-omd, domain: ball }\ngraph: ring:4")]
     public void Train_the_model_of_the_CPU(string yaml)
     {
         double[] model = [];

@@ -120,7 +120,7 @@ internal sealed record MemberModel(
         (double[], long, double) Read(NodeReport report)
         {
             using LossStream stream = new RemoteStream(setup.Dimension, setup.Rounds);
-            using OnlineNode copy = new(stream, null, (LearnerMethod)setup.Method, setup.Start);
+            using OnlineNode copy = new(stream, null, setup.Method, setup.Start);
             copy.Load(report.Rows.AsSpan(report.Rows.Length - copy.MemoryLength));
             copy.Place(Padding.Copy(report.Rows.AsSpan(0, setup.Dimension)));
             return (copy.Learner.Point[..setup.Dimension].ToArray(), copy.Rounds, copy.Loss);

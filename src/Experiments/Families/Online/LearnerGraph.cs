@@ -29,12 +29,29 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
         TimeVaryingGraph schedule = isOnClocks
             ? Networks.Rate(experiment, files, double.PositiveInfinity, optimal)
             : new([RatedGraph.Uniform(files[0].Graph, files[0].Graph.Edges.Length)], double.PositiveInfinity) { Rounds = files[0].Rounds };
+        bool tracks = TracksByDefault(experiment, method);
         NetworkMixing mixing = method.Mixing switch
         {
+            null when tracks => NetworkMixing.Tracked,
             Sharing.GradientTracking => NetworkMixing.Tracked,
             Sharing.CombineThenAdapt => NetworkMixing.CombineThenAdapt,
             _ => NetworkMixing.AdaptThenCombine,
         };
-        return new(schedule, mixing, isOnClocks, optimal?.Plans ?? [], [.. files[0].Notes, .. optimal?.Notes ?? [], .. SimulatedMachines.BiasNotes(experiment, files[0].Graph)]);
+        string earlier = tracks ? experiment.Contrast(Editions.TrackedLearners) : "";
+        string[] notes =
+        [
+            .. files[0].Notes, .. optimal?.Notes ?? [], .. SimulatedMachines.BiasNotes(experiment, files[0].Graph),
+            .. earlier == "" ? [] : (string[])[$"method.mixing is gradient-tracking, which sends two vectors{earlier}"],
+        ];
+        return new(schedule, mixing, isOnClocks, optimal?.Plans ?? [], notes);
     }
+
+    /// <summary>
+    /// A constant difference between nodes is no surprise, so optimistic steps stay long, and so does the bias of plain averaging.
+    /// The noise of privacy shortens the steps anyway, and tracking would add up the errors of compressed messages.
+    /// </summary>
+    private static bool TracksByDefault(Experiment experiment, LearnerOptions method) =>
+        method is { Mixing: null, KeepsStepsWithoutSurprises: true }
+        && experiment is { Privacy: null, Messages: null }
+        && experiment.Follows(Editions.TrackedLearners);
 }

@@ -38,6 +38,11 @@ internal static class LearnerReport
     public static IEnumerable<ReportEntry> Facts(OnlineSetup setup, Outcome run, Summary summary)
     {
         bool isEstimated = setup.Stream is RowStream;
+        string bound =
+            summary.Bound is null ? setup is { SparesComparators: true, Method: not TableMethod } ? "not computed" : "none for this method"
+            : setup.Method is GrowingMethod ? "on the regret of this run, for any losses"
+            : isEstimated ? "on the expected regret, from estimates of σ² and Σ²"
+            : "on the expected regret";
         return
         [
             new("regret", summary.Regret is { } regret ? Display.Number(regret, summary.RegretStandardError) : "unknown", $"{((LearnerRun)run.Witness).Against}{(summary.RegretStandardError is null ? "" : "; estimated from a random sample of the rounds, ± the standard error")}"),
@@ -46,7 +51,7 @@ internal static class LearnerReport
                 new("regret in hindsight", Number(summary.RegretHindsight), "against the minimiser of the actual losses"),
                 new("dynamic regret", Number(summary.DynamicRegret), setup.ComparedWith),
             ],
-            new("proven bound", Number(summary.Bound), summary.Bound is null ? setup.SparesComparators ? "not computed" : "none for this method" : setup.Method is GrowingMethod ? "on the regret of this run, for any losses" : isEstimated ? "on the expected regret, from estimates of σ² and Σ²" : "on the expected regret"),
+            new("proven bound", Number(summary.Bound), bound),
             new("path-wise inequality", summary.PathInequality is { } holds ? holds ? "holds" : "violated" : "none for this method",
                 summary.PathInequality is null ? "" : $"linearised regret {Display.Number(run.Last["linear_regret"])}, at most {Display.Number(run.Last["path_bound"])} on this path, for any gradients"),
             new("σ², Σ²", $"{Number(summary.Variance)}, {Number(summary.Variation)}", isEstimated ? $"estimated from windows of {VariationEstimator.Window} rounds" : setup.Stream.Environment is null ? "" : "exact"),

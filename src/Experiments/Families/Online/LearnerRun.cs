@@ -125,7 +125,9 @@ internal sealed class LearnerRun : Runnable
         if (from.BaseStream.Length - from.BaseStream.Position > System.Security.Cryptography.SHA256.HashSizeInBytes) _live?.Classes?.Load(from, hasRounds: _run.Rounds > 0);
     }
 
-    public override string? LastNote => DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]);
+    public override string? LastNote =>
+        _run.Learner is TableLearner { Sparse.Outliers: > 0 } ? SparseLearner.OutlierNote
+        : DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]);
 
     public override void Leave(RunFolder folder)
     {
@@ -174,7 +176,8 @@ internal sealed class LearnerRun : Runnable
     {
         if (!_setup.WritesPredictions && _live is null) return;
         double[] scores = new double[rows.Loss.DimensionFor(1)];
-        for (int k = 0; k < scores.Length; k++) scores[k] = InOrder.Dot(rows.Row(0), _run.Learner.Point[(k * rows.Features)..]);
+        if (_run.Learner is TableLearner ofRows) ofRows.Scores(0).CopyTo(scores, 0);
+        else for (int k = 0; k < scores.Length; k++) scores[k] = InOrder.Dot(rows.Row(0), _run.Learner.Point[(k * rows.Features)..]);
         IReadOnlyList<double> shifts = _setup.Features?.TargetShifts ?? [];
         for (int k = 0; k < shifts.Count; k++) scores[k] += shifts[k];
         Prediction prediction = Prediction.Of(scores, rows.Loss, _live?.Classes);

@@ -19,6 +19,9 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
     /// <summary>Whether the tables of some nodes are at other processes.</summary>
     public bool IsPart => ByNode.Contains(null);
 
+    /// <summary>What the sites have told of their rows; null where all rows are here, and with privacy.</summary>
+    public AllSums? All { get; private init; }
+
     /// <summary>Reads the nodes' files; null where the stream has no file, or one file that is split.</summary>
     public static NodeTables? Read(Experiment experiment, Graph? graph, SetupOptions setup)
     {
@@ -39,7 +42,7 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
         if (experiment is { Privacy: not null, Stop.Rounds: null })
             throw experiment.Refusal("stop.rounds", "a number: with privacy, sites do not tell each other how many rows they have");
         (PreparedTables tables, AllSums? all) = SiteProblem.Tables(options, mine, setup.Reading);
-        return Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.Nodes);
+        return Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.Nodes) with { All = all };
     }
 
     /// <summary>How the files of a stream are read and prepared.</summary>

@@ -40,24 +40,41 @@ internal sealed class OnlineSetup : Setup
 
     private readonly TableReader? _table;
     private readonly ObjectiveProgram? _program;
+    private readonly ModelStart? _model;
 
-    private OnlineSetup(Experiment experiment, LossStream stream, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions? comparing, PrivacyAccount? account, ISites? sites) : base(experiment, graph is null ? OfOne : OfMany)
+    private OnlineSetup(
+        Experiment experiment, LossStream stream, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph,
+        SetupOptions? comparing, PrivacyAccount? account, ISites? sites, NodeTables? tables)
+        : base(experiment, graph is null ? OfOne : OfMany)
     {
         (Stream, Graph, _table, _program) = (stream, graph, table, program);
         Rounds = stream.Length ?? experiment.Stop.Rounds;
         Account = account;
+        Tables = tables;
         double? noisy = account?.Settings.Clip * (1 + Math.Sqrt(stream.Dimension) * (account is null ? null : sites?.Max("noise", Sigma) ?? Sigma()) / experiment.Problem.Stream!.Batches.Min());
         Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy, Sites = sites };
         Method = OnlineMethods.Of(experiment, Facts);
-        if (Method is GrowingMethod growing && account is null) Method = table is null ? growing : GrowingDefault.Fitted(growing, experiment, table);
-        if (Method is GrowingMethod box) GrowingDefault.Record(box, experiment.Source.Derived);
+        _model = ModelStart.Of(experiment);
+        Start = StartOf(experiment, _model);
+        if (LiveDefaults.LearnsFile(experiment)) Method = FileDefaults.LiveLearner(experiment, table!, tables?.All, Start);
+        if (Method is GrowingMethod growing && account is null && table is not null)
+            Method = FileDefaults.Fitted(growing, experiment, table);
+        if (Method is GrowingMethod box) FileDefaults.Record(box, experiment.Source.Derived);
         if (experiment.Stop.Rounds is null && Rounds is { } rounds) experiment.Source.Derived.Add("stop.rounds", rounds);
-        SparesComparators = table is not null && experiment.Record.ComparedWith is null && experiment.Follows(Editions.CheapMeasurements)
+        bool isUnasked = experiment.Record.ComparedWith is null;
+        bool isCostly = table is not null && Method is not TableMethod && isUnasked && experiment.Follows(Editions.CheapMeasurements)
             && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
-        ModelStart? model = ModelStart.Of(experiment);
-        Start = StartOf(experiment, model);
+        SparesComparators = isCostly || (Method is TableMethod && isUnasked);
+        if (Method is TableMethod && isUnasked && stream is JointStream nodes) Stream = new JointStream(nodes.Parts) { IsMeasured = false };
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
-        Warnings = [.. experiment.Choices, .. SparesComparators && comparing is not null ? [Spared] : Array.Empty<string>(), .. HalvedLoss.Notes(experiment), .. model?.Notes ?? [], .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
+        Warnings =
+        [
+            .. experiment.Choices, .. FileDefaults.Notes(experiment),
+            .. isCostly && comparing is not null ? [Spared] : Array.Empty<string>(),
+            .. HalvedLoss.Notes(experiment), .. _model?.Notes ?? [], .. table?.Notes ?? [],
+            .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [],
+            .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows),
+        ];
         FirstGradient = stream is LiveStream ? [] : AskFirstGradient();
 
         double Sigma() => account.Opened.Max(node => account[node].Sigma);
@@ -87,7 +104,7 @@ internal sealed class OnlineSetup : Setup
     /// <summary>With whom the learner is compared.</summary>
     public Comparators Comparators { get; private set; }
 
-    /// <summary>Whether regret and its bound are left out, as too much work beside the learning.</summary>
+    /// <summary>Whether regret and its bound are left out, since nobody has asked for them, and they are costly or prove nothing.</summary>
     public bool SparesComparators { get; }
 
     /// <summary>What dynamic regret is measured against, in words.</summary>
@@ -136,7 +153,7 @@ internal sealed class OnlineSetup : Setup
     public TableReader? Table => _table;
 
     /// <summary>The tables of the nodes, where each has its own file; else null.</summary>
-    public NodeTables? Tables { get; private init; }
+    public NodeTables? Tables { get; }
 
     /// <summary>Whether predictions.csv is written.</summary>
     public bool WritesPredictions => Stream is RowStream && (Experiment.Record.Predictions ?? Stream is LiveStream);
@@ -153,7 +170,7 @@ internal sealed class OnlineSetup : Setup
     /// <param name="compares">Whether comparators are looked for; a process of a cluster leaves that to whoever measures.</param>
     public static OnlineSetup Of(Experiment experiment, SetupOptions? options, bool compares)
     {
-        experiment = GrowingDefault.Applied(experiment);
+        experiment = FileDefaults.Applied(experiment);
         StreamSettings s = experiment.Problem.Stream!;
         SupportTable.RequireAnywhere(experiment);
         if (s.IsSynthetic && experiment.Record.Comparators is { } many) throw InputException.At(experiment.Place("record", "comparators"), $"{many}", "a file, or none: the best points of synthetic losses are known");
@@ -161,7 +178,7 @@ internal sealed class OnlineSetup : Setup
         LearnerGraph? graph = LearnerGraph.Of(experiment, options);
         NodeTables? own = NodeTables.Read(experiment, graph?.Schedule.Graphs[0].Graph, options);
         TableReader? table = own?.Together ?? (s.File is null ? null : Read(experiment, s, options.Reading));
-        table = DeviceChoice.For(experiment, table, options.Sites?.Own[0] ?? 0);
+        if (!LiveDefaults.LearnsFile(experiment)) table = DeviceChoice.For(experiment, table, options.Sites?.Own[0] ?? 0);
         ObjectiveProgram? program = s.Program is null ? null : ProgramProblems.ForLearners(experiment, graph?.Schedule.Nodes ?? 1, options);
         LossStream stream = own is null ? StreamOf(experiment, s, table, program, graph, options) : StreamOf(experiment, s, own, table!);
         try
@@ -169,7 +186,8 @@ internal sealed class OnlineSetup : Setup
             PrivacyAccount? account = PrivacyAccount.Of(experiment, graph?.Schedule.Nodes ?? 1, options);
             for (int node = 0; node < account?.Nodes; node++)
                 if (own?.IsPart != true || own.ByNode[node] is not null) new Protection(experiment, account, options).Online(RowsOf(stream, node), node, own?.ByNode[node]!.Rows ?? (table?.Table.Rows ?? 0) / account.Nodes);
-            return new(experiment, stream, table, program, graph, compares ? options : null, account, own is { IsPart: true } ? options.Sites : null) { Tables = own };
+            ISites? sites = own is { IsPart: true } ? options.Sites : null;
+            return new(experiment, stream, table, program, graph, compares ? options : null, account, sites, own);
         }
         catch
         {
@@ -207,11 +225,22 @@ internal sealed class OnlineSetup : Setup
     internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x)
     {
         if (_program is not null) folder.WriteModel(new Problem(_program.Objectives), x);
-        if (OfRows() is var (loss, features)) folder.WriteModel(loss, features, x[..Dimension]);
+        if (ModelOf(x) is var (loss, features, weights)) folder.WriteModel(loss, features, weights);
     }
 
     /// <inheritdoc/>
-    internal override TrainedModel? LinearModel(ReadOnlySpan<double> x) => OfRows() is var (loss, features) ? TrainedModel.Of(loss, features, x[..Dimension]) : null;
+    internal override TrainedModel? LinearModel(ReadOnlySpan<double> x) =>
+        ModelOf(x) is var (loss, features, weights) ? TrainedModel.Of(loss, features, weights) : null;
+
+    /// <summary>The model of a point, with the weights of the start that the rows of a file could not change.</summary>
+    private (RowsLoss Loss, FeatureMap Features, double[] Weights)? ModelOf(ReadOnlySpan<double> x)
+    {
+        if (OfRows() is not var (loss, features)) return null;
+        double[] weights = x[..Dimension].ToArray();
+        if (_model is not null && _table is not null && Experiment.Follows(Editions.LiveLearnerOnFiles))
+            (features, weights) = _model.WithUnusedWeights(features, weights);
+        return (loss, features, weights);
+    }
 
     /// <summary>The loss and the features of a stream of rows; null for other streams, and where a rotation has mixed the features.</summary>
     private (RowsLoss Loss, FeatureMap Features)? OfRows() => Experiment.Problem.Stream is { OfRows: { } loss, FeatureRotation: 0 }
@@ -226,7 +255,7 @@ internal sealed class OnlineSetup : Setup
     /// <summary>A network before its first round, on a runtime that it disposes of in the end; the experiment's own where it is null.</summary>
     public LearnerNetwork Network(Func<RunDefinition, NodeStates, IRuntime>? run = null)
     {
-        (JointStream streams, LearnerMethod method) = ((JointStream)Stream, (LearnerMethod)Method);
+        (JointStream streams, OnlineMethod method) = ((JointStream)Stream, Method);
         if (!Graph!.IsOnClocks) return new OnlineNetwork(Graph.Schedule.Graphs[0].Graph, streams, method, Graph.Mixing, Comparators, Start, Experiment.Outbox) { SharesDeviation = Options.Deviation == Deviation.Shared, Given = Graph.Schedule.Rounds };
         RuntimeSettings runtime = Experiment.Runtime;
         return new PoissonNetwork(SimulatedMachines.OfLearners(Experiment, Graph.Schedule.Graphs[0].Graph, streams.Length), Graph.Schedule, streams, method, Graph.Mixing, Comparators, Experiment.Seed, Start,
@@ -235,10 +264,10 @@ internal sealed class OnlineSetup : Setup
 
     /// <summary>The nodes of one process of a cluster before their first round.</summary>
     public HostedLearners Share(IReadOnlyList<int> own) =>
-        HostedLearners.Of(own, (JointStream)Stream, (LearnerMethod)Method, Graph!.Mixing, Start, Experiment.Runtime.IsReal);
+        HostedLearners.Of(own, (JointStream)Stream, Method, Graph!.Mixing, Start, Experiment.Runtime.IsReal);
 
     /// <summary>Copies of all nodes of a cluster in real time, to measure.</summary>
-    public LearnerMirror Watch() => new((JointStream)Stream, (LearnerMethod)Method, Comparators, Start);
+    public LearnerMirror Watch() => new((JointStream)Stream, Method, Comparators, Start);
 
     /// <inheritdoc/>
     public override void Dispose()
@@ -250,7 +279,7 @@ internal sealed class OnlineSetup : Setup
     /// <summary>Nobody knows the sizes of live features in advance, so a box that grows follows them. Noise would hide no row from that.</summary>
     private IOnlineLearner FirstLearner() => Stream is LiveStream live && Method is GrowingMethod && Account is null
         ? new LiveRowLearner(live, Experiment.Problem.Stream!.OfRows!.Labels, Experiment.Problem.Bias, Options, Start)
-        : Method.Start(Stream.Dimension, Start);
+        : Method.StartOn(Stream, Start);
 
     /// <summary>How often a node has used its most used row after so many rounds.</summary>
     public double Uses(int node, long rounds) => RowsOf(Stream, node).Uses(rounds);
@@ -366,8 +395,17 @@ internal sealed class OnlineSetup : Setup
     private Fingerprint FingerprintOf()
     {
         byte[] data = Stream is LiveStream ? [] : SHA256.HashData(MemoryMarshal.AsBytes<double>(Comparators.Fixed ?? FirstGradient));
+        if (Method is TableMethod) data = HashOf(_table!.Table);
         if (Experiment.Record.ComparatorFile is not null) data = SHA256.HashData([.. data, .. MemoryMarshal.AsBytes<double>([.. Comparators.Sequence.SelectMany(point => point)])]);
         return new(Convert.ToHexStringLower(data), Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes<double>(Start))), Graph is null ? "" : Fingerprint.Of(Graph.Schedule), "");
+    }
+
+    private static byte[] HashOf(Table rows)
+    {
+        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        for (int row = 0; row < rows.Rows; row++) hash.AppendData(MemoryMarshal.AsBytes(rows.EntriesOf(row)));
+        hash.AppendData(MemoryMarshal.AsBytes<double>(rows.Targets));
+        return hash.GetHashAndReset();
     }
 
     private double[] AskFirstGradient()

@@ -165,7 +165,7 @@ internal sealed class ServiceModel
         return TrainedModel.Of(_stream.OfRows!, features, x);
 
         double[] PlayedOf(FeatureState? state, int first) =>
-            [.. Enumerable.Range(first, model.Outputs).Select(k => state?.Weights[k].Played ?? 0)];
+            [.. Enumerable.Range(first, model.Outputs).Select(k => state?.Weights[k].Blended(model.Blend) ?? 0)];
 
         void AddNumber(string name, FeatureState? number)
         {

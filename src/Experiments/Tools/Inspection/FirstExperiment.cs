@@ -143,7 +143,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                     [
                         method.IsForInference && !problem.HasUnmeasured
                             ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps")
-                            : ("  missing: mean", "fills gaps; or median, indicator, drop"),
+                        : asked is Methods.Online.SeaOmd ? ("  missing: indicator", "the learner knows a gap for what it is; or mean, drop")
+                        : ("  missing: mean", "fills gaps; or median, indicator, drop"),
                     ],
             .. source.PerNode || isStream ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],

@@ -17,7 +17,7 @@ public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
     public Convexity Curvature { get; init; }
 
     /// <summary>X.</summary>
-    [Key("the feasible set; default a ball of radius 1, but a box that grows for a single sea-omd on a file, and for sea-omd on a live stream", Word = "kind")]
+    [Key("the feasible set; default a ball of radius 1, but all space for sea-omd on a file or a live stream", Word = "kind")]
     public Domain Domain { get; init; } = new Ball(1);
 
     /// <summary>M.</summary>
@@ -29,7 +29,7 @@ public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
     public double? Averaging { get; init; }
 
     /// <summary>What steps are measured in.</summary>
-    [Key("the geometry of the steps: euclidean | entropy (on the simplex) | diagonal (adagrad; also the default where sea-omd grows a box)")]
+    [Key("the geometry of the steps: euclidean | entropy (on the simplex) | diagonal (adagrad; the default of sea-omd in all space)")]
     public Distance Map { get; init; }
 
     /// <summary>D in the place of the domain's.</summary>
@@ -61,7 +61,9 @@ public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
     public double? Ridge { get; init; }
 
     /// <summary>On a graph: what is shared; null where nothing is said.</summary>
-    [Key("on a graph (sea-omd, optimistic-ftrl, ogd, adagrad): adapt-then-combine (default; step, then average with the neighbours) | gradient-tracking (average gradients too: two vectors) | combine-then-adapt (average, then step; synchronous only)")]
+    [Key("on a graph (sea-omd, optimistic-ftrl, ogd, adagrad): adapt-then-combine (step, then average with the neighbours) | "
+        + "gradient-tracking (average gradients too: two vectors; the default of optimistic steps in a domain) | "
+        + "combine-then-adapt (average, then step; synchronous only)")]
     public Sharing? Mixing { get; init; }
 
     /// <summary>On a graph: when; null where nothing is said.</summary>
@@ -103,6 +105,10 @@ public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
             Optimism = Predictor,
         };
     }
+
+    /// <summary>Whether its steps keep their length while the gradients are as expected, however large these are.</summary>
+    internal bool KeepsStepsWithoutSurprises =>
+        FollowsHints && this is { Rate: null, Curvature: Convexity.Convex, Optimism: not Expectation.None, Map: not Distance.Diagonal };
 
     /// <summary>β of the average.</summary>
     internal double Decay => Averaging ?? UsualAveraging;

@@ -22,6 +22,12 @@ public sealed class LearnerMirror : LearnerGroup, IDisposable
     /// <param name="comparators">With whom they are compared.</param>
     /// <param name="start">x₁; empty for the domain's centre.</param>
     public LearnerMirror(JointStream streams, LearnerMethod method, Comparators comparators, ReadOnlySpan<double> start = default)
+        : this(streams, (OnlineMethod)method, comparators, start)
+    {
+    }
+
+    /// <summary>The same for any method whose learners share one vector.</summary>
+    internal LearnerMirror(JointStream streams, OnlineMethod method, Comparators comparators, ReadOnlySpan<double> start)
     {
         _streams = streams.Reader() ?? throw new ArgumentException("the streams cannot be replayed", nameof(streams));
         (Costs, _length) = (new(streams, comparators, method.Domain), Padding.Of(streams.Dimension));

@@ -20,6 +20,11 @@ public sealed record HostedLearners(LinearMethod Method, int Dimension, IReadOnl
     /// <param name="start">x₁; empty for the domain's centre.</param>
     /// <param name="isReal">Whether the cluster runs in real time.</param>
     public static HostedLearners Of(IReadOnlyList<int> own, JointStream streams, LearnerMethod method, NetworkMixing mixing, ReadOnlySpan<double> start, bool isReal)
+        => Of(own, streams, (OnlineMethod)method, mixing, start, isReal);
+
+    /// <summary>The same for any method whose learners share one vector.</summary>
+    internal static HostedLearners Of(
+        IReadOnlyList<int> own, JointStream streams, OnlineMethod method, NetworkMixing mixing, ReadOnlySpan<double> start, bool isReal)
     {
         bool isTracked = mixing == NetworkMixing.Tracked;
         HostedNode[] nodes = new HostedNode[own.Count];

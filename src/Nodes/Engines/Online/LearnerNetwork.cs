@@ -10,9 +10,11 @@ namespace Gossip.Nodes.Online;
 /// </summary>
 public abstract class LearnerNetwork : LearnerGroup, IDisposable
 {
-    private protected LearnerNetwork(JointStream streams, LearnerMethod method, NetworkMixing mixing, Comparators comparators, Outbox? outbox)
+    private protected LearnerNetwork(
+        JointStream streams, OnlineMethod method, NetworkMixing mixing, Comparators comparators, Outbox? outbox)
     {
-        if (method.Anchor == Centering.Mean) throw new ArgumentException("a leader that follows the mean of its points has no single vector to share", nameof(method));
+        if (method is LearnerMethod { Anchor: Centering.Mean })
+            throw new ArgumentException("a leader that follows the mean of its points has no single vector to share", nameof(method));
         (Streams, Mixing, Outbox, Costs) = (streams, mixing, outbox, new(streams, comparators, method.Domain));
     }
 

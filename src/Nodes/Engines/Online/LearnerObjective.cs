@@ -27,7 +27,8 @@ internal sealed class LearnerObjective(OnlineNode node, JointStream? whole, bool
     /// <param name="method">Mirror descent.</param>
     /// <param name="isTracked">Whether gradients are tracked.</param>
     /// <param name="start">x₁; empty for the domain's centre.</param>
-    public static (OnlineNode Node, JointStream? Whole, LearnerObjective Objective) Of(int node, JointStream streams, LearnerMethod method, bool isTracked, ReadOnlySpan<double> start)
+    public static (OnlineNode Node, JointStream? Whole, LearnerObjective Objective) Of(
+        int node, JointStream streams, OnlineMethod method, bool isTracked, ReadOnlySpan<double> start)
     {
         JointStream? whole = !streams.IsLookedThrough ? null : streams.Reader() ?? throw new ArgumentException("the streams cannot be replayed", nameof(streams));
         OnlineNode one = new(streams.Parts[node], whole, method, start);

@@ -28,7 +28,14 @@ public sealed class OnlineNetwork : LearnerNetwork
     /// <param name="start">x₁ of all, padded; empty for the domain's centre.</param>
     /// <param name="outbox">What shared vectors go through before they leave; null where they travel as they are.</param>
     public OnlineNetwork(Graph graph, JointStream streams, LearnerMethod method, NetworkMixing mixing, Comparators comparators, ReadOnlySpan<double> start = default, Outbox? outbox = null)
-        : base(streams, method, mixing, comparators, outbox)
+        : this(graph, streams, (OnlineMethod)method, mixing, comparators, start, outbox)
+    {
+    }
+
+    /// <summary>The same for any method whose learners share one vector.</summary>
+    internal OnlineNetwork(
+        Graph graph, JointStream streams, OnlineMethod method, NetworkMixing mixing, Comparators comparators, ReadOnlySpan<double> start,
+        Outbox? outbox) : base(streams, method, mixing, comparators, outbox)
     {
         if (streams.Parts.Count != graph.Nodes) throw new ArgumentException($"{streams.Parts.Count} streams for {graph.Nodes} nodes", nameof(streams));
         (_weights, _traffic, _length) = ([new(graph)], [(graph.Edges.Length, 2L * graph.Edges.Length)], Padding.Of(streams.Dimension));
@@ -128,8 +135,8 @@ public sealed class OnlineNetwork : LearnerNetwork
     private void Level()
     {
         double mean = 0;
-        foreach (OnlineNode node in _nodes) mean += node.Learner.Deviation / Nodes;
-        foreach (OnlineNode node in _nodes) node.Learner.Deviation = mean;
+        foreach (OnlineNode node in _nodes) mean += ((Learner)node.Learner).Deviation / Nodes;
+        foreach (OnlineNode node in _nodes) ((Learner)node.Learner).Deviation = mean;
     }
 
     private void Spread()

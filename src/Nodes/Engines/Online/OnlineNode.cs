@@ -25,10 +25,11 @@ internal sealed class OnlineNode : IDisposable
     /// <param name="whole">All nodes' losses, at the round of <paramref name="stream"/> whenever the node meets one; null where the expected losses are known, or nobody asks what the network pays.</param>
     /// <param name="method">Mirror descent.</param>
     /// <param name="start">x₁; empty for the domain's centre.</param>
-    public OnlineNode(LossStream stream, JointStream? whole, LearnerMethod method, ReadOnlySpan<double> start)
+    public OnlineNode(LossStream stream, JointStream? whole, OnlineMethod method, ReadOnlySpan<double> start)
     {
         (Stream, _whole) = (stream, whole);
-        (Learner, Alone) = (method.Start(stream.Dimension, start), method.Start(stream.Dimension, start));
+        Learner = (ISharingLearner)method.StartOn(stream, start);
+        Alone = method.StartOn(stream, start);
         int length = Padding.Of(stream.Dimension);
         (_gradient, _before, _scratch) = (new double[length], new double[length], new double[length]);
     }
@@ -37,10 +38,10 @@ internal sealed class OnlineNode : IDisposable
     public LossStream Stream { get; }
 
     /// <summary>Who plays.</summary>
-    public Learner Learner { get; }
+    public ISharingLearner Learner { get; }
 
     /// <summary>Who would without the neighbours.</summary>
-    public Learner Alone { get; }
+    public IOnlineLearner Alone { get; }
 
     /// <summary>Rounds played.</summary>
     public long Rounds => Alone.Rounds;

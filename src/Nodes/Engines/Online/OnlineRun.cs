@@ -56,6 +56,7 @@ public sealed class OnlineRun : IDisposable
             }
             if (!Stream.Hint.IsEmpty && Learner is Learner told) told.Hint(Stream.Hint);
             double loss = Stream.Observe(Learner.Point, _gradient);
+            if (Learner is TableLearner ofRows) loss = ofRows.Loss();
             Played?.Invoke(loss);
             Meter.Observe(Stream, Learner.Point, loss, _gradient, _before);
             IsFinite = double.IsFinite(loss);

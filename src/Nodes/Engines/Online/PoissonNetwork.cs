@@ -39,7 +39,8 @@ public sealed partial class PoissonNetwork : LearnerNetwork
 
     /// <summary>The same on machines whose speeds differ; null where they are alike.</summary>
     internal PoissonNetwork(
-        Simulated.Machines? machines, TimeVaryingGraph schedule, JointStream streams, LearnerMethod method, NetworkMixing mixing, Comparators comparators, ulong seed, ReadOnlySpan<double> start,
+        Simulated.Machines? machines, TimeVaryingGraph schedule, JointStream streams, OnlineMethod method, NetworkMixing mixing,
+        Comparators comparators, ulong seed, ReadOnlySpan<double> start,
         ActorOptions? actors, Func<RunDefinition, NodeStates, IRuntime>? runtime, Outbox? outbox) : base(streams, method, mixing, comparators, outbox)
     {
         if (streams.Parts.Count != schedule.Nodes) throw new ArgumentException($"{streams.Parts.Count} streams for {schedule.Nodes} nodes", nameof(streams));

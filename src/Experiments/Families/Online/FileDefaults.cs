@@ -1,0 +1,110 @@
+using Gossip.Core;
+using Gossip.Experiments.Building;
+using Gossip.Experiments.Config.Yaml;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
+using Gossip.Experiments.Yaml;
+using Gossip.Methods.Online;
+using Gossip.Objectives;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Experiments.Families.Online;
+
+/// <summary>
+/// Chooses the learner where <c>sea-omd</c> reads a file, and nothing is said of its domain or steps. No fixed ball suits all tables, so it
+/// is the learner of live lines, or a box that grows in earlier editions. Private runs keep the ball, since both look at the rows.
+/// </summary>
+internal static class FileDefaults
+{
+    /// <summary>The experiment with that default, which also goes into its resolved file.</summary>
+    public static Experiment Applied(Experiment experiment)
+    {
+        if (experiment is not { Method: SeaOmd method, Problem.Stream.File: not null, Privacy: null })
+            return experiment;
+        bool suits = experiment.Follows(Editions.LiveLearnerOnFiles)
+            ? LiveDefaults.SuitsSharing(method)
+            : experiment.Follows(Editions.GrowingDomain) && experiment.Graph.Specs.Count == 0 && method.Deviation is null;
+        if (!suits || !LiveDefaults.IsPlain(experiment, method))
+            return experiment;
+        SeaOmd growing = method with { Domain = new AllSpace(), Map = Distance.Diagonal };
+        Section section = experiment.Source.Root.Child("method");
+        section.Fill("domain", Catalogue.NameOf(growing.Domain));
+        section.Fill("map", Key.Text(growing.Map));
+        return experiment with { Method = growing };
+    }
+
+    /// <summary>What the user should know of a file that the learner of live lines reads, a sentence each.</summary>
+    public static IEnumerable<string> Notes(Experiment experiment)
+    {
+        if (!LiveDefaults.LearnsFile(experiment))
+            yield break;
+        if (experiment.Contrast(Editions.LiveLearnerOnFiles) is not "" and var earlier)
+            yield return $"sea-omd learns the rows as it does live lines{earlier}";
+        if (experiment.Problem.Device is not (null or DeviceChoice.Cpu))
+            yield return "sea-omd learns row by row on the CPU; it uses problem.device only with a method.domain";
+    }
+
+    /// <summary>The learner of live lines for the rows of a file.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="table">The rows that are here.</param>
+    /// <param name="all">The sums of all sites; null where all rows are here.</param>
+    /// <param name="start">The coefficients of the start; empty for none.</param>
+    /// <exception cref="InputException">A number is too large for that learner.</exception>
+    public static TableMethod LiveLearner(Experiment experiment, TableReader table, AllSums? all, double[] start)
+    {
+        RequireSmallNumbers(table.Table);
+        StreamSettings stream = experiment.Problem.Stream!;
+        SeaOmd method = (SeaOmd)experiment.Method;
+        bool isShared = experiment.Graph.Specs.Count > 0;
+        // A node that has not seen a target yet would pull its neighbours' intercepts towards 0.
+        bool needsMean = isShared && experiment.Problem.Bias && stream.OfRows!.FollowsShifts;
+        return new()
+        {
+            Name = method.Name,
+            Domain = method.Domain,
+            Coding = TableCodings.Of(table, isShared, isTurned: stream.FeatureRotation > 0, all, start),
+            Loss = table.Loss,
+            Labels = stream.OfRows!.Labels,
+            Options = method,
+            StartsAtMean = needsMean || StartingPoints.AreAtMean(experiment),
+            IsShared = isShared,
+        };
+    }
+
+    /// <summary>The box for the rows of a file. Around the mean of numeric targets, its first radii count in their deviations.</summary>
+    public static GrowingMethod Fitted(GrowingMethod method, Experiment experiment, TableReader table)
+    {
+        double[] radii = table.UnitCoefficients();
+        if (table.Features.TargetShifts.Count == 0 && !StartingPoints.AreAtMean(experiment))
+            return method with { FirstRadii = radii };
+        int width = table.Table.Width;
+        double[] centre = new double[radii.Length];
+        foreach ((int output, ColumnSums target) in table.Targets.Index())
+        {
+            centre[(output + 1) * width - 1] = target.Mean;
+            foreach (ref double radius in radii.AsSpan(output * width, width))
+                radius *= target.Squares > 0 ? target.Deviation : 1;
+        }
+        return method with { FirstRadii = radii, Centre = centre };
+    }
+
+    /// <summary>Records the first box. It has no keys, since a <c>method.domain</c> replaces it.</summary>
+    public static void Record(GrowingMethod method, DerivedValues derived)
+    {
+        derived.Add("box.first-radii", method.FirstRadii ?? []);
+        derived.Add("box.centre", method.Centre);
+    }
+
+    private static void RequireSmallNumbers(Table table)
+    {
+        const double Largest = SparseLearner.LargestNumber;
+        for (int row = 0; row < table.Rows; row++)
+        {
+            if (IsTooLarge(table.EntriesOf(row)) || IsTooLarge(table.Target(row)))
+                throw InputException.At(table.Place(row), $"a number beyond ±{Key.Text(Largest)}", "smaller units, or a method.domain");
+        }
+
+        static bool IsTooLarge(ReadOnlySpan<double> numbers) => numbers.ContainsAnyExceptInRange(-Largest, Largest);
+    }
+}

@@ -1,0 +1,80 @@
+using Gossip.Methods.Online;
+using Gossip.Objectives;
+using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Models;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Experiments.Families.Online;
+
+/// <summary>Decides what the prepared columns of a table are to the learner of live rows.</summary>
+internal static class TableCodings
+{
+    /// <summary>
+    /// A single learner gets the numbers, texts and gaps of the file, and measures the numbers as they come. On a graph, numbers are
+    /// measured by the rows of all nodes, so that a weight means the same everywhere.
+    /// </summary>
+    /// <param name="table">The rows that are here.</param>
+    /// <param name="isShared">Whether the learner has neighbours.</param>
+    /// <param name="isTurned">Whether a rotation mixes the columns, which makes numbers of them all.</param>
+    /// <param name="all">The sums of all sites; null where all rows are here.</param>
+    /// <param name="start">The coefficients of the start; empty for none.</param>
+    public static TableCoding Of(TableReader table, bool isShared, bool isTurned, AllSums? all, double[] start)
+    {
+        FeatureMap map = table.Features;
+        bool isSparseFile = table.Table.Sparse is not null && map.Categories.Count + map.Fills.Count == 0;
+        bool hasFixedUnits = isShared || isSparseFile;
+        CodedColumn[] columns =
+            isSparseFile ? OfSparseFile(table, all)
+            : isShared ? [.. MomentsOf(table, all).Select(moments => InFixedUnits(moments, map.HasBias))]
+            : [.. map.Columns.Select(_ => new CodedColumn(ColumnKind.Number, 0, 1))];
+        IReadOnlyList<(string Column, string? Text)> origins = isTurned ? [] : map.Origins;
+        foreach ((int k, (string column, string? text)) in origins.Index())
+        {
+            // Without an intercept, a centred indicator is a number like any other.
+            if (text is null || map.Factors[k] == 0 || (!map.HasBias && map.Shifts[k] != 0))
+                continue;
+            columns[k] = new(ColumnKind.Text, -map.Shifts[k] * map.Factors[k], map.Factors[k]);
+            if (text != FeatureMap.Gap || hasFixedUnits || !map.HasBias)
+                continue;
+            int number = map.Fills.TryGetValue(column, out double fill) ? map.Columns.ToList().IndexOf(column) : -1;
+            if (number >= 0)
+                columns[number] = columns[number] with { Gap = (k, (fill - map.Shifts[number]) * map.Factors[number]) };
+            // A weight that the start has for the gaps of a text column stays in use.
+            if (number >= 0 || start.Chunk(map.Width).All(coefficients => coefficients.ElementAtOrDefault(k) == 0))
+                columns[k] = columns[k] with { Kind = ColumnKind.Gap };
+        }
+        return new(columns, map.HasBias, hasFixedUnits);
+    }
+
+    /// <summary>Zeros stay zeros. The unit is a column's largest entry, or 1 where sites do not know each other's.</summary>
+    private static CodedColumn[] OfSparseFile(TableReader table, AllSums? all) =>
+        [
+            .. table
+                .UnitCoefficients()
+                .Take(table.Features.Columns.Count)
+                .Select(coefficient => new CodedColumn(ColumnKind.Number, 0, all is null ? 1 / coefficient : 1)),
+        ];
+
+    /// <summary>The unit is two deviations, as that of a live number. Without an intercept, numbers are measured from zero.</summary>
+    private static CodedColumn InFixedUnits((double Mean, double Deviation) moments, bool hasBias)
+    {
+        double spread = hasBias ? moments.Deviation : double.Hypot(moments.Mean, moments.Deviation);
+        bool varies = spread > 1e-9 * Math.Abs(moments.Mean);
+        return new(ColumnKind.Number, hasBias ? moments.Mean : 0, varies ? 2 * spread : 1);
+    }
+
+    /// <summary>The mean and the deviation of each prepared column, over the rows of all nodes.</summary>
+    private static IEnumerable<(double Mean, double Deviation)> MomentsOf(TableReader table, AllSums? all)
+    {
+        FeatureMap map = table.Features;
+        if (all is null)
+            return FeatureSums.Of(table.Table).Take(map.Columns.Count).Select(sums => (sums.Mean, Math.Sqrt(sums.Squares / sums.Count)));
+        // Sites have told the sums of their columns, but not those of a formula's terms.
+        if (map.Matrix is not null)
+            return map.Columns.Select(_ => (0.0, 1.0));
+        Standardisation ofFile = all.Standard(map, scale: 1, Core.Editions.Latest);
+        return ofFile.Factors.Select(
+            (factor, k) => ((ofFile.Means[k] - map.Shifts[k]) * map.Factors[k], factor == 0 ? 0 : map.Factors[k] / factor)
+        );
+    }
+}

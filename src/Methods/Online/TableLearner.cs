@@ -1,0 +1,86 @@
+using Gossip.Core;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Methods.Online;
+
+/// <summary>Gives a <see cref="SparseLearner"/> the rows of a table, so that it predicts what a service would.</summary>
+internal sealed class TableLearner : IOnlineLearner
+{
+    private readonly TableStream? _rows;
+    private readonly Feature[] _features;
+    private readonly double[] _scores;
+    private readonly double[] _point;
+
+    /// <summary>A learner before its first round. Without <paramref name="rows"/>, it plays none.</summary>
+    public TableLearner(SparseLearner sparse, TableCoding coding, TableStream? rows)
+    {
+        Sparse = sparse;
+        Coding = coding;
+        Dimension = coding.Width * sparse.Model.Outputs;
+        _rows = rows;
+        _features = new Feature[coding.Width];
+        _scores = new double[sparse.Model.Outputs];
+        _point = new double[Padding.Of(Dimension)];
+        coding.Read(sparse.Model, Iterate.Played, _point);
+    }
+
+    public SparseLearner Sparse { get; }
+
+    public TableCoding Coding { get; }
+
+    public int Dimension { get; }
+
+    public long Rounds { get; private set; }
+
+    /// <summary>The linear model that gives the <see cref="Scores"/> of all rows whose numbers lie within their ranges.</summary>
+    public ReadOnlySpan<double> Point => _point;
+
+    private TableStream Rows => _rows ?? throw new InvalidOperationException("the rows of this learner are at another process");
+
+    /// <summary>The scores of the round's k-th row, until the next call.</summary>
+    public double[] Scores(int k)
+    {
+        Sparse.Model.Score(FeaturesOf(k), _scores);
+        return _scores;
+    }
+
+    /// <summary>The mean loss of the round's scores.</summary>
+    public double Loss()
+    {
+        double sum = 0;
+        for (int k = 0; k < Rows.Batch; k++)
+            sum += Rows.Loss.Value(Scores(k), [1], Rows.Target(k));
+        return sum / Rows.Batch;
+    }
+
+    /// <summary>Learns the round's rows one by one. It finds their gradients itself.</summary>
+    public void Learn(ReadOnlySpan<double> gradient)
+    {
+        for (int k = 0; k < Rows.Batch; k++)
+            Sparse.Learn(FeaturesOf(k), Rows.Target(k), weight: 1);
+        Coding.Read(Sparse.Model, Iterate.Played, _point);
+        Rounds++;
+    }
+
+    /// <summary>Writes the same count of eight-byte numbers in every round, as the rows of a cluster's nodes need.</summary>
+    public void Save(BinaryWriter to)
+    {
+        to.Write(Rounds);
+        to.Write(Sparse.Refuted);
+        foreach (FeatureState state in Sparse.Model.States)
+            state.Save(to);
+    }
+
+    public void Load(BinaryReader from)
+    {
+        Rounds = from.ReadInt64();
+        Sparse.Refuted = from.ReadDouble();
+        foreach (FeatureState state in Sparse.Model.States)
+            state.Load(from, Sparse.Author);
+        Coding.Read(Sparse.Model, Iterate.Played, _point);
+    }
+
+    public void Dispose() { }
+
+    private ReadOnlySpan<Feature> FeaturesOf(int k) => Coding.FeaturesOf(Rows.Row(k), _features);
+}

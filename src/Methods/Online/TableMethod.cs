@@ -1,0 +1,41 @@
+using Gossip.Objectives;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Methods.Online;
+
+/// <summary>The learner of live rows, for the rows of a table.</summary>
+internal sealed record TableMethod : OnlineMethod
+{
+    public required TableCoding Coding { get; init; }
+
+    public required RowLoss Loss { get; init; }
+
+    public required Labels Labels { get; init; }
+
+    /// <summary>The method's keys, for its optimism.</summary>
+    public required LearnerOptions Options { get; init; }
+
+    /// <summary>Whether a learner without a given start predicts the mean of its targets for its first row.</summary>
+    public bool StartsAtMean { get; init; }
+
+    /// <summary>Whether neighbours average the weights. All numbers must then have fixed units.</summary>
+    public bool IsShared { get; init; }
+
+    /// <summary>A learner without rows, which can only take the saved state of another.</summary>
+    public override IOnlineLearner Start(int dimension, ReadOnlySpan<double> start = default) => Start(rows: null, start);
+
+    internal override IOnlineLearner StartOn(LossStream stream, ReadOnlySpan<double> start) => Start(stream as TableStream, start);
+
+    private IOnlineLearner Start(TableStream? rows, ReadOnlySpan<double> start)
+    {
+        LiveModel first = Coding.ModelOf(start, Loss.DimensionFor(1));
+        if (StartsAtMean && start.IsEmpty && rows is not null)
+            foreach ((int output, double mean) in rows.MeanTargets().Index())
+                first[LiveModel.Intercept].Weights[output].Add(mean);
+        SparseLearner sparse = new(Loss, Labels, first, Coding.HasBias, Options) { HasFixedUnits = Coding.HasFixedUnits };
+        // A node's mean would miss the steps of its neighbours.
+        sparse.Model.IsAveraged &= !IsShared;
+        TableLearner learner = new(sparse, Coding, rows);
+        return IsShared ? new SharedTableLearner(learner) : learner;
+    }
+}

@@ -1,0 +1,244 @@
+using System.Text.Json;
+using Gossip.Core;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Tests.Drawn;
+using Gossip.Objectives.Models;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Experiments.Tests;
+
+/// <summary>Plain <c>sea-omd</c> on drawn tables of numbers in any units, texts and gaps, whose true law is known.</summary>
+public sealed class One_learner_on_files_and_lines : IDisposable
+{
+    private readonly Bench _bench = new("method: sea-omd");
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Effort.Of(6, 60))];
+
+    public void Dispose() => _bench.Dispose();
+
+    [Theory, MemberData(nameof(Seeds))]
+    public void Has_the_same_losses_and_beats_the_running_mean(int seed)
+    {
+        Law law = new(seed);
+        Row[] rows = law.Draw(1000);
+        Write("rows.csv", rows);
+        bool standardises = seed % 2 == 0;
+
+        _bench.Run(law.OnFile("rows.csv"), $"problem.standardise={standardises}", "record.predictions=true");
+        double[] ofFile = _bench.Column("predictions.csv", "loss");
+        double[] ofLines = LossesOfLines(law, rows);
+
+        // With standardise, a regression predicts the mean target for its first row, which no live learner knows.
+        int first = standardises ? 1 : 0;
+        ofFile[first..].ShouldBe(ofLines[first..], 1e-6 * ofLines[1..].Average());
+        ofFile[1..].Sum().ShouldBeLessThan(law.LossOfRunningMean(rows));
+    }
+
+    /// <summary>So few rows lack some texts of the start, and may have constant columns.</summary>
+    [Theory, MemberData(nameof(Seeds))]
+    public void Never_wrecks_a_good_start(int seed)
+    {
+        Law law = new(seed);
+        Write("year.csv", law.Draw(3000));
+        Write("today.csv", law.Draw(seed % 2 == 0 ? 25 : 100));
+        Write("later.csv", law.Draw(1000));
+        string[] keys = [$"problem.standardise={seed % 4 < 2}", .. seed % 5 == 0 ? ["graph=ring:3"] : Array.Empty<string>()];
+        Runner.Run(_bench.Read([law.OnFile("year.csv"), .. keys]), new() { Folder = _bench["year"] });
+
+        _bench.Run([law.OnFile("today.csv"), .. keys, "start.from=year/model.json"]);
+
+        TrainedModel before = ModelFile.Read(_bench["year/model.json"]);
+        TrainedModel after = ModelFile.Read(_bench["out/model.json"]);
+        before.Features.Columns.Except(after.Features.Columns).ShouldBeEmpty();
+        LossOf(after, "later.csv").ShouldBeLessThan(1.2 * LossOf(before, "later.csv"));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void Keeps_the_weights_that_new_rows_have_no_use_for(bool standardises)
+    {
+        string[] keys = ["problem={ stream: { loss: least-squares }, bias: true }", $"problem.standardise={standardises}"];
+        IEnumerable<string> year = Enumerable.Range(0, 3000).Select(r => $"{r % 7},{"abc"[r % 3]},{2 * (r % 7) + 10 * (r % 3)}");
+        _bench.Write("year.csv", string.Join('\n', year.Prepend("size,kind,y")));
+        _bench.Write("today.csv", "size,kind,y\n4,a,8\n4,c,28\n4,a,8");
+        _bench.Write("later.csv", "size,kind\n0,b\n6,b\n1,c");
+        Runner.Run(_bench.Read([.. keys, "problem.stream.file=year.csv"]), new() { Folder = _bench["year"] });
+
+        _bench.Run([.. keys, "problem.stream.file=today.csv", "start.from=year/model.json"]);
+
+        TrainedModel model = ModelFile.Read(_bench["out/model.json"]);
+        model.Predict(ModelRows.Read(_bench["later.csv"], model).Rows).Select(scores => scores[0]).ShouldBe([10, 22, 22], 1e-3);
+    }
+
+    /// <summary>Each node has a range of targets, or a class, of its own.</summary>
+    [Theory]
+    [InlineData(3, "synchronous"), InlineData(3, "asynchronous"), InlineData(1, "synchronous"), InlineData(2, "synchronous")]
+    public void Learns_as_well_on_a_graph_of_unlike_nodes(int seed, string schedule)
+    {
+        Law law = new(seed);
+        Write("rows.csv", law.Draw(4000));
+        Write("later.csv", law.Draw(1000));
+        _bench.Run(law.OnFile("rows.csv"));
+        double alone = LossOf(ModelFile.Read(_bench["out/model.json"]), "later.csv");
+
+        string[] graph = ["graph=ring:4", "problem.split=sorted", $"method.schedule={schedule}"];
+        _bench.Run([law.OnFile("rows.csv"), .. graph, "problem.stream.order=random", "problem.stream.passes=3"]);
+
+        LossOf(ModelFile.Read(_bench["out/model.json"]), "later.csv").ShouldBeLessThan(1.15 * alone);
+    }
+
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData("graph=ring:3")]
+    [InlineData("graph=ring:3", "method.schedule=asynchronous")]
+    public void Goes_on_from_a_saved_state_to_the_same_bits(params string[] keys)
+    {
+        Law law = new(1);
+        Write("rows.csv", law.Draw(900));
+        using MemoryStream state = new();
+        using Setup ofWhole = Setup.Of(_bench.Read([law.OnFile("rows.csv"), .. keys]));
+        using Setup ofParts = Setup.Of(_bench.Read([law.OnFile("rows.csv"), .. keys]));
+        using Runnable whole = ofWhole.Begin();
+        using Runnable first = ofParts.Begin();
+        using Runnable second = ofParts.Begin();
+        first.Advance(150);
+        first.Save(new BinaryWriter(state));
+        state.Position = 0;
+
+        second.Load(new BinaryReader(state));
+        second.Advance(250);
+        whole.Advance(250);
+
+        second.Digest.ShouldBe(whole.Digest);
+    }
+
+    [Theory, InlineData("seed=1"), InlineData("graph=ring:3")]
+    public void Measures_its_regret_only_on_request(string key)
+    {
+        _bench.Write("rows.csv", string.Join('\n', Enumerable.Range(0, 300).Select(r => $"{r % 7},{2 * (r % 7)}").Prepend("a,y")));
+        string[] keys = ["problem={ stream: { file: rows.csv, loss: least-squares } }", key];
+
+        _bench.Run(keys).Regret.ShouldBeNull();
+        Summary asked = _bench.Run([.. keys, "record.comparators=1"]);
+
+        // The best fixed point pays nothing.
+        asked.Regret!.Value.ShouldBeInRange(0.5 * asked.Rounds!.Value * asked.Loss!.Value, 2 * asked.Rounds.Value * asked.Loss.Value);
+    }
+
+    [Fact]
+    public void Learns_a_sparse_file_whose_zeros_it_skips()
+    {
+        Dice dice = new(1);
+        IEnumerable<(int Word, int Count)> words = Enumerable.Range(0, 3000).Select(_ => (dice.Between(1, 20), dice.Between(1, 4)));
+        _bench.Write("rows.svm", string.Join('\n', words.Select(each => $"{each.Word * each.Count} {50 * each.Word}:{each.Count}")));
+
+        _bench.Run("problem={ stream: { file: rows.svm, loss: least-squares, passes: 3 } }");
+
+        LossOf(ModelFile.Read(_bench["out/model.json"]), "rows.svm").ShouldBeLessThan(1e-3);
+    }
+
+    [Fact]
+    public void Refuses_a_number_whose_square_may_overflow()
+    {
+        _bench.Write("rows.csv", "a,y\n1,2\n2,1e31");
+
+        Should
+            .Throw<InputException>(() => _bench.Run("problem={ stream: { file: rows.csv, loss: least-squares } }"))
+            .Message.ShouldContain("line 3");
+    }
+
+    private void Write(string file, Row[] rows)
+    {
+        IEnumerable<string> lines = rows.Select(row =>
+            string.Join(',', row.X.Values.Append(row.Y).Select(cell => cell is double number ? Key.Text(number) : cell))
+        );
+        _bench.Write(file, string.Join('\n', lines.Prepend(string.Join(',', rows[0].X.Keys.Append("y")))));
+    }
+
+    private double[] LossesOfLines(Law law, Row[] rows)
+    {
+        string text = string.Join('\n', rows.Select(row => JsonSerializer.Serialize(new { x = row.X, y = row.Y })));
+        using TextLines lines = new("lines", new StringReader(text));
+        string classes = law.Loss == "softmax" ? ", classes: 3" : "";
+        Experiment live = _bench.Read($"problem={{ stream: {{ input: stdin, loss: {law.Loss}, hash-bits: 18{classes} }}, bias: true }}");
+        Runner.Run(live, new() { Folder = _bench["out"], Lines = lines });
+        return _bench.Column("predictions.csv", "loss");
+    }
+
+    private double LossOf(TrainedModel model, string file)
+    {
+        Objectives.Table rows = ModelRows.Read(_bench[file], model).Rows;
+        RowLoss loss = model.Loss.OfRow(model.Features.Classes.Count);
+        return model.Predict(rows).Select((scores, row) => loss.Value(scores, [1], rows.Target(row))).Average();
+    }
+
+    /// <summary>A cell is a number, a text, or null for a gap.</summary>
+    private sealed record Row(Dictionary<string, object?> X, double Y);
+
+    /// <summary>A linear score with a deviation of about 3, from which a number or a class is drawn.</summary>
+    private sealed class Law
+    {
+        private readonly Dice _dice;
+        private readonly (double Unit, double Zero, double Slope)[] _numbers;
+        private readonly double[][] _effects;
+        private readonly double _shareOfGaps;
+
+        public Law(int seed)
+        {
+            _dice = new(seed);
+            Loss = ((string[])["least-squares", "logistic", "softmax"])[seed % 3];
+            _numbers = [.. Many(1, 10, () => (_dice.Scale(1e-3, 1e4), _dice.Pick(0, 5, 2000.0), _dice.Normal()))];
+            _effects = [.. Many(0, 20, () => Many(2, 12, () => _dice.Normal() / 2).ToArray())];
+            _shareOfGaps = _dice.Pick(0, 0.03);
+        }
+
+        public string Loss { get; }
+
+        public string OnFile(string file) =>
+            $"problem={{ stream: {{ file: {file}, loss: {Loss} }}, target: y, bias: true, missing: indicator }}";
+
+        public Row[] Draw(int count) => [.. Enumerable.Range(0, count).Select(_ => DrawRow())];
+
+        /// <summary>The summed loss from the second row on, of the earlier targets' mean or of Laplace's shares of classes.</summary>
+        public double LossOfRunningMean(Row[] rows)
+        {
+            int classes = Loss == "softmax" ? 3 : 2;
+            return Enumerable.Range(1, rows.Length - 1).Sum(t => LossAt(rows[..t], rows[t].Y));
+
+            double LossAt(Row[] earlier, double y) =>
+                Loss == "least-squares"
+                    ? Math.Pow(earlier.Average(row => row.Y) - y, 2)
+                    : -Math.Log((earlier.Count(row => row.Y == y) + 1.0) / (earlier.Length + classes));
+        }
+
+        private IEnumerable<T> Many<T>(int least, int most, Func<T> draw) =>
+            Enumerable.Range(0, _dice.Between(least, most)).Select(_ => draw());
+
+        private Row DrawRow()
+        {
+            Dictionary<string, object?> x = [];
+            double score = 0;
+            foreach ((int k, (double unit, double zero, double slope)) in _numbers.Index())
+            {
+                double z = _dice.Normal();
+                x[$"x{k}"] = _dice.Chance(_shareOfGaps) ? null : unit * (zero + z);
+                score += (slope + Math.Sign(slope)) * z * 2 / Math.Sqrt(_numbers.Length);
+            }
+            foreach ((int k, double[] effects) in _effects.Index())
+            {
+                int text = Math.Min(_dice.Between(0, effects.Length - 1), _dice.Between(0, effects.Length - 1));
+                x[$"c{k}"] = _dice.Chance(_shareOfGaps) ? null : $"t{text}";
+                score += effects[text] - effects.Average();
+            }
+            score += 2 * _dice.Normal();
+            double y = Loss switch
+            {
+                "least-squares" => 500 + 10 * score,
+                "logistic" => score > 0 ? 1 : 0,
+                _ => score < -1.5 ? 0
+                : score < 1.5 ? 1
+                : 2,
+            };
+            return new(x, y);
+        }
+    }
+}
