@@ -114,13 +114,34 @@ public sealed class A_mean_of_latest_models : IDisposable
         (run.Advice ?? "").ShouldNotContain("silent");
     }
 
-    /// <summary>Between 300 and 400 updates pass in a round of the last client, of which 40 are made up for.</summary>
+    /// <summary>Between 300 and 400 updates pass in the first round of the last client, of which 40 are made up for.</summary>
     [Theory, InlineData("1", "^"), InlineData("1e9", "^client 8 is silent, .*; ")]
     public void Names_a_sampled_client_that_is_too_slow_to_keep_its_weight(string timeOfAnother, string before) =>
         _bench
-            .Run("method.concurrency=5", $"clients.round-times=[1, 1, 1, 1, 1, 1, 1, 1, {timeOfAnother}, 100]", "stop.time=2000")
+            .Run("method.concurrency=5", $"clients.round-times=[1, 1, 1, 1, 1, 1, 1, 1, {timeOfAnother}, 100]", "stop.time=150")
             .Advice.ShouldNotBeNull()
             .ShouldMatch($"{before}client 9 is .* slower than the mean, and has only (9|1[0-3]) % of its weight");
+
+    [Fact]
+    public void Keeps_the_data_of_a_sampled_client_that_is_always_slow()
+    {
+        string[] keys = ["method.concurrency=5", "method.local.step-size=0.02", "clients.round-times=[30, 1, 1, 1, 1, 1, 1, 1, 1, 30]"];
+
+        ErrorOf("reading=7").ShouldBeLessThan(Math.Min(0.05, ErrorOf("reading=6") / 3));
+
+        double ErrorOf(string reading) =>
+            _bench
+                .Run([.. keys, reading, "stop.time=15000", "record={ every: 5000, average-from: 0.5 }"])
+                .AveragedModel!.Zip(UnequalSites.Fit, (found, fit) => Math.Abs(found - fit))
+                .Max();
+    }
+
+    [Fact]
+    public void Names_scaffold_where_a_client_lacks_weight() =>
+        _bench
+            .Run("method.concurrency=5", "clients.round-times=[1, 1, 1, 1, 1, 1, 1, 1, 1, 100]", "stop.time=150")
+            .Advice.ShouldNotBeNull()
+            .ShouldContain("correction: scaffold");
 
     [Theory]
     [InlineData("method.local.correction=scaffold"), InlineData("reading=5")]

@@ -13,6 +13,7 @@ public sealed class Latest_models
     {
         Combine = CombineRule.LatestModels,
         KeepsAllShares = false,
+        MakesUpForSlowness = true,
     };
     private static readonly ClientDurations s_times = new([1, .9, .7, .5, .2], new FixedTime(), 0.1);
 
@@ -184,6 +185,31 @@ public sealed class Latest_models
                 table.WriteModel(x);
                 table.HandOut(client);
             }
+        }
+    }
+
+    /// <summary>Client i goes a hundredth of the way to i. From the tenth round on, the last of them is eight times slower.</summary>
+    [Fact]
+    public void Are_not_held_back_by_a_client_that_slows_down()
+    {
+        ErrorAfter(rounds: 200, s_method).ShouldBeLessThan(0.01 * ErrorAfter(rounds: 200, s_method with { MakesUpForSlowness = false }));
+
+        static double ErrorAfter(int rounds, FederatedMethod method)
+        {
+            (double[] x, double[] δ) = (Padding.Copy([0]), Padding.Copy([0]));
+            using LatestModels table = new(method, [0.2, 0.2, 0.2, 0.2, 0.2], x);
+            Array.ForEach([0, 1, 2, 3, 4], table.HandOut);
+            for (int round = 0; round < rounds; round++)
+            {
+                foreach (int client in Enumerable.Range(0, round < 10 || round % 8 == 0 ? 5 : 4))
+                {
+                    δ[0] = (client - table.HandedTo(client)[0]) / 100;
+                    table.Replace(client, δ, stride: 0);
+                    table.WriteModel(x);
+                    table.HandOut(client);
+                }
+            }
+            return Math.Abs(x[0] - 2);
         }
     }
 

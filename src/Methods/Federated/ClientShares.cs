@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>
 /// Says how much of its weight each client has in a mean of <see cref="LatestModels"/>. An old entry ties the model to where it once was,
-/// so a client whose update is overdue falls silent, and loses its share. Each later update gives a part of the share back.
+/// so a client whose update is overdue falls silent, and loses its share. Its later updates give the share back.
 /// All times are counts of the server's updates.
 /// </summary>
 /// <param name="clients">M.</param>
@@ -38,11 +38,17 @@ internal sealed class ClientShares(int clients, int atWork)
 
     public bool HasAnswered(int client) => _clients[client].Longest > 0;
 
+    /// <summary>The mean length of a client's local rounds; 0 before its first update.</summary>
+    public double MeanLength(int client) => (double)_clients[client].Total / Math.Max(1, _clients[client].Answers);
+
+    /// <summary>The length of a mean local round, over that of a client's last one.</summary>
+    public double Speed(int client) => (double)atWork / _clients[client].Last;
+
     /// <summary>How many mean local rounds a client's rounds take on average, or its last two if it has become far slower.</summary>
     public double Slowness(int client)
     {
         Client own = _clients[client];
-        double mean = (double)own.Total / Math.Max(1, own.Answers);
+        double mean = MeanLength(client);
         double recent = Math.Min(own.Last, own.BeforeLast);
         return (recent > Patience * mean ? recent : mean) / atWork;
     }
@@ -90,7 +96,7 @@ internal sealed class ClientShares(int clients, int atWork)
     {
         double gain = modelDistance > 0 ? updateLength / (Settled * modelDistance) : 1;
         double raised = _clients[client].Share + Math.Max(gain, 1 / MostUpdatesToReturn);
-        _clients[client].Share = Math.Min(1, Math.Max(raised, (double)atWork / _clients[client].Last));
+        _clients[client].Share = Math.Min(1, Math.Max(raised, Speed(client)));
     }
 
     /// <summary>The bytes that checkpoints hold.</summary>

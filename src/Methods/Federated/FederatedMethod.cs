@@ -52,6 +52,9 @@ public sealed record FederatedMethod
     /// </summary>
     public bool KeepsAllShares { get; init; } = true;
 
+    /// <summary>Whether the data of a slow client count fully from its second update on, as they do since <c>reading: 7</c>.</summary>
+    internal bool MakesUpForSlowness { get; init; }
+
     /// <summary>The entries of a table of latest models: one for each client, or for each place at work where these are few.</summary>
     internal int TablePlaces(int clients) =>
         KeepsLatestModels && !KeepsAllShares && Trigger is BufferTrigger { Concurrency: { } places } && SampledClients.AreFew(places, clients) ? places : clients;

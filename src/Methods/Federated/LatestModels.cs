@@ -14,6 +14,7 @@ namespace Gossip.Methods.Federated;
 /// z = Y + βV           x = prox(z)
 /// </code>
 /// Without a penalty, x = z. β shrinks while some entries are much older than the others, and is 0 while V points against D.
+/// A slow client's entry has less weight and a longer dᵢ, see <see cref="Stretch"/>.
 /// A silent client loses its share, see <see cref="ClientShares"/>. Where few of many clients train at once, the entries are those of the
 /// latest updates, see <see cref="SampledClients"/>. docs/methods/federated.md has the sources, and says what is proven.
 /// </summary>
@@ -21,6 +22,12 @@ internal sealed class LatestModels : IDisposable
 {
     /// <summary>An age counts for at most so many mean ages. With 2, some schedules diverge at twice the default step.</summary>
     private const double AgeCap = 1.5;
+
+    /// <summary>An entry is stretched only if its local round has lasted more than so many mean ones.</summary>
+    private const double LongRound = 1.5;
+
+    /// <summary>A stretched entry goes at most this share of the way to its client's optimum, as the default step size does.</summary>
+    private const double FarthestWay = 0.5;
 
     /// <summary>An update looks at so many ages at most, on average. More clients therefore do not make it dearer.</summary>
     private const int AgesPerUpdate = 128;
@@ -50,6 +57,12 @@ internal sealed class LatestModels : IDisposable
     private AlignedBuffer _rows;
     private Place[] _places;
     private Totals _totals;
+
+    /// <summary>λ of each entry, see <see cref="Stretch"/>.</summary>
+    private double[] _stretches;
+
+    /// <summary>The sum of the entries' weights times their λ, with which their differences count.</summary>
+    private double _stretchedWeight;
 
     /// <summary>The table at the start of a run, where each entry is the padded first model.</summary>
     public LatestModels(FederatedMethod method, IReadOnlyList<double> importance, ReadOnlySpan<double> x)
@@ -86,7 +99,9 @@ internal sealed class LatestModels : IDisposable
 
     private int Server => _places.Length;
 
-    private double ProximalStep => _totals.Weight > 0 ? _method.ServerRate * Math.Max(0, _totals.Stride) / _totals.Weight : 0;
+    private bool MakesUpForSlowness => _method.MakesUpForSlowness && !_keepsAllShares;
+
+    private double ProximalStep => _totals.Weight > 0 ? _method.ServerRate * Math.Max(0, _totals.Stride) / _stretchedWeight : 0;
 
     private Span<double> Z => Row(Server, HandedZ);
 
@@ -126,11 +141,12 @@ internal sealed class LatestModels : IDisposable
         Release(client);
         if (_sample is null && _places[client].IsAbsent)
             return;
+        double usualLength = MakesUpForSlowness ? Shares.MeanLength(client) : 0;
         Shares.Answer(client, _totals.Updates);
         if (_sample is null)
             ReplaceOwn(client, δ, stride);
         else
-            ReplaceOldest(_sample, client, δ, stride);
+            ReplaceOldest(_sample, client, δ, stride, usualLength);
         _totals.Updates++;
         if (_totals.Updates % ((long)UpdatesPerRecount * _places.Length) == 0)
             Recount();
@@ -205,6 +221,10 @@ internal sealed class LatestModels : IDisposable
         to.Write(MemoryMarshal.AsBytes(_places.AsSpan()));
         for (long at = 0; at < Numbers; at += _length)
             to.Write(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
+        if (!MakesUpForSlowness)
+            return;
+        to.Write(_stretchedWeight);
+        to.WriteNumbers(_stretches);
     }
 
     /// <summary>Reads a table, which goes on under the rule that it was written with.</summary>
@@ -229,6 +249,9 @@ internal sealed class LatestModels : IDisposable
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_places.AsSpan()));
         for (long at = 0; at < Numbers; at += _length)
             from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
+        _stretchedWeight = MakesUpForSlowness ? from.ReadDouble() : _totals.Weight;
+        if (MakesUpForSlowness)
+            from.ReadNumbers(_stretches);
         if (_keepsAllShares)
             CompleteEarlierTable();
     }
@@ -239,8 +262,13 @@ internal sealed class LatestModels : IDisposable
 
     private Span<double> Sum(int row) => Row(Server, row);
 
-    [MemberNotNull(nameof(_rows), nameof(_places))]
-    private void Allocate(int places) => (_rows, _places) = (new((places + 1L) * _rowsEach * _length), new Place[places]);
+    [MemberNotNull(nameof(_rows), nameof(_places), nameof(_stretches))]
+    private void Allocate(int places)
+    {
+        _rows = new((places + 1L) * _rowsEach * _length);
+        _places = new Place[places];
+        _stretches = [.. Enumerable.Repeat(1.0, places)];
+    }
 
     /// <summary>A table of release 0.4.0 does not say who is at work, and with a penalty it lacks the server's x.</summary>
     private void CompleteEarlierTable()
@@ -289,32 +317,73 @@ internal sealed class LatestModels : IDisposable
 
     private void ReplaceOwn(int client, ReadOnlySpan<double> δ, double stride)
     {
-        if (Shares[client] < 1)
+        double λ = 1;
+        // An entry without a difference is that of the start, or has been removed.
+        if (MakesUpForSlowness && Row(client, D).ContainsAnyExcept(0.0))
+        {
+            λ = Stretch(client, δ);
+            Shares[client] = 1;
+        }
+        else if (Shares[client] < 1)
         {
             double distance = Math.Sqrt(Vectors.SquaredDistance(Z, Row(client, HandedZ)));
             Shares.Restore(client, _method.ServerRate * Vectors.Norm(δ), _keepsAllShares ? 0 : distance);
         }
-        Reweigh(client, Shares[client] * _p[client]);
-        Write(client, from: client, _method.ServerRate, δ, stride);
+        Reweigh(client, Shares[client] * _p[client] / λ);
+        _stretchedWeight += _places[client].Weight * (λ - _stretches[client]);
+        _stretches[client] = λ;
+        Write(client, from: client, _method.ServerRate, δ, λ * stride);
     }
 
-    private void ReplaceOldest(SampledClients sample, int client, ReadOnlySpan<double> δ, double stride)
+    /// <summary>
+    /// λ ≥ 1 for a client's new difference. Its entry is z′ + λd with the weight p/λ, so d counts fully whatever λ is, but the old model z′
+    /// ties the server less. λ follows the client's slowness, as far as its last two differences show that λd does not overshoot.
+    /// </summary>
+    private double Stretch(int client, ReadOnlySpan<double> δ)
+    {
+        double slowness = 1 / (LongRound * Shares.Speed(client));
+        if (slowness <= 1)
+            return 1;
+        ReadOnlySpan<double> x = Row(client, HandedX);
+        ReadOnlySpan<double> z = Row(client, HandedZ);
+        ReadOnlySpan<double> lastEntry = Row(client, Y);
+        ReadOnlySpan<double> lastStretched = Row(client, D);
+        double ofModels = 0;
+        double ofDifferences = 0;
+        for (int k = 0; k < _length; k++)
+        {
+            double move = z[k] - (lastEntry[k] - lastStretched[k]);
+            double change = x[k] + _method.ServerRate * δ[k] - z[k] - lastStretched[k] / _stretches[client];
+            ofModels += move * move;
+            ofDifferences += change * change;
+        }
+        // This is the share of the way to its optimum that a local round goes, along the model's last move.
+        double way = Math.Sqrt(ofDifferences / ofModels);
+        return way < FarthestWay ? Math.Min(slowness, FarthestWay / way) : 1;
+    }
+
+    private void ReplaceOldest(SampledClients sample, int client, ReadOnlySpan<double> δ, double stride, double usualLength)
     {
         long τ = Shares.Staleness(client, _totals.Updates);
         int from = τ <= MostStaleness * _places.Length ? sample.PlaceOf(client) ?? Server : Server;
         if (from == Server)
             HandTo(Server);
-        Shares[client] = sample.Share(τ);
-        double ω = sample.Weigh(client, τ);
+        Shares[client] = sample.Share(τ, usualLength);
+        double ω = sample.Weigh(client, τ, Shares[client]);
         Write((int)(_totals.Updates % _places.Length), from, ω * _method.ServerRate, δ, ω * stride);
     }
 
-    /// <summary>Sets an entry to the model that was handed to a place, plus a·δ.</summary>
+    /// <summary>Sets an entry to the model that was handed to a place, plus a·δ, and stretches it by its λ.</summary>
     private void Write(int entry, int from, double a, ReadOnlySpan<double> δ, double stride)
     {
         Exchange(entry, Y, Row(from, HandedX), a, δ);
-        Exchange(entry, V, Row(entry, Y), -1, Row(from, HandedY));
         Exchange(entry, D, Row(entry, Y), -1, Row(from, HandedZ));
+        if (_stretches[entry] != 1)
+        {
+            Exchange(entry, Y, Row(from, HandedZ), _stretches[entry], Row(entry, D));
+            Exchange(entry, D, Row(entry, Y), -1, Row(from, HandedZ));
+        }
+        Exchange(entry, V, Row(entry, Y), -1, Row(from, HandedY));
         ref Place own = ref _places[entry];
         _totals.Stride += own.Weight * stride - own.Weight * own.Stride;
         (own.Stride, own.BornAt) = (stride, from == Server ? _totals.Updates : _places[from].HandedAt);
@@ -329,6 +398,7 @@ internal sealed class LatestModels : IDisposable
         for (int row = Y; row <= D; row++)
             Vectors.Add(change, Row(entry, row), Sum(row));
         _totals.Weight += change;
+        _stretchedWeight += change * _stretches[entry];
         _totals.Stride += change * _places[entry].Stride;
         _places[entry].Weight = weight;
     }
@@ -351,6 +421,7 @@ internal sealed class LatestModels : IDisposable
     private void Remove(int entry)
     {
         _places[entry].Weight = 0;
+        _stretches[entry] = 1;
         for (int row = Y; row <= D; row++)
             Row(entry, row).Clear();
     }
@@ -396,9 +467,11 @@ internal sealed class LatestModels : IDisposable
     private void Recount()
     {
         (_totals.Weight, _totals.Stride) = (0, 0);
-        foreach (Place place in _places)
+        _stretchedWeight = 0;
+        foreach ((int entry, Place place) in _places.Index())
         {
             _totals.Weight += place.Weight;
+            _stretchedWeight += place.Weight * _stretches[entry];
             _totals.Stride += place.Weight * place.Stride;
         }
         for (int row = Y; row <= D; row++)
@@ -410,8 +483,8 @@ internal sealed class LatestModels : IDisposable
     }
 
     /// <summary>
-    /// The mean of min(aᵢ, 1.5A/sᵢ)/A, where the age aᵢ counts the updates since the model behind yᵢ was handed out.
-    /// An entry with a small share sᵢ pulls weakly, and may be older.
+    /// The mean of min(aᵢ, 1.5Aλᵢ/sᵢ)/A, where the age aᵢ counts the updates since the model behind yᵢ was handed out.
+    /// An entry with a small share sᵢ or a large λᵢ pulls weakly, and may be older.
     /// </summary>
     private double Freshness()
     {
@@ -422,7 +495,7 @@ internal sealed class LatestModels : IDisposable
         double capped = 0;
         for (int i = 0; i < _places.Length; i++)
             if (_places[i].Weight > 0)
-                capped += _places[i].Weight * Math.Min(_totals.Updates - _places[i].BornAt, cap / Shares[i]);
+                capped += _places[i].Weight * Math.Min(_totals.Updates - _places[i].BornAt, cap * _stretches[i] / Shares[i]);
         return ages > 0 ? capped / ages : 0;
     }
 
@@ -455,7 +528,7 @@ internal sealed class LatestModels : IDisposable
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
     private struct Place
     {
-        /// <summary>pᵢ times its client's share, or 1 for a sampled client; 0 without an entry.</summary>
+        /// <summary>pᵢ times its client's share over λᵢ, or 1 for a sampled client; 0 without an entry.</summary>
         public double Weight;
 
         /// <summary>The sum of the step sizes behind its entry.</summary>

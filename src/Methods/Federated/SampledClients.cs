@@ -68,16 +68,23 @@ internal sealed class SampledClients
     /// The factor of an update: pᵢ times the updates that pass between two of this client's. These are the τ during its local round,
     /// its own, and on average M − C until it is drawn again. All factors shrink alike where the largest would overshoot.
     /// </summary>
-    public double Weigh(int client, long τ)
+    public double Weigh(int client, long τ, double share)
     {
-        double factor = _p[client] * Gap(τ) * Share(τ);
+        double factor = _p[client] * Gap(τ) * share;
         _largestFactor -= (_largestFactor - _usualLargest) / (Memory * _p.Length);
         _largestFactor = Math.Max(_largestFactor, factor);
         return factor / Math.Max(1, Heaviest);
     }
 
-    /// <summary>How much of its weight a client has whose local round lasts τ updates. A very long gap is not made up for.</summary>
-    public double Share(long τ) => Math.Min(1, (double)Weighting.MostCompensation * _p.Length / Gap(τ));
+    /// <summary>
+    /// How much of its weight a client has whose local round lasts τ updates. A gap is not made up for if it is far longer than both
+    /// the mean of all clients, which is M, and the one that the client's <paramref name="usualLength"/> of rounds gives.
+    /// </summary>
+    public double Share(long τ, double usualLength)
+    {
+        double usualGap = Math.Max(_p.Length, usualLength + _p.Length - _owners.Length);
+        return Math.Min(1, Weighting.MostCompensation * usualGap / Gap(τ));
+    }
 
     public void Save(BinaryWriter to)
     {

@@ -33,7 +33,10 @@ internal static class LatestModelsAdvice
         string? lack = OfRareClient(setup, run, server) ?? OfSlowness(slowest, table);
         if ((lack ?? OfSlowness(table.Slowest, table)) is not { } cause)
             return null;
-        return FarFromOptimum.After(setup, run, summary, stop) is { } far ? $"{cause}; {far}" : lack;
+        string? advice = FarFromOptimum.After(setup, run, summary, stop) is { } far ? $"{cause}; {far}" : lack;
+        // No step size changes the weight of a client, but control variates stand in for its data.
+        bool suitsScaffold = advice is not null && slowest is not null && !setup.Federation.Method.Local.Correction.HasControls;
+        return suitsScaffold ? $"{advice}; with method.local.correction: scaffold, the other clients make up for a slow one" : advice;
     }
 
     /// <summary>A sentence if fast clients have used up a count of <c>stop</c> before a slow one could move its entry; else null.</summary>
