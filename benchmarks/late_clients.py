@@ -1,17 +1,23 @@
 """Holds asynchronous FedAvg with latest models against FedBuff, where clients are many or late: python benchmarks/late_clients.py
 
-All methods get the same rows, clients, local steps and simulated time. A loss is the mean over the last tenth of a run.
-FedBuff has a buffer of a quarter of the clients at work, and the best of three server step sizes.
+All methods get the same rows, clients, local steps and simulated time.
+A figure is the loss above the pooled fit's, in the last fifth of a run.
+FedBuff has a buffer of a quarter of the clients at work, the best of three server step sizes, and identical or estimated weights.
 The settings with many clients need --adult, the Adult table with the label y. It needs numpy and pandas.
 """
 
 import argparse
+import itertools
+import json
+import subprocess
 import tempfile
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import numpy as np
+import pandas as pd
 from ahead import compiled_ahead
 from federated import LATEST, ROOT, run
 
@@ -27,8 +33,11 @@ class Setting:
     problem: dict[str, Any]
     clients: dict[str, Any]
     at_work: int
-    local: dict[str, float]
+    local: dict[str, Any]
     end: float
+    rows: Any = None
+    """The table that the problem reads as rows.csv, if it does."""
+    seeds: int = 1
 
 
 def late(round_times: list[float], split: object, end: float) -> Setting:
@@ -61,38 +70,69 @@ def settings(adult: Path | None) -> dict[str, Setting]:
     return chosen
 
 
-def loss(gossip: Path, folder: Path, setting: Setting, method: dict[str, Any]) -> float:
+def rules(setting: Setting) -> dict[str, dict[str, Any]]:
+    """Latest models, and all variants of FedBuff, which has no SCAFFOLD."""
     limit = {"concurrency": setting.at_work} if setting.at_work < setting.clients["count"] else {}
+    plain = {key: value for key, value in setting.local.items() if key != "correction"}
+    fedbuff = {"name": "fedbuff", "buffer": max(2, setting.at_work // 4), "clients": "continue", "local": plain, **limit}
+    methods: dict[str, dict[str, Any]] = {"latest": {**LATEST, "local": setting.local, **limit}}
+    for weights, rate in itertools.product(("identical", "estimated"), RATES):
+        methods[f"{weights} weights at the rate {rate}"] = {**fedbuff, "aggregation-weights": weights, "server-step-size": rate}
+    return methods
+
+
+def pooled_loss(gossip: Path, folder: Path, experiment: dict[str, Any]) -> float:
+    """The least loss of all rows; 0 for a network, whose least loss nobody knows."""
+    if experiment["problem"]["loss"] == "torch":
+        return 0
+    first = run(gossip, folder, {**experiment, "stop": {"rounds": 1}, "record": {"optimum": "always"}}).iloc[0]
+    return float(first["loss"] - first["suboptimality"])
+
+
+def excess_losses(gossip: Path, folder: Path, setting: Setting) -> Any:
+    """The loss of each rule above the pooled fit's."""
+    methods = rules(setting)
     experiment = {
+        "plugins": [str(ROOT / "benchmarks/Slowdown.cs")] if setting.clients.get("distribution") == "slowdown" else [],
         "problem": setting.problem,
         "clients": setting.clients,
-        "method": {**method, **limit, "local": setting.local},
+        "method": methods["latest"],
         "stop": {"time": setting.end},
-        "record": {"every": setting.end / 40, "optimum": "never"},
+        "record": {"every": setting.end / 30, "optimum": "never"},
     }
-    return float(run(gossip, folder, experiment)["loss"].tail(4).mean())
+    if setting.rows is not None:
+        setting.rows.to_csv(folder / "rows.csv", index=False)
+    least = pooled_loss(gossip, folder, experiment)
+    variants = {"rule": {label: {"method": method} for label, method in methods.items()}}
+    (folder / "sweep.yaml").write_text(
+        json.dumps({"experiment": experiment, "variants": variants, "seeds": setting.seeds, "measure": "loss"})
+    )
+    subprocess.run(
+        [gossip, "sweep", "sweep.yaml", "--out", "sweep", "--threads", "1", "--fresh"], cwd=folder, capture_output=True, check=True
+    )
+    curves = pd.read_csv(folder / "sweep/curves.csv")
+    return curves[curves["time"] >= 0.8 * setting.end].groupby("rule")["center"].mean() - least
 
 
-def fedbuff(setting: Setting, rate: float) -> dict[str, Any]:
-    size = max(2, setting.at_work // 4)
-    return {"name": "fedbuff", "buffer": size, "clients": "continue", "aggregation-weights": "identical", "server-step-size": rate}
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+def compare(description: str | None, settings_of: Callable[[Path | None], dict[str, Setting]]) -> None:
+    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--gossip", type=Path, help="the program; by default that of this clone, compiled ahead")
     parser.add_argument("--adult", type=Path)
+    parser.add_argument("--only", nargs="+", help="the names of some settings")
     arguments = parser.parse_args()
     gossip = (arguments.gossip or compiled_ahead()).resolve()
     ratios = []
-    with tempfile.TemporaryDirectory() as folder:
-        for name, setting in settings(arguments.adult).items():
-            latest = loss(gossip, Path(folder), setting, LATEST)
-            best, rate = min((loss(gossip, Path(folder), setting, fedbuff(setting, rate)), rate) for rate in RATES)
-            ratios.append(latest / best)
-            print(f"{name:22} latest models {latest:.4f}, FedBuff {best:.4f} at the rate {rate}: {ratios[-1]:.3f}", flush=True)
-    print(f"loss over FedBuff's: worst {max(ratios):.3f}, median {np.median(ratios):.3f}")
+    for name, setting in settings_of(arguments.adult).items():
+        if arguments.only and name not in arguments.only:
+            continue
+        with tempfile.TemporaryDirectory() as folder:
+            losses = excess_losses(gossip, Path(folder), setting)
+        latest, others = losses["latest"], losses.drop("latest")
+        ratios.append(latest / others.min())
+        print(f"{name:36} latest models {latest:.2e}, FedBuff {others.min():.2e} with {others.idxmin()}: {ratios[-1]:.2f}", flush=True)
+    above = sum(ratio > 1.2 for ratio in ratios)
+    print(f"excess loss over FedBuff's: worst {max(ratios):.2f}, median {np.median(ratios):.2f}, {above} of {len(ratios)} above 1.2")
 
 
 if __name__ == "__main__":
-    main()
+    compare(__doc__, settings)
