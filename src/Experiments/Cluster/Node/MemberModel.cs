@@ -5,7 +5,6 @@ using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
-using Gossip.Methods.Online;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Online;
 using Gossip.Objectives;
