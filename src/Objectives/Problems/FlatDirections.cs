@@ -65,14 +65,20 @@ internal static class FlatDirections
 
     private static unsafe double Dot(double[] x, double[] y)
     {
-        fixed (double* left = x, right = y)
+        fixed (
+            double* left = x,
+                right = y
+        )
             return Lanes.Dot(left, right, x.Length);
     }
 
     /// <summary>y ← y + a·x.</summary>
     private static unsafe void Add(double a, double[] x, double[] y)
     {
-        fixed (double* from = x, to = y)
+        fixed (
+            double* from = x,
+                to = y
+        )
             Gram.AddScaled(a, from, to, 0, y.Length);
     }
 

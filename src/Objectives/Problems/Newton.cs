@@ -103,7 +103,7 @@ internal sealed class Newton
         return false;
     }
 
-    /// <summary>Goes to the shortest of several optima, from which rounding has led the steps away. A loss may also be flat only nearby.</summary>
+    /// <summary>Goes to the shortest optimum, from which rounding has led the steps away. A loss may also be flat only nearby.</summary>
     private void Shorten()
     {
         if (FlatDirections.RemoveFrom(_x, Hessian()) is not { } shortest) return;
