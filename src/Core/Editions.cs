@@ -386,9 +386,9 @@ internal static class Editions
 
     public static readonly EditionRule SlowClients = new(
         7,
-        "`latest-models` with slow clients",
-        "gives them their weight slowly, or in a small sample only in part",
-        "counts their data fully from their second update on"
+        "`latest-models` with slow or heavy clients",
+        "lets slow and heavy clients hold the model back",
+        "counts a slow one fully from its second update on, and draws small samples by weight"
     );
 
     public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");

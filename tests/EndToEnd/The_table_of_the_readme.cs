@@ -55,11 +55,13 @@ public sealed partial class The_table_of_the_readme : IDisposable
 
         foreach ((int k, int jumps) in ((int[])[3, 15, 63]).Index())
         {
-            (regrets[2 * k] / jumps).ShouldBeInRange(0.9, 1.3);
-            regrets[2 * k + 1].ShouldBeGreaterThan(9 * regrets[2 * k]);
+            (regrets[3 * k] / jumps).ShouldBeInRange(0.9, 1.3);
+            (regrets[3 * k + 1] / regrets[3 * k]).ShouldBeInRange(0.8, 1.5);
+            regrets[3 * k + 2].ShouldBeGreaterThan(9 * regrets[3 * k]);
         }
         // Each stream has its own ranking, and the easiest is not the best.
-        sweep["ranking"]!.AsArray().Select(rank => (bool)rank!["leads"]!).ShouldBe([true, false, true, false, true, false]);
+        bool[][] leads = [.. sweep["ranking"]!.AsArray().Select(rank => (bool)rank!["leads"]!).Chunk(3)];
+        leads.Select(ranks => (ranks[0], ranks[2])).ShouldBe([(true, false), (true, false), (true, false)]);
         sweep["best"].ShouldBeNull();
     }
 

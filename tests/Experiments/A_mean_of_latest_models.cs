@@ -136,6 +136,23 @@ public sealed class A_mean_of_latest_models : IDisposable
                 .Max();
     }
 
+    /// <summary>One of ten clients has over half of the weight, and so almost always one of the three places.</summary>
+    [Fact]
+    public void Draws_a_heavy_client_more_often()
+    {
+        string weights = string.Join(", ", Enumerable.Repeat("0.05", 9).Prepend("0.55"));
+        string[] keys = ["method.concurrency=3", $"clients={{ count: 10, weights: [{weights}] }}", "stop.time=300"];
+
+        ShareOfFirst("reading=6").ShouldBe(0.1, 0.03);
+        ShareOfFirst("reading=7").ShouldBeInRange(0.2, 1.0 / 3);
+
+        double ShareOfFirst(string reading)
+        {
+            _bench.Run([.. keys, reading, "record.events=true"]);
+            return _bench.Column("events.csv", "client").Average(client => client == 0 ? 1.0 : 0);
+        }
+    }
+
     [Fact]
     public void Names_scaffold_where_a_client_lacks_weight() =>
         _bench

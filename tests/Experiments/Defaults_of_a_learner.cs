@@ -99,6 +99,14 @@ public sealed class Defaults_of_a_learner : IDisposable
             ).Summary.Regret!.Value;
     }
 
+    [Theory, InlineData("", true), InlineData(", optimism: none", false)]
+    public void Say_that_compressed_messages_track_no_gradients(string keys, bool isSaid)
+    {
+        Run($"problem: {{ stream: {{ kind: iid }} }}\ngraph: ring:3\nmethod: {{ name: sea-omd{keys} }}\nmessages: float32");
+
+        _notes.Exists(note => note.Contains("grows linearly", StringComparison.Ordinal)).ShouldBe(isSaid);
+    }
+
     private RunResult Run(string text) =>
         Runner.Run(Experiment.Parse(text, _temp["run.yaml"]), new() { Folder = _temp["out"], Notice = _notes.Add });
 }

@@ -1,6 +1,8 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Tests.Drawn;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
@@ -69,9 +71,67 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         model.Predict(ModelRows.Read(_bench["later.csv"], model).Rows).Select(scores => scores[0]).ShouldBe([10, 22, 22], 1e-3);
     }
 
+    [Fact]
+    public void Refuses_a_start_whose_texts_have_become_numbers_until_they_are_codes()
+    {
+        const string Problem = "problem={ stream: { loss: least-squares }, bias: true }";
+        IEnumerable<string> year = Enumerable.Repeat("100,1\n200,5\nA1,9", 1000);
+        _bench.Write("year.csv", string.Join('\n', year.Prepend("zip,y")));
+        _bench.Write("today.csv", "zip,y\n100,1\n200,5");
+        Runner.Run(_bench.Read(Problem, "problem.stream.file=year.csv", "problem.codes=zip"), new() { Folder = _bench["year"] });
+        string[] keys = [Problem, "problem.stream.file=today.csv", "start.from=year/model.json"];
+
+        Should.Throw<InputException>(() => _bench.Run(keys)).Message.ShouldEndWith("problem.codes: zip");
+        _bench.Run([.. keys, "problem.codes=zip"]);
+
+        LossOf(ModelFile.Read(_bench["out/model.json"]), "year.csv").ShouldBeLessThan(1e-3);
+    }
+
+    /// <summary>The paper's best case: no drift, and hardly any noise. Each node has a range of targets of its own.</summary>
+    [Theory, InlineData("synchronous"), InlineData("asynchronous")]
+    public void Lets_the_regret_of_unlike_nodes_grow_no_faster_than_the_root_of_the_rounds(string schedule)
+    {
+        Dice dice = new(1);
+        IEnumerable<string> rows =
+            from _ in Enumerable.Range(0, 1000)
+            let a = dice.Normal()
+            let b = dice.Normal()
+            select string.Join(',', Key.Text(a), Key.Text(b), Key.Text(2 * a - b + 0.05 * dice.Normal()));
+        _bench.Write("rows.csv", string.Join('\n', rows.Prepend("a,b,y")));
+        string[] keys =
+        [
+            "problem={ stream: { file: rows.csv, loss: least-squares, order: random }, bias: true, split: sorted }",
+            "graph=ring:4",
+            $"method.schedule={schedule}",
+            "record.comparators=1",
+        ];
+
+        (RegretAfter(4500) / RegretAfter(500)).ShouldBeLessThan(3);
+
+        double RegretAfter(int rounds) => _bench.Run([.. keys, $"stop.rounds={rounds}"]).Regret!.Value;
+    }
+
+    [Theory, InlineData("auto", "loss"), InlineData("regret", "regret"), InlineData("dynamic-regret", "dynamic-regret")]
+    public void Is_ranked_beside_other_learners_in_a_sweep(string asked, string measure)
+    {
+        _bench.Write("rows.csv", string.Join('\n', Enumerable.Range(0, 300).Select(r => $"{r % 7},{2 * (r % 7)}").Prepend("a,y")));
+        string text = $$"""
+            experiment: { problem: { stream: { file: rows.csv, loss: least-squares } } }
+            sweep: { method.name: [sea-omd, adagrad, ogd] }
+            measure: {{asked}}
+            """;
+
+        SweepRunner.Run(Sweep.Parse(text, _bench["sweep.yaml"]), new() { Folder = _bench["sweep"] }).Failed.ShouldBeEmpty();
+
+        JsonNode summary = JsonNode.Parse(File.ReadAllText(_bench["sweep/summary.json"]))!;
+        summary["ranking"]!.AsArray().Count.ShouldBe(3);
+        summary["groups"]!.AsArray().ShouldAllBe(group => (string)group!["measure"]! == measure);
+    }
+
     /// <summary>Each node has a range of targets, or a class, of its own.</summary>
     [Theory]
-    [InlineData(3, "synchronous"), InlineData(3, "asynchronous"), InlineData(1, "synchronous"), InlineData(2, "synchronous")]
+    [InlineData(1, "synchronous"), InlineData(2, "synchronous"), InlineData(3, "synchronous")]
+    [InlineData(1, "asynchronous"), InlineData(2, "asynchronous"), InlineData(3, "asynchronous")]
     public void Learns_as_well_on_a_graph_of_unlike_nodes(int seed, string schedule)
     {
         Law law = new(seed);
@@ -83,7 +143,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         string[] graph = ["graph=ring:4", "problem.split=sorted", $"method.schedule={schedule}"];
         _bench.Run([law.OnFile("rows.csv"), .. graph, "problem.stream.order=random", "problem.stream.passes=3"]);
 
-        LossOf(ModelFile.Read(_bench["out/model.json"]), "later.csv").ShouldBeLessThan(1.15 * alone);
+        LossOf(ModelFile.Read(_bench["out/model.json"]), "later.csv").ShouldBeLessThan(1.05 * alone);
     }
 
     [Theory]
@@ -124,16 +184,29 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         asked.Regret!.Value.ShouldBeInRange(0.5 * asked.Rounds!.Value * asked.Loss!.Value, 2 * asked.Rounds.Value * asked.Loss.Value);
     }
 
-    [Fact]
-    public void Learns_a_sparse_file_whose_zeros_it_skips()
+    [Theory, InlineData("seed=1"), InlineData("graph=ring:3")]
+    public void Learns_a_sparse_file_whose_zeros_it_skips(string key)
     {
         Dice dice = new(1);
         IEnumerable<(int Word, int Count)> words = Enumerable.Range(0, 3000).Select(_ => (dice.Between(1, 20), dice.Between(1, 4)));
         _bench.Write("rows.svm", string.Join('\n', words.Select(each => $"{each.Word * each.Count} {50 * each.Word}:{each.Count}")));
 
-        _bench.Run("problem={ stream: { file: rows.svm, loss: least-squares, passes: 3 } }");
+        _bench.Run("problem={ stream: { file: rows.svm, loss: least-squares, passes: 9 } }", key);
 
         LossOf(ModelFile.Read(_bench["out/model.json"]), "rows.svm").ShouldBeLessThan(1e-3);
+    }
+
+    [Fact]
+    public void Tells_sparse_files_apart_that_differ_only_in_their_columns()
+    {
+        FingerprintOf("1 5:1\n0 900:1").ShouldNotBe(FingerprintOf("1 900:1\n0 5:1"));
+
+        Fingerprint FingerprintOf(string rows)
+        {
+            _bench.Write("rows.svm", rows);
+            using Setup setup = Setup.Of(_bench.Read("problem={ stream: { file: rows.svm, loss: logistic } }"));
+            return setup.Fingerprint;
+        }
     }
 
     [Fact]

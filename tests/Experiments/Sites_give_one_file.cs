@@ -106,7 +106,7 @@ public sealed class Sites_give_one_file : IDisposable
         New("t", ["problem.codes=y"]).ShouldContain("loss: softmax");
     }
 
-    [Theory, InlineData(null, 3), InlineData("sea-omd", 2), InlineData("dadao", 3), InlineData("fedavg", 2)]
+    [Theory, InlineData(null, 3), InlineData("sea-omd", 3), InlineData("dadao", 3), InlineData("fedavg", 2)]
     public void With_each_answer_that_its_method_is_offered(string? method, int answers)
     {
         Dice dice = new(1);

@@ -224,15 +224,18 @@ public sealed class Latest_models
             double[] times = [.. p.Select(_ => Math.Pow(10, spread * random.NextDouble()))];
             double[] shares = [.. p.Select((_, i) => i == 0 || random.NextDouble() < seeing ? 0.5 : 0)];
             (double[] x, double[] δ) = (Padding.Copy([1]), Padding.Copy([0]));
-            using LatestModels table = new(s_method with { Trigger = new BufferTrigger(1) { Concurrency = places } }, p, x);
+            FederatedMethod method = s_method with { Trigger = new BufferTrigger(1) { Concurrency = places } };
+            using LatestModels table = new(method, p, x);
+            double total = 0;
+            double[] sums = [.. method.OddsOfDraws(p).Select(odds => total += odds)];
             PriorityQueue<int, double> atWork = new();
-            List<int> idle = [.. Enumerable.Range(0, clients)];
+            HashSet<int> idle = [.. Enumerable.Range(0, clients)];
             double now = 0;
             for (int update = 0; update < 20_000; update++)
             {
                 while (atWork.Count < places)
                 {
-                    int drawn = idle[random.Next(idle.Count)];
+                    int drawn = Draw();
                     idle.Remove(drawn);
                     table.HandOut(drawn);
                     atWork.Enqueue(drawn, now + times[drawn]);
@@ -244,6 +247,13 @@ public sealed class Latest_models
                 idle.Add(client);
             }
             Math.Abs(x[0]).ShouldBeLessThan(0.01, $"{places} places, skew {skew}, spread {spread}, seeing {seeing}");
+
+            int Draw()
+            {
+                int found = Array.BinarySearch(sums, random.NextDouble() * sums[^1]);
+                int client = found < 0 ? ~found : found;
+                return idle.Contains(client) ? client : Draw();
+            }
         });
 
     [Theory]

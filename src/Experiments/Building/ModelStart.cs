@@ -95,6 +95,13 @@ internal sealed class ModelStart
         return x;
     }
 
+    /// <summary>Refuses a table that has only numbers in a column whose texts have weights in the model.</summary>
+    public void RequireTexts(FeatureMap features)
+    {
+        if (_model.Features.Categories.Keys.FirstOrDefault(column => !features.Categories.ContainsKey(column)) is { } changed)
+            throw Refusal(_experiment, $"a model of texts in column {changed}, where the rows have numbers", $"problem.codes: {changed}");
+    }
+
     /// <summary>
     /// Adds to a model of a table the earlier coefficients that the table has no use for: those of the texts and gaps that it lacks, and
     /// those of the constant columns that <c>standardise</c> has made 0.

@@ -14,7 +14,7 @@ public sealed record BufferTrigger(int Size, bool RestartsAtOnce = false) : Trig
     /// <summary>a: the weight of an update is multiplied by (1 + τ)^−a.</summary>
     public double StalenessExponent { get; init; }
 
-    /// <summary>The most clients that train at once; null for all. A free place goes to an idle client, drawn uniformly.</summary>
+    /// <summary>The most clients that train at once; null for all. A free place goes to a random idle client.</summary>
     public int? Concurrency { get; init; }
 
     /// <summary>(1 + τ)^−a.</summary>

@@ -52,12 +52,18 @@ public sealed record FederatedMethod
     /// </summary>
     public bool KeepsAllShares { get; init; } = true;
 
-    /// <summary>Whether the data of a slow client count fully from its second update on, as they do since <c>reading: 7</c>.</summary>
+    /// <summary>Whether a slow client counts fully from its second update on, and a small sample is drawn by weight: <c>reading: 7</c>.</summary>
     internal bool MakesUpForSlowness { get; init; }
 
     /// <summary>The entries of a table of latest models: one for each client, or for each place at work where these are few.</summary>
     internal int TablePlaces(int clients) =>
         KeepsLatestModels && !KeepsAllShares && Trigger is BufferTrigger { Concurrency: { } places } && SampledClients.AreFew(places, clients) ? places : clients;
+
+    /// <summary>The odds with which idle clients get a free place, of which the largest are 1.</summary>
+    internal double[] OddsOfDraws(IReadOnlyList<double> importance) =>
+        MakesUpForSlowness && TablePlaces(importance.Count) < importance.Count
+            ? SampledClients.OddsByWeight(importance)
+            : [.. importance.Select(_ => 1.0)];
 
     /// <summary>What replaces the weighted mean of a round's updates; null for nothing. It needs one update of a client in a round at most.</summary>
     public Aggregator? Aggregator { get; init; }

@@ -17,6 +17,7 @@ public sealed partial class FederatedServer(
 {
     private readonly double[] _probabilities = [.. Weighting.Expected(method.Weights, importance)];
     private readonly double[] _importance = [.. importance];
+    private readonly double[] _odds = method.OddsOfDraws(importance);
     private readonly EstimatedWeights? _estimated = method.Weights as EstimatedWeights;
     private readonly CohortTrigger? _cohort = method.Trigger as CohortTrigger;
     private readonly BufferTrigger? _buffer = method.Trigger as BufferTrigger;
@@ -86,14 +87,17 @@ public sealed partial class FederatedServer(
         return ω;
     }
 
-    /// <summary>Draws the client of a free place uniformly from those that are idle, of which there must be one.</summary>
+    /// <summary>Draws the client of a free place by its odds from those that are idle, of which there must be one.</summary>
     /// <param name="begun">How many local rounds all clients have begun, which numbers the draw.</param>
     /// <param name="isIdle">Whether a client may begin.</param>
     internal int DrawIdle(long begun, Func<int, bool> isIdle)
     {
         Draws draws = new CounterStream(seed, RandomStreamId.ClientSampling, begun).From();
         while (true)
-            if (draws.Below(state.Clients) is var client && isIdle(client)) return client;
+        {
+            int client = draws.Below(state.Clients);
+            if (isIdle(client) && (_odds[client] == 1 || draws.Uniform() < _odds[client])) return client;
+        }
     }
 
     private double Gather(int client, ReadOnlySpan<double> difference, double stride, double discount)

@@ -71,7 +71,7 @@ internal sealed class LatestModels : IDisposable
         (_length, _rowsEach) = (x.Length, VectorsEach(method.Term is not null));
         Shares = new(_p.Length, (method.Trigger as BufferTrigger)?.Concurrency ?? _p.Length);
         int places = method.TablePlaces(_p.Length);
-        _sample = places < _p.Length ? new(_p, places) : null;
+        _sample = places < _p.Length ? new(_p, method.OddsOfDraws(_p), places) : null;
         Allocate(places);
         FillWith(x);
     }
@@ -224,7 +224,7 @@ internal sealed class LatestModels : IDisposable
         if (!MakesUpForSlowness)
             return;
         to.Write(_stretchedWeight);
-        to.WriteNumbers(_stretches);
+        to.WriteNumbers(_stretches, _sample?.Waits ?? []);
     }
 
     /// <summary>Reads a table, which goes on under the rule that it was written with.</summary>
@@ -251,7 +251,7 @@ internal sealed class LatestModels : IDisposable
             from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
         _stretchedWeight = MakesUpForSlowness ? from.ReadDouble() : _totals.Weight;
         if (MakesUpForSlowness)
-            from.ReadNumbers(_stretches);
+            from.ReadNumbers(_stretches, _sample?.Waits ?? []);
         if (_keepsAllShares)
             CompleteEarlierTable();
     }
@@ -368,7 +368,7 @@ internal sealed class LatestModels : IDisposable
         int from = τ <= MostStaleness * _places.Length ? sample.PlaceOf(client) ?? Server : Server;
         if (from == Server)
             HandTo(Server);
-        Shares[client] = sample.Share(τ, usualLength);
+        Shares[client] = sample.Share(client, τ, usualLength);
         double ω = sample.Weigh(client, τ, Shares[client]);
         Write((int)(_totals.Updates % _places.Length), from, ω * _method.ServerRate, δ, ω * stride);
     }

@@ -11,9 +11,14 @@ internal sealed class SampledClients
     /// <summary>The largest factor fades within so many times M updates, so that one pause does not shorten all later steps.</summary>
     private const double Memory = 100;
 
+    /// <summary>Each client's odds of being drawn include so much of the mean weight, so that the lightest is drawn too.</summary>
+    private const double LeastOdds = 0.1;
+
     private const int Nobody = -1;
 
     private readonly double[] _p;
+    private readonly double[] _odds;
+    private readonly double _allOdds;
 
     /// <summary>The factor of the heaviest client, if it has the mean speed.</summary>
     private readonly double _usualLargest;
@@ -23,15 +28,24 @@ internal sealed class SampledClients
 
     private readonly bool[] _isTaken;
 
+    /// <summary>For each place: one over the chance with which its client was drawn, less 1. On average, it was idle for so many updates.</summary>
+    private readonly double[] _waits;
+
     /// <summary>The largest factor of the recent updates, before it was shrunk.</summary>
     private double _largestFactor;
 
-    public SampledClients(double[] importance, int places)
+    public SampledClients(double[] importance, double[] odds, int places)
     {
         (_p, _owners, _isTaken) = (importance, new int[places], new bool[places]);
-        _largestFactor = _usualLargest = importance.Max() * importance.Length;
+        _odds = odds;
+        _allOdds = odds.Sum();
+        _waits = [.. Enumerable.Repeat<double>(_p.Length - places, places)];
+        _largestFactor = _usualLargest = importance.Max() * (places + WaitAt(_allOdds / odds.Length, odds.Max()));
         Array.Fill(_owners, Nobody);
     }
+
+    /// <summary>The waits, which checkpoints hold where the odds may differ.</summary>
+    public double[] Waits => _waits;
 
     /// <summary>Momentum amplifies the noise of sampling, so a small sample or a heavy client bears less of it.</summary>
     public double MostMomentum => 1 - Math.Min(1, Heaviest) / 4;
@@ -45,6 +59,17 @@ internal sealed class SampledClients
     /// <summary>Whether at most half of the clients are at work. Otherwise each keeps an entry of its own, and the model settles exactly.</summary>
     public static bool AreFew(int? places, long clients) => 2L * places <= clients;
 
+    /// <summary>
+    /// The odds with which idle clients are drawn, of which the largest are 1. A heavy client comes more often, so that its updates need
+    /// no large factor, which would shorten all steps.
+    /// </summary>
+    public static double[] OddsByWeight(IReadOnlyList<double> importance)
+    {
+        double least = LeastOdds / importance.Count;
+        double most = importance.Max() + least;
+        return [.. importance.Select(p => (p + least) / most)];
+    }
+
     /// <summary>The place that holds the client's last model; null once that place has gone to another client.</summary>
     public int? PlaceOf(int client) => _owners.IndexOf(client) is >= 0 and var place ? place : null;
 
@@ -54,6 +79,8 @@ internal sealed class SampledClients
         int place = PlaceOf(client) ?? _isTaken.IndexOf(false);
         if (place < 0)
             return null;
+        _isTaken[place] = false;
+        _waits[place] = WaitAt(MeanOddsOfIdle(), _odds[client]);
         (_owners[place], _isTaken[place]) = (client, true);
         return place;
     }
@@ -66,11 +93,11 @@ internal sealed class SampledClients
 
     /// <summary>
     /// The factor of an update: pᵢ times the updates that pass between two of this client's. These are the τ during its local round,
-    /// its own, and on average M − C until it is drawn again. All factors shrink alike where the largest would overshoot.
+    /// its own, and its wait until it was drawn, which is M − C for equal odds. All factors shrink alike where the largest would overshoot.
     /// </summary>
     public double Weigh(int client, long τ, double share)
     {
-        double factor = _p[client] * Gap(τ) * share;
+        double factor = _p[client] * Gap(client, τ) * share;
         _largestFactor -= (_largestFactor - _usualLargest) / (Memory * _p.Length);
         _largestFactor = Math.Max(_largestFactor, factor);
         return factor / Math.Max(1, Heaviest);
@@ -80,10 +107,10 @@ internal sealed class SampledClients
     /// How much of its weight a client has whose local round lasts τ updates. A gap is not made up for if it is far longer than both
     /// the mean of all clients, which is M, and the one that the client's <paramref name="usualLength"/> of rounds gives.
     /// </summary>
-    public double Share(long τ, double usualLength)
+    public double Share(int client, long τ, double usualLength)
     {
-        double usualGap = Math.Max(_p.Length, usualLength + _p.Length - _owners.Length);
-        return Math.Min(1, Weighting.MostCompensation * usualGap / Gap(τ));
+        double usualGap = Math.Max(_p.Length, usualLength + WaitOf(client));
+        return Math.Min(1, Weighting.MostCompensation * usualGap / Gap(client, τ));
     }
 
     public void Save(BinaryWriter to)
@@ -100,5 +127,24 @@ internal sealed class SampledClients
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_isTaken.AsSpan()));
     }
 
-    private long Gap(long τ) => τ + 1 + _p.Length - _owners.Length;
+    private double Gap(int client, long τ) => τ + 1 + WaitOf(client);
+
+    private double WaitOf(int client) => PlaceOf(client) is { } place ? _waits[place] : _p.Length - _owners.Length;
+
+    /// <summary>A client is drawn from M − C + 1 idle ones.</summary>
+    private double WaitAt(double meanOdds, double ownOdds) => (_p.Length - _owners.Length + 1) * meanOdds / ownOdds - 1;
+
+    private double MeanOddsOfIdle()
+    {
+        double odds = _allOdds;
+        int idle = _p.Length;
+        for (int place = 0; place < _owners.Length; place++)
+        {
+            if (!_isTaken[place])
+                continue;
+            odds -= _odds[_owners[place]];
+            idle--;
+        }
+        return odds / idle;
+    }
 }

@@ -1,11 +1,17 @@
+using System.Runtime.InteropServices;
 using Gossip.Core;
+using Gossip.Objectives.Streams;
 
 namespace Gossip.Methods.Online;
 
 /// <summary>A <see cref="TableLearner"/> on a graph. Neighbours average its hidden weights x̂, and its step sizes stay its own.</summary>
 internal sealed class SharedTableLearner : ISharingLearner
 {
+    /// <summary>The share of the rounds over which steps fall to 0, see <see cref="FadesOut"/>.</summary>
+    private const double FadingShare = 0.25;
+
     private readonly TableLearner _own;
+    private readonly List<int> _places = [];
     private readonly double[] _hidden;
     private readonly double[] _point;
 
@@ -19,6 +25,12 @@ internal sealed class SharedTableLearner : ISharingLearner
         _point = own.Point.ToArray();
         _lead = new double[_point.Length];
     }
+
+    /// <summary>
+    /// Whether its steps fall to 0 towards its last round. On clocks, nodes finish at different times, and the last one would otherwise
+    /// pull all models towards its own rows.
+    /// </summary>
+    public bool FadesOut { get; init; }
 
     public int Dimension => _own.Dimension;
 
@@ -36,12 +48,27 @@ internal sealed class SharedTableLearner : ISharingLearner
 
     public void Absorb(ReadOnlySpan<double> gradient)
     {
-        LiveModel model = _own.Sparse.Model;
-        _own.Coding.Write(model, Iterate.Hidden, _hidden);
-        _own.Coding.Write(model, Iterate.Played, _point);
+        SparseLearner sparse = _own.Sparse;
+        if (FadesOut && _own.Rows.Length is { } all)
+            sparse.Pace = Math.Min(1, (all - Rounds) / (FadingShare * all));
+        // Neighbours may have moved x̂ since the point was played.
+        Prepare();
+        ReadOnlySpan<int> places = PlacesOfRound();
+        _own.Coding.Write(sparse.Model, Iterate.Hidden, _hidden, places);
+        _own.Coding.Write(sparse.Model, Iterate.Played, _point, places);
+        int starts = sparse.Starts;
         _own.Learn(gradient);
-        _own.Coding.Read(model, Iterate.Hidden, _hidden);
-        Vectors.Combine(_own.Point, -1, _hidden, _lead);
+        if (sparse.Starts > starts)
+            places = _own.Coding.All;
+        _own.Coding.Read(sparse.Model, Iterate.Hidden, _hidden, places);
+        _own.Coding.Read(sparse.Model, Iterate.Played, _point, places);
+        Vectors.Combine(_point, -1, _hidden, _lead);
+        if (_own.Rows.Loss is not SoftmaxRowLoss)
+            return;
+        foreach (int place in places)
+            CentreClasses(place);
+        if (_own.Coding.HasBias)
+            CentreClasses(_own.Coding.Width - 1);
     }
 
     public void Prepare() => Vectors.Combine(_hidden, 1, _lead, _point);
@@ -59,4 +86,30 @@ internal sealed class SharedTableLearner : ISharingLearner
     }
 
     public void Dispose() => _own.Dispose();
+
+    /// <summary>
+    /// Lets a column's weights add up to 0 over the classes, which changes no probability. The unequal steps of unlike nodes would drive
+    /// that sum away, and step sizes grow with the weights.
+    /// </summary>
+    private void CentreClasses(int place)
+    {
+        int width = _own.Coding.Width;
+        double sum = 0;
+        for (int k = place; k < Dimension; k += width)
+            sum += _hidden[k];
+        for (int k = place; k < Dimension; k += width)
+            _hidden[k] -= sum / _own.Sparse.Model.Outputs;
+    }
+
+    /// <summary>The columns whose coefficients a round needs.</summary>
+    private ReadOnlySpan<int> PlacesOfRound()
+    {
+        if (!_own.Coding.IsSeparable)
+            return _own.Coding.All;
+        _places.Clear();
+        for (int k = 0; k < _own.Rows.Batch; k++)
+            foreach (Feature feature in _own.FeaturesOf(k))
+                _places.Add(feature.Slot);
+        return CollectionsMarshal.AsSpan(_places);
+    }
 }

@@ -113,6 +113,18 @@ internal sealed class SparseLearner
     /// <summary>The rows that were left out lately, less the share that is allowed.</summary>
     public double Refuted { get; set; }
 
+    /// <summary>
+    /// Whether neighbours average its weights. The step sizes of probabilities then ignore the labels: a node with one class meets no
+    /// surprises, and its long steps would outweigh those of the others.
+    /// </summary>
+    public bool IsShared { get; init; }
+
+    /// <summary>A factor of all its step sizes.</summary>
+    public double Pace { get; set; } = 1;
+
+    /// <summary>How often it has returned to its start, which changes all weights.</summary>
+    public int Starts { get; private set; }
+
     /// <summary>The node whose rows it learns.</summary>
     public int Node { get; init; }
 
@@ -134,6 +146,9 @@ internal sealed class SparseLearner
     private bool HasNumericTargets => _labels is Labels.Numbers or Labels.Vectors;
 
     private bool HasProbabilities => _loss is LogisticRowLoss or SoftmaxRowLoss;
+
+    /// <summary>p(1 − p), where all classes are equally likely.</summary>
+    private double VarianceAtEvenOdds => _outputs == 1 ? 0.25 : (1 - 1.0 / _outputs) / _outputs;
 
     /// <summary>Plays a round on a row with its targets, whose loss has a weight. Returns the scores before that, until the next call.</summary>
     public double[] Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
@@ -395,16 +410,18 @@ internal sealed class SparseLearner
         // A weight may depend on the label too, so a light row takes the step sizes of a usual one.
         double load = isBlind ? Math.Max(1, weight) : weight;
         double allowed = load * Math.Max(1, Math.Abs(slope.Value));
+        double c = C * Pace;
+        double assumed = IsShared && HasProbabilities ? VarianceAtEvenOdds : 0;
         foreach (ref Term term in terms)
         {
             ref Weight w = ref term.Weights[term.First + output];
             double g = weight * slope.Value * term.Z;
             double earlier = w.Deviation;
             double faded = double.MaxNative(0, earlier - Lasting) * (1 / Memory);
-            w.Deviation += (g - w.Hint) * (g - w.Hint) - faded;
+            w.Deviation += (assumed > 0 ? assumed * term.Z * term.Z : (g - w.Hint) * (g - w.Hint)) - faded;
             double squares = isBlind ? Delta + allowed * allowed * term.Z * term.Z + earlier : Delta + g * g + w.Deviation;
             double r = double.MinNative(limit, double.MaxNative(slope.Unit, 2 * Math.Abs(w.Hidden - centre) * term.Unit));
-            term.StepSize = term.Pace * C * r / Math.Sqrt(squares);
+            term.StepSize = term.Pace * c * r / Math.Sqrt(squares);
             length += term.StepSize * term.Z * term.Z;
             size += term.Pace * term.Z * term.Z;
             (centre, limit) = (0, widest);
@@ -444,6 +461,7 @@ internal sealed class SparseLearner
     /// <summary>Forgets all that it has learned. That counts as a row of each feature, so that other nodes follow.</summary>
     private void ReturnToStart()
     {
+        Starts++;
         foreach (FeatureState state in Model.States)
             CountRow(state.Key).ClearNumbers();
         foreach (FeatureState state in _start)

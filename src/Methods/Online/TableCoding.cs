@@ -11,7 +11,15 @@ namespace Gossip.Methods.Online;
 /// <param name="hasFixedUnits">See <see cref="SparseLearner.HasFixedUnits"/>.</param>
 internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasFixedUnits)
 {
+    private readonly int[] _all = [.. Enumerable.Range(0, columns.Length)];
+
     public bool HasBias => hasBias;
+
+    /// <summary>The places of all columns.</summary>
+    public ReadOnlySpan<int> All => _all;
+
+    /// <summary>Whether nothing is centred. The intercept then depends on no other weight, so columns can be translated alone.</summary>
+    public bool IsSeparable { get; } = hasFixedUnits && Array.TrueForAll(columns, column => column.Zero == 0);
 
     public bool HasFixedUnits => hasFixedUnits;
 
@@ -48,21 +56,21 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
         }
         if (x.IsEmpty)
             return model;
-        Write(model, Iterate.Hidden, x);
-        Write(model, Iterate.Played, x);
+        Write(model, Iterate.Hidden, x, All);
+        Write(model, Iterate.Played, x, All);
         StartWeights.TrustAll(model);
         return model;
     }
 
-    /// <summary>Reads the coefficients x from a model. The played ones are blended with their mean, as in its predictions.</summary>
-    public void Read(LiveModel model, Iterate iterate, Span<double> x)
+    /// <summary>Reads the bias and some coefficients x from a model. Played ones are blended with their mean, as in predictions.</summary>
+    public void Read(LiveModel model, Iterate iterate, Span<double> x, ReadOnlySpan<int> places)
     {
         double share = model.Blend;
         for (int output = 0; output < model.Outputs; output++)
         {
             Span<double> coefficients = x.Slice(output * Width, Width);
             double intercept = ValueOf(LiveModel.Intercept, output);
-            for (int k = 0; k < columns.Length; k++)
+            foreach (int k in places)
             {
                 ref readonly CodedColumn column = ref columns[k];
                 if (column.Kind == ColumnKind.Text)
@@ -86,14 +94,14 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
             iterate == Iterate.Hidden ? model[key].Weights[place].Hidden : model[key].Weights[place].Blended(share);
     }
 
-    /// <summary>Writes the coefficients x into a model whose numbers all have the mean 0.</summary>
-    public void Write(LiveModel model, Iterate iterate, ReadOnlySpan<double> x)
+    /// <summary>Writes the bias and some coefficients x into a model whose numbers all have the mean 0.</summary>
+    public void Write(LiveModel model, Iterate iterate, ReadOnlySpan<double> x, ReadOnlySpan<int> places)
     {
         for (int output = 0; output < model.Outputs; output++)
         {
             ReadOnlySpan<double> coefficients = x.Slice(output * Width, Width);
             double intercept = hasBias ? coefficients[^1] : 0;
-            for (int k = 0; k < columns.Length; k++)
+            foreach (int k in places)
             {
                 ref readonly CodedColumn column = ref columns[k];
                 double weight = coefficients[k] * column.Unit;

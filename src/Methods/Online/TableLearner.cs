@@ -11,6 +11,9 @@ internal sealed class TableLearner : IOnlineLearner
     private readonly double[] _scores;
     private readonly double[] _point;
 
+    /// <summary>Whether <see cref="_point"/> is up to date. A wide model takes far longer to read than to teach.</summary>
+    private bool _isRead;
+
     /// <summary>A learner before its first round. Without <paramref name="rows"/>, it plays none.</summary>
     public TableLearner(SparseLearner sparse, TableCoding coding, TableStream? rows)
     {
@@ -21,7 +24,6 @@ internal sealed class TableLearner : IOnlineLearner
         _features = new Feature[coding.Width];
         _scores = new double[sparse.Model.Outputs];
         _point = new double[Padding.Of(Dimension)];
-        coding.Read(sparse.Model, Iterate.Played, _point);
     }
 
     public SparseLearner Sparse { get; }
@@ -33,9 +35,18 @@ internal sealed class TableLearner : IOnlineLearner
     public long Rounds { get; private set; }
 
     /// <summary>The linear model that gives the <see cref="Scores"/> of all rows whose numbers lie within their ranges.</summary>
-    public ReadOnlySpan<double> Point => _point;
+    public ReadOnlySpan<double> Point
+    {
+        get
+        {
+            if (!_isRead)
+                Coding.Read(Sparse.Model, Iterate.Played, _point, Coding.All);
+            _isRead = true;
+            return _point;
+        }
+    }
 
-    private TableStream Rows => _rows ?? throw new InvalidOperationException("the rows of this learner are at another process");
+    public TableStream Rows => _rows ?? throw new InvalidOperationException("the rows of this learner are at another process");
 
     /// <summary>The scores of the round's k-th row, until the next call.</summary>
     public double[] Scores(int k)
@@ -58,7 +69,7 @@ internal sealed class TableLearner : IOnlineLearner
     {
         for (int k = 0; k < Rows.Batch; k++)
             Sparse.Learn(FeaturesOf(k), Rows.Target(k), weight: 1);
-        Coding.Read(Sparse.Model, Iterate.Played, _point);
+        _isRead = false;
         Rounds++;
     }
 
@@ -77,10 +88,11 @@ internal sealed class TableLearner : IOnlineLearner
         Sparse.Refuted = from.ReadDouble();
         foreach (FeatureState state in Sparse.Model.States)
             state.Load(from, Sparse.Author);
-        Coding.Read(Sparse.Model, Iterate.Played, _point);
+        _isRead = false;
     }
 
     public void Dispose() { }
 
-    private ReadOnlySpan<Feature> FeaturesOf(int k) => Coding.FeaturesOf(Rows.Row(k), _features);
+    /// <summary>The features of the round's k-th row, until the next call.</summary>
+    public ReadOnlySpan<Feature> FeaturesOf(int k) => Coding.FeaturesOf(Rows.Row(k), _features);
 }

@@ -21,6 +21,9 @@ internal sealed record TableMethod : OnlineMethod
     /// <summary>Whether neighbours average the weights. All numbers must then have fixed units.</summary>
     public bool IsShared { get; init; }
 
+    /// <inheritdoc cref="SharedTableLearner.FadesOut"/>
+    public bool FadesOut { get; init; }
+
     /// <summary>A learner without rows, which can only take the saved state of another.</summary>
     public override IOnlineLearner Start(int dimension, ReadOnlySpan<double> start = default) => Start(rows: null, start);
 
@@ -32,10 +35,14 @@ internal sealed record TableMethod : OnlineMethod
         if (StartsAtMean && start.IsEmpty && rows is not null)
             foreach ((int output, double mean) in rows.MeanTargets().Index())
                 first[LiveModel.Intercept].Weights[output].Add(mean);
-        SparseLearner sparse = new(Loss, Labels, first, Coding.HasBias, Options) { HasFixedUnits = Coding.HasFixedUnits };
+        SparseLearner sparse = new(Loss, Labels, first, Coding.HasBias, Options)
+        {
+            HasFixedUnits = Coding.HasFixedUnits,
+            IsShared = IsShared,
+        };
         // A node's mean would miss the steps of its neighbours.
         sparse.Model.IsAveraged &= !IsShared;
         TableLearner learner = new(sparse, Coding, rows);
-        return IsShared ? new SharedTableLearner(learner) : learner;
+        return IsShared ? new SharedTableLearner(learner) { FadesOut = FadesOut } : learner;
     }
 }

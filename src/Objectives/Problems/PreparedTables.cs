@@ -116,8 +116,17 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         else if (isOneFile) tables = options.Split.Parts(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
         // A split goes by the targets as the file has them.
         (tables, test) = ([.. tables.Select(table => table.WithTargetsLess(features.TargetShifts))], test?.WithTargetsLess(features.TargetShifts));
-        return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes, Described = described, Targets = targets };
+        return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : [])
+        {
+            MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes,
+            Described = described,
+            Targets = targets,
+            Sums = sums,
+        };
     }
+
+    /// <summary>What other nodes have told of the columns, or of a formula's standardised terms; null where nothing was told.</summary>
+    internal AllSums? Sums { get; private init; }
 
     /// <summary>A model of coordinates has no model.json that could say how its features were made, so they must be the file's own numbers.</summary>
     private static void RequireCoordinates(TableSet read, ProblemOptions options)

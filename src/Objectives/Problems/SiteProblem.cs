@@ -100,8 +100,9 @@ internal static class SiteProblem
         Dictionary<int, string> files = byNode.ToDictionary(node => node.Key, node => node.Value.Source);
         return SiteRows.Together(MaskedRows.WithTotal(GatherRows(TermsTopic, options, own, files, SiteRows.Misfits)));
 
-        // The tables are scaled already, and the sums of a set-up are not.
-        SiteRows RowsOf(Table table) => new(table.Rows, table.Columns.Zip(FeatureSums.Of(table).Select(Unscaled)).ToDictionary(), [], []);
+        // The tables are scaled already, and the sums of a set-up are not. A feature may have the name of the bias, which comes last.
+        SiteRows RowsOf(Table table) =>
+            new(table.Rows, table.Columns.Zip(FeatureSums.Of(table).Select(Unscaled)).DistinctBy(each => each.First).ToDictionary(), [], []);
 
         ColumnSums Unscaled(ColumnSums sums) =>
             sums with

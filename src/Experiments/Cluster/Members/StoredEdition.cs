@@ -3,6 +3,7 @@ using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
+using Gossip.Methods.Online;
 using Gossip.Objectives;
 using Gossip.Sdp;
 
@@ -57,6 +58,8 @@ internal static class StoredEdition
         [
             (Editions.StartAtMean, StartingPoints.SuitMean(experiment)),
             (Editions.LatestShares, experiment.Profile.KeepsLatestModels),
+            (Editions.SlowClients, experiment.Profile.KeepsLatestModels),
+            (Editions.TrackedLearners, experiment is { Method: LearnerOptions { Mixing: null, KeepsStepsWithoutSurprises: true }, Privacy: null }),
             (Editions.NearTimes, experiment.Problem.OfRows is CoxLoss),
             (Editions.RemovedColumns, experiment.Problem.ParsedFormula is not null),
             (Editions.BothDirections, plansByFile),

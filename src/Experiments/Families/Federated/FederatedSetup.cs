@@ -333,6 +333,7 @@ public sealed class FederatedSetup : Setup
         if (Liars.NoteOnWeights(Federation.Method.Aggregator, Federation.Importance, Federation.Method.MostUpdates(Nodes)) is { } cut) yield return cut;
         if (LocalUpdates.NoteOnEdition(Experiment, Problem, Federation) is { } changed) yield return changed;
         if (LatestModelsAdvice.OfSample(Experiment, Federation) is { } sampled) yield return sampled;
+        if (LatestModelsAdvice.OfEdition(Experiment, Federation) is { } unequal) yield return unequal;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (OvershootCheck.Note(Experiment, Federation, Problem.L) is { } tooLong) yield return tooLong;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)

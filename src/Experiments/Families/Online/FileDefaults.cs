@@ -20,19 +20,19 @@ internal static class FileDefaults
     /// <summary>The experiment with that default, which also goes into its resolved file.</summary>
     public static Experiment Applied(Experiment experiment)
     {
-        if (experiment is not { Method: SeaOmd method, Problem.Stream.File: not null, Privacy: null })
+        if (DefaultOf(experiment) is not { } growing)
             return experiment;
-        bool suits = experiment.Follows(Editions.LiveLearnerOnFiles)
-            ? LiveDefaults.SuitsSharing(method)
-            : experiment.Follows(Editions.GrowingDomain) && experiment.Graph.Specs.Count == 0 && method.Deviation is null;
-        if (!suits || !LiveDefaults.IsPlain(experiment, method))
-            return experiment;
-        SeaOmd growing = method with { Domain = new AllSpace(), Map = Distance.Diagonal };
         Section section = experiment.Source.Root.Child("method");
         section.Fill("domain", Catalogue.NameOf(growing.Domain));
         section.Fill("map", Key.Text(growing.Map));
-        return experiment with { Method = growing };
+        string earlier = experiment.Graph.Specs.Count == 0 ? experiment.Contrast(Editions.GrowingDomain) : "";
+        string[] notes = earlier == "" ? [] : [$"the model of sea-omd may have any size{earlier}"];
+        return experiment with { Method = growing, Choices = [.. experiment.Choices, .. notes] };
     }
+
+    /// <summary>Whether an experiment, as its file has it, gives its rows to the learner of live lines.</summary>
+    public static bool TakesLiveLearner(Experiment experiment) =>
+        LiveDefaults.LearnsFile(experiment with { Method = DefaultOf(experiment) ?? experiment.Method });
 
     /// <summary>What the user should know of a file that the learner of live lines reads, a sentence each.</summary>
     public static IEnumerable<string> Notes(Experiment experiment)
@@ -69,6 +69,7 @@ internal static class FileDefaults
             Options = method,
             StartsAtMean = needsMean || StartingPoints.AreAtMean(experiment),
             IsShared = isShared,
+            FadesOut = method.Pace == LearnerSchedule.Asynchronous,
         };
     }
 
@@ -94,6 +95,17 @@ internal static class FileDefaults
     {
         derived.Add("box.first-radii", method.FirstRadii ?? []);
         derived.Add("box.centre", method.Centre);
+    }
+
+    /// <summary>The method in all space; null where the file or its edition asks for another.</summary>
+    private static SeaOmd? DefaultOf(Experiment experiment)
+    {
+        if (experiment is not { Method: SeaOmd method, Problem.Stream.File: not null, Privacy: null })
+            return null;
+        bool suits = experiment.Follows(Editions.LiveLearnerOnFiles)
+            ? LiveDefaults.SuitsSharing(method)
+            : experiment.Follows(Editions.GrowingDomain) && experiment.Graph.Specs.Count == 0 && method.Deviation is null;
+        return suits && LiveDefaults.IsPlain(experiment, method) ? method with { Domain = new AllSpace(), Map = Distance.Diagonal } : null;
     }
 
     private static void RequireSmallNumbers(Table table)

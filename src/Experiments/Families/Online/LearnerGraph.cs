@@ -16,6 +16,9 @@ namespace Gossip.Experiments.Online;
 /// <param name="Notes">What the user should know, a sentence each.</param>
 internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mixing, bool IsOnClocks, IReadOnlyList<Plan> Plans, IReadOnlyList<string> Notes)
 {
+    private const string Untracked =
+        "with messages, gradients are not tracked, so the regret of unlike nodes grows linearly; method.optimism: none shortens the steps";
+
     /// <summary>The graph of an experiment; null where it has none.</summary>
     public static LearnerGraph? Of(Experiment experiment, SetupOptions options)
     {
@@ -29,7 +32,9 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
         TimeVaryingGraph schedule = isOnClocks
             ? Networks.Rate(experiment, files, double.PositiveInfinity, optimal)
             : new([RatedGraph.Uniform(files[0].Graph, files[0].Graph.Edges.Length)], double.PositiveInfinity) { Rounds = files[0].Rounds };
-        bool tracks = TracksByDefault(experiment, method);
+        bool needsTracking = NeedsTracking(experiment, method);
+        // Tracking would add up the errors of compressed messages.
+        bool tracks = needsTracking && experiment.Messages is null;
         NetworkMixing mixing = method.Mixing switch
         {
             null when tracks => NetworkMixing.Tracked,
@@ -42,16 +47,17 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
         [
             .. files[0].Notes, .. optimal?.Notes ?? [], .. SimulatedMachines.BiasNotes(experiment, files[0].Graph),
             .. earlier == "" ? [] : (string[])[$"method.mixing is gradient-tracking, which sends two vectors{earlier}"],
+            .. needsTracking && !tracks ? [Untracked] : Array.Empty<string>(),
         ];
         return new(schedule, mixing, isOnClocks, optimal?.Plans ?? [], notes);
     }
 
     /// <summary>
     /// A constant difference between nodes is no surprise, so optimistic steps stay long, and so does the bias of plain averaging.
-    /// The noise of privacy shortens the steps anyway, and tracking would add up the errors of compressed messages.
+    /// The noise of privacy shortens the steps anyway.
     /// </summary>
-    private static bool TracksByDefault(Experiment experiment, LearnerOptions method) =>
+    private static bool NeedsTracking(Experiment experiment, LearnerOptions method) =>
         method is { Mixing: null, KeepsStepsWithoutSurprises: true }
-        && experiment is { Privacy: null, Messages: null }
+        && experiment.Privacy is null
         && experiment.Follows(Editions.TrackedLearners);
 }

@@ -56,7 +56,7 @@ internal static class LearnerReport
                 summary.PathInequality is null ? "" : $"linearised regret {Display.Number(run.Last["linear_regret"])}, at most {Display.Number(run.Last["path_bound"])} on this path, for any gradients"),
             new("σ², Σ²", $"{Number(summary.Variance)}, {Number(summary.Variation)}", isEstimated ? $"estimated from windows of {VariationEstimator.Window} rounds" : setup.Stream.Environment is null ? "" : "exact"),
             new("mean loss", Number(summary.Loss)),
-            new("largest gradient", Display.Number(((LearnerRun)run.Witness).LargestGradient)),
+            new("largest gradient", Number(Summary.Known(((LearnerRun)run.Witness).LargestGradient))),
             new("rounds", Display.Count(summary.Rounds!.Value)),
             new("dimension", Display.Count(summary.Dimension)),
             new("speed", $"{Display.Count((long)summary.EventsPerSecond)} rounds/s", "learner, stream and measures, one thread"),

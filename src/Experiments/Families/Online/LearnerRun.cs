@@ -46,8 +46,8 @@ internal sealed class LearnerRun : Runnable
     /// <summary>What regret is measured against, in words.</summary>
     public string Against => _setup.Stream.Environment is null ? "against the best fixed point in hindsight" : "against the minimiser of the expected losses";
 
-    /// <summary>The length of the longest gradient that came.</summary>
-    public double LargestGradient => _run.Meter.LargestGradient;
+    /// <summary>The length of the longest gradient that came; NaN where the learner finds its own.</summary>
+    public double LargestGradient => _run.Learner is TableLearner ? double.NaN : _run.Meter.LargestGradient;
 
     public override string Runtime => RuntimeSettings.Sequential;
 

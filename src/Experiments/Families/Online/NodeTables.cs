@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Shares;
@@ -19,7 +20,7 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
     /// <summary>Whether the tables of some nodes are at other processes.</summary>
     public bool IsPart => ByNode.Contains(null);
 
-    /// <summary>What the sites have told of their rows; null where all rows are here, and with privacy.</summary>
+    /// <summary>What the sites have told of their features; null where all rows are here, and with privacy.</summary>
     public AllSums? All { get; private init; }
 
     /// <summary>Reads the nodes' files; null where the stream has no file, or one file that is split.</summary>
@@ -42,7 +43,11 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
         if (experiment is { Privacy: not null, Stop.Rounds: null })
             throw experiment.Refusal("stop.rounds", "a number: with privacy, sites do not tell each other how many rows they have");
         (PreparedTables tables, AllSums? all) = SiteProblem.Tables(options, mine, setup.Reading);
-        return Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.Nodes) with { All = all };
+        // The learner of live lines needs the sums of its features. Sites tell those of terms and sparse columns only on request.
+        bool areUntold = tables.Features.Matrix is not null || (all is { OmitsZeros: true } && tables.Nodes[0].Sparse is null);
+        bool lacksSums = areUntold && !options.Standardise && LiveDefaults.LearnsFile(experiment);
+        AllSums? ofFeatures = lacksSums ? SiteProblem.SumsOfTerms(options, tables.Nodes, setup.Sites!.Own) : tables.Sums;
+        return Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.Nodes) with { All = ofFeatures };
     }
 
     /// <summary>How the files of a stream are read and prepared.</summary>

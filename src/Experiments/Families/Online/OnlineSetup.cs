@@ -56,12 +56,14 @@ internal sealed class OnlineSetup : Setup
         Method = OnlineMethods.Of(experiment, Facts);
         _model = ModelStart.Of(experiment);
         Start = StartOf(experiment, _model);
+        if (table is not null && experiment.Follows(Editions.LiveLearnerOnFiles)) _model?.RequireTexts(table.Features);
         if (LiveDefaults.LearnsFile(experiment)) Method = FileDefaults.LiveLearner(experiment, table!, tables?.All, Start);
         if (Method is GrowingMethod growing && account is null && table is not null)
             Method = FileDefaults.Fitted(growing, experiment, table);
         if (Method is GrowingMethod box) FileDefaults.Record(box, experiment.Source.Derived);
         if (experiment.Stop.Rounds is null && Rounds is { } rounds) experiment.Source.Derived.Add("stop.rounds", rounds);
-        bool isUnasked = experiment.Record.ComparedWith is null;
+        bool isSweptByRegret = experiment.Record.Measures.Any(measure => measure is "regret" or "dynamic-regret");
+        bool isUnasked = experiment.Record.ComparedWith is null && !isSweptByRegret;
         bool isCostly = table is not null && Method is not TableMethod && isUnasked && experiment.Follows(Editions.CheapMeasurements)
             && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
         SparesComparators = isCostly || (Method is TableMethod && isUnasked);
@@ -404,6 +406,11 @@ internal sealed class OnlineSetup : Setup
     {
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         for (int row = 0; row < rows.Rows; row++) hash.AppendData(MemoryMarshal.AsBytes(rows.EntriesOf(row)));
+        if (rows.Sparse is { } sparse)
+        {
+            hash.AppendData(MemoryMarshal.AsBytes<int>(sparse.Starts));
+            hash.AppendData(MemoryMarshal.AsBytes<int>(sparse.Columns));
+        }
         hash.AppendData(MemoryMarshal.AsBytes<double>(rows.Targets));
         return hash.GetHashAndReset();
     }

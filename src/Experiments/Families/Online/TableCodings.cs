@@ -16,7 +16,7 @@ internal static class TableCodings
     /// <param name="table">The rows that are here.</param>
     /// <param name="isShared">Whether the learner has neighbours.</param>
     /// <param name="isTurned">Whether a rotation mixes the columns, which makes numbers of them all.</param>
-    /// <param name="all">The sums of all sites; null where all rows are here.</param>
+    /// <param name="all">The sums of all sites' features; null where all rows are here.</param>
     /// <param name="start">The coefficients of the start; empty for none.</param>
     public static TableCoding Of(TableReader table, bool isShared, bool isTurned, AllSums? all, double[] start)
     {
@@ -24,7 +24,7 @@ internal static class TableCodings
         bool isSparseFile = table.Table.Sparse is not null && map.Categories.Count + map.Fills.Count == 0;
         bool hasFixedUnits = isShared || isSparseFile;
         CodedColumn[] columns =
-            isSparseFile ? OfSparseFile(table, all)
+            isSparseFile ? OfSparseFile(table)
             : isShared ? [.. MomentsOf(table, all).Select(moments => InFixedUnits(moments, map.HasBias))]
             : [.. map.Columns.Select(_ => new CodedColumn(ColumnKind.Number, 0, 1))];
         IReadOnlyList<(string Column, string? Text)> origins = isTurned ? [] : map.Origins;
@@ -46,13 +46,13 @@ internal static class TableCodings
         return new(columns, map.HasBias, hasFixedUnits);
     }
 
-    /// <summary>Zeros stay zeros. The unit is a column's largest entry, or 1 where sites do not know each other's.</summary>
-    private static CodedColumn[] OfSparseFile(TableReader table, AllSums? all) =>
+    /// <summary>Zeros stay zeros. The unit is a column's largest entry here; it only scales steps, so sites need not agree on it.</summary>
+    private static CodedColumn[] OfSparseFile(TableReader table) =>
         [
             .. table
                 .UnitCoefficients()
                 .Take(table.Features.Columns.Count)
-                .Select(coefficient => new CodedColumn(ColumnKind.Number, 0, all is null ? 1 / coefficient : 1)),
+                .Select(coefficient => new CodedColumn(ColumnKind.Number, 0, 1 / coefficient)),
         ];
 
     /// <summary>The unit is two deviations, as that of a live number. Without an intercept, numbers are measured from zero.</summary>
@@ -69,9 +69,6 @@ internal static class TableCodings
         FeatureMap map = table.Features;
         if (all is null)
             return FeatureSums.Of(table.Table).Take(map.Columns.Count).Select(sums => (sums.Mean, Math.Sqrt(sums.Squares / sums.Count)));
-        // Sites have told the sums of their columns, but not those of a formula's terms.
-        if (map.Matrix is not null)
-            return map.Columns.Select(_ => (0.0, 1.0));
         Standardisation ofFile = all.Standard(map, scale: 1, Core.Editions.Latest);
         return ofFile.Factors.Select(
             (factor, k) => ((ofFile.Means[k] - map.Shifts[k]) * map.Factors[k], factor == 0 ? 0 : map.Factors[k] / factor)

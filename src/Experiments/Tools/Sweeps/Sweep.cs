@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Settings;
@@ -59,7 +60,7 @@ public sealed class Sweep
     internal IReadOnlyList<ulong> Seeds { get; private set; } = [];
 
     /// <summary>What cells are compared by; null leaves it to the run.</summary>
-    internal Column? Measure { get; private init; }
+    internal Column? Measure { get; private set; }
 
     /// <summary>What it is to reach; null takes the experiment's stop.error.</summary>
     internal double? Target { get; private init; }
@@ -142,6 +143,9 @@ public sealed class Sweep
         RefuseClashes(read, root, sweep, variants, experiments);
         if (baseline.Count > 0) read.Pair = PairOf(read.Axes, pair, baseline);
         read.Experiments = SweepCheck.Of(read);
+        // The live learner has no regret unless it is asked for, and all cells need one measure.
+        if (read.Experiments.Any(e => e is { Record.ComparedWith: null } && FileDefaults.TakesLiveLearner(e)))
+            read.Measure ??= Column.Of("loss");
         read.Seeds = seeds ?? SeedsFrom(read.Experiments.First(e => e is not null)!.Seed, count);
         return read;
     }

@@ -54,9 +54,13 @@ public sealed class OnlineRun : IDisposable
                 IsOver = !Stream.IsWaiting;
                 return;
             }
+            if (Learner is TableLearner ofRows)
+            {
+                Play(ofRows);
+                continue;
+            }
             if (!Stream.Hint.IsEmpty && Learner is Learner told) told.Hint(Stream.Hint);
             double loss = Stream.Observe(Learner.Point, _gradient);
-            if (Learner is TableLearner ofRows) loss = ofRows.Loss();
             Played?.Invoke(loss);
             Meter.Observe(Stream, Learner.Point, loss, _gradient, _before);
             IsFinite = double.IsFinite(loss);
@@ -68,6 +72,16 @@ public sealed class OnlineRun : IDisposable
                 learner.Hint(_gradient);
             }
         }
+    }
+
+    /// <summary>A round of a learner that finds its own gradients, so that its point is not needed.</summary>
+    private void Play(TableLearner learner)
+    {
+        double loss = learner.Loss();
+        Played?.Invoke(loss);
+        Meter.Pay(Stream, loss);
+        IsFinite = double.IsFinite(loss);
+        learner.Learn([]);
     }
 
     /// <summary>SHA-256 of the point and the round.</summary>

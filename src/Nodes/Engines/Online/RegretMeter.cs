@@ -78,14 +78,7 @@ public sealed class RegretMeter
     /// <summary>Takes round t: x_t was played, f_t came, with value and gradient there; <paramref name="before"/> is g_{t−1}.</summary>
     public void Observe(LossStream stream, ReadOnlySpan<double> x, double loss, ReadOnlySpan<double> gradient, ReadOnlySpan<double> before)
     {
-        Rounds++;
-        this[Sums.Loss] += loss;
-        if (_comparators.Fixed is { } u) this[Sums.Fixed] += stream.Value(u);
-        if (_comparators.Sequence.Count > 0)
-        {
-            _hasSequence = true;
-            this[Sums.Moving] += loss - stream.Value(_comparators.At(Rounds));
-        }
+        Pay(stream, loss);
         if (stream.Environment is { } environment)
         {
             _isKnown = true;
@@ -111,6 +104,19 @@ public sealed class RegretMeter
         Vectors.Combine(x, -1, gradient, _minimiser);
         this[Sums.Square] += Vectors.Dot(_minimiser, _minimiser);
         Vectors.Add(1, _minimiser, _targets);
+    }
+
+    /// <summary>Takes only the loss of round t, which is enough for regrets against given comparators.</summary>
+    internal void Pay(LossStream stream, double loss)
+    {
+        Rounds++;
+        this[Sums.Loss] += loss;
+        if (_comparators.Fixed is { } u) this[Sums.Fixed] += stream.Value(u);
+        if (_comparators.Sequence.Count > 0)
+        {
+            _hasSequence = true;
+            this[Sums.Moving] += loss - stream.Value(_comparators.At(Rounds));
+        }
     }
 
     /// <summary>Σ f_t(x_t) − min over X of Σ f_t, for losses ⟨b_t, x⟩ or ½|x − b_t|².</summary>
