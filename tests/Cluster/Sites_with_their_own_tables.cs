@@ -66,30 +66,27 @@ public class Sites_with_their_own_tables
     [InlineData("rows.csv", "a,b,y\n", "{0},{1},{2}\n", ", formula: y ~ a + b")]
     [InlineData("rows.svm", "", "{2} 1:{0} 2:{1}\n", ""), InlineData("rows.svm", "", "{2} 1:{0} 900:{1}\n", "")]
     public Task Learn_terms_and_sparse_columns_in_any_units(string file, string header, string format, string keys) =>
-        World.Each(
-            1,
-            async world =>
-            {
-                Study sites = new(world) { Data = file };
-                IEnumerable<string> rows =
-                    from k in Enumerable.Range(0, 700)
-                    let a = k % 7 - 3
-                    let b = k % 5 - 2
-                    select string.Format(CultureInfo.InvariantCulture, format, 1000 * a, 0.001 * b, a + b);
-                foreach (string name in SiteFolders.Names)
-                    File.WriteAllText(sites[$"{name}/{file}"], header + string.Concat(rows));
-                sites.Invite(
-                    $"problem: {{ stream: {{ file: tables, loss: least-squares, order: random }}, bias: true{keys} }}\n"
-                        + "method: { name: sea-omd, schedule: asynchronous }\ngraph: complete:3\nstop: { rounds: 300 }"
-                );
+        World.Each(1, async world =>
+        {
+            Study sites = new(world) { Data = file };
+            IEnumerable<string> rows =
+                from k in Enumerable.Range(0, 700)
+                let a = k % 7 - 3
+                let b = k % 5 - 2
+                select string.Format(CultureInfo.InvariantCulture, format, 1000 * a, 0.001 * b, a + b);
+            foreach (string name in SiteFolders.Names)
+                File.WriteAllText(sites[$"{name}/{file}"], header + string.Concat(rows));
+            sites.Invite(
+                $"problem: {{ stream: {{ file: tables, loss: least-squares, order: random }}, bias: true{keys} }}\n"
+                    + "method: { name: sea-omd, schedule: asynchronous }\ngraph: complete:3\nstop: { rounds: 300 }"
+            );
 
-                await world.ShouldAllEndWell(sites.JoinAll());
+            await world.ShouldAllEndWell(sites.JoinAll());
 
-                JsonObject coefficients = sites.Json("oslo/out/model.json")["outputs"]![0]!["coefficients"]!.AsObject();
-                ((double)coefficients.First().Value!).ShouldBe(0.001, 1e-5);
-                ((double)coefficients.Last().Value!).ShouldBe(1000, 10);
-            }
-        );
+            JsonObject coefficients = sites.Json("oslo/out/model.json")["outputs"]![0]!["coefficients"]!.AsObject();
+            ((double)coefficients.First().Value!).ShouldBe(0.001, 1e-5);
+            ((double)coefficients.Last().Value!).ShouldBe(1000, 10);
+        });
 
     [Fact]
     public Task Warn_when_their_time_ends_far_from_the_optimum() => World.Each(10, async world =>

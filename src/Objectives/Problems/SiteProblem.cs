@@ -102,7 +102,12 @@ internal static class SiteProblem
 
         // The tables are scaled already, and the sums of a set-up are not. A feature may have the name of the bias, which comes last.
         SiteRows RowsOf(Table table) =>
-            new(table.Rows, table.Columns.Zip(FeatureSums.Of(table).Select(Unscaled)).DistinctBy(each => each.First).ToDictionary(), [], []);
+            new(
+                table.Rows,
+                table.Columns.Zip(FeatureSums.Of(table).Select(Unscaled)).DistinctBy(each => each.First).ToDictionary(),
+                [],
+                []
+            );
 
         ColumnSums Unscaled(ColumnSums sums) =>
             sums with

@@ -59,7 +59,10 @@ internal static class StoredEdition
             (Editions.StartAtMean, StartingPoints.SuitMean(experiment)),
             (Editions.LatestShares, experiment.Profile.KeepsLatestModels),
             (Editions.SlowClients, experiment.Profile.KeepsLatestModels),
-            (Editions.TrackedLearners, experiment is { Method: LearnerOptions { Mixing: null, KeepsStepsWithoutSurprises: true }, Privacy: null }),
+            (
+                Editions.TrackedLearners,
+                experiment is { Method: LearnerOptions { Mixing: null, KeepsStepsWithoutSurprises: true }, Privacy: null }
+            ),
             (Editions.NearTimes, experiment.Problem.OfRows is CoxLoss),
             (Editions.RemovedColumns, experiment.Problem.ParsedFormula is not null),
             (Editions.BothDirections, plansByFile),

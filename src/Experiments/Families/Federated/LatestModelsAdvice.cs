@@ -25,7 +25,8 @@ internal static class LatestModelsAdvice
     {
         if (!federation.Method.KeepsLatestModels || experiment.Contrast(Editions.SlowClients) is not (not "" and var earlier))
             return null;
-        bool areUnequal = federation.Times.IsRandom || Enumerable.Range(0, federation.Clients).DistinctBy(federation.Times.Mean).Count() > 1;
+        bool areUnequal =
+            federation.Times.IsRandom || Enumerable.Range(0, federation.Clients).DistinctBy(federation.Times.Mean).Count() > 1;
         return areUnequal || federation.SamplesLatestModels ? $"latest models make up for unequal clients{earlier}" : null;
     }
 
