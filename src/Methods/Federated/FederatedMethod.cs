@@ -52,7 +52,7 @@ public sealed record FederatedMethod
     /// </summary>
     public bool KeepsAllShares { get; init; } = true;
 
-    /// <summary>Whether a slow client counts fully from its second update on, and a small sample is drawn by weight: <c>reading: 7</c>.</summary>
+    /// <summary>Whether slow clients count fully, and small samples are drawn by weight, as since <c>reading: 7</c>.</summary>
     internal bool MakesUpForSlowness { get; init; }
 
     /// <summary>The entries of a table of latest models: one for each client, or for each place at work where these are few.</summary>

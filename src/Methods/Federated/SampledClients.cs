@@ -28,7 +28,7 @@ internal sealed class SampledClients
 
     private readonly bool[] _isTaken;
 
-    /// <summary>For each place: one over the chance with which its client was drawn, less 1. On average, it was idle for so many updates.</summary>
+    /// <summary>For each place, the updates for which its client was idle on average: 1 over its chance in the draw, less 1.</summary>
     private readonly double[] _waits;
 
     /// <summary>The largest factor of the recent updates, before it was shrunk.</summary>
