@@ -160,6 +160,21 @@ public sealed class A_mean_of_latest_models : IDisposable
             .Advice.ShouldNotBeNull()
             .ShouldContain("correction: scaffold");
 
+    [Fact]
+    public void Names_scaffold_before_and_after_a_small_sample_swings()
+    {
+        string[] keys = ["method.concurrency=3", "method.local.step-size=0.3"];
+        using Setup setup = Setup.Of(_bench.Read(keys));
+
+        setup.Warnings.ShouldContain(note => note.Contains("correction: scaffold"));
+        _bench.Run(keys).Advice.ShouldNotBeNull().ShouldMatch("far from the optimum.*correction: scaffold");
+        _bench.Run([.. keys, "method.local.correction=scaffold"]).Advice.ShouldBeNull();
+    }
+
+    [Theory, InlineData("0", "halve method.local.step-size"), InlineData("0.5", "or lower method.momentum")]
+    public void Advises_less_momentum_only_where_it_has_some(string momentum, string end) =>
+        _bench.Run("method.local={ steps: 20, step-size: 0.3 }", $"method.momentum={momentum}").Advice.ShouldEndWith(end);
+
     [Theory]
     [InlineData("method.local.correction=scaffold"), InlineData("reading=5")]
     public void Reaches_the_pooled_fit_with_a_small_sample_and(string change) =>

@@ -26,8 +26,9 @@ internal static class StaleUpdates
             return usual;
         double[] losses = [.. run.Shown.Skip((run.Shown.Count - 1) / 2).Select(row => row["loss"])];
         bool stillFalls = losses[0] - losses[^1] > Math.Max(1e-6 * Math.Abs(losses[0]), 2 * LargestRise(losses));
+        string ofMomentum = experiment.Profile.HasMomentumOfLatestModels ? ", or lower method.momentum" : "";
         if (experiment.Profile.KeepsLatestModels && !stillFalls && !ErrorFalls(run))
-            return "the loss no longer falls, so halve method.local.step-size, or lower method.momentum";
+            return $"the loss no longer falls, so halve method.local.step-size{ofMomentum}";
         if (!experiment.Profile.AddsEachUpdate || IsStoredEarlier(experiment) || Cure(experiment) is not { } cure)
             return usual;
         return stillFalls ? $"{usual}; {cure}" : cure;

@@ -16,8 +16,9 @@ internal static class LatestModelsAdvice
     /// <summary>A note before a run whose clients are a small sample, so that its model does not settle; else null.</summary>
     public static string? OfSample(Experiment experiment, Federation federation) =>
         federation.SamplesLatestModels && !federation.Method.Local.Correction.HasControls
-            ? $"with {experiment.Profile.Concurrency} of {federation.Clients} clients at work, the model moves about FedAvg's; "
-                + $"method.local.decay lets it settle{experiment.Contrast(Editions.LatestShares)}"
+            ? $"with {experiment.Profile.Concurrency} of {federation.Clients} clients at work, the model swings about FedAvg's, "
+                + "widely if their data differ; method.local.correction: scaffold or method.local.decay lets it settle"
+                + experiment.Contrast(Editions.LatestShares)
             : null;
 
     /// <summary>A note for a file without an edition whose clients' rounds or weights differ; else null.</summary>
@@ -41,12 +42,19 @@ internal static class LatestModelsAdvice
         if (ServerReport.OfSilence(silent) is { } silence)
             return OfSlowness(slowest, table) is { } slowness ? $"{silence}; {slowness}" : silence;
         string? lack = OfRareClient(setup, run, server) ?? OfSlowness(slowest, table);
-        if ((lack ?? OfSlowness(table.Slowest, table)) is not { } cause)
+        string? cause = lack ?? OfSlowness(table.Slowest, table);
+        // Control variates stand in for the data of a client that lacks weight, or is not in the sample.
+        bool suitsScaffold = (slowest is not null || table.IsSampled) && !setup.Federation.Method.Local.Correction.HasControls;
+        if (cause is null && !suitsScaffold)
             return null;
-        string? advice = FarFromOptimum.After(setup, run, summary, stop) is { } far ? $"{cause}; {far}" : lack;
-        // No step size changes the weight of a client, but control variates stand in for its data.
-        bool suitsScaffold = advice is not null && slowest is not null && !setup.Federation.Method.Local.Correction.HasControls;
-        return suitsScaffold ? $"{advice}; with method.local.correction: scaffold, the other clients make up for a slow one" : advice;
+        string? far = FarFromOptimum.After(setup, run, summary, stop);
+        string? advice =
+            far is null ? lack
+            : cause is null ? far
+            : $"{cause}; {far}";
+        return advice is not null && suitsScaffold
+            ? $"{advice}; with method.local.correction: scaffold, the clients at work make up for slow and idle ones"
+            : advice;
     }
 
     /// <summary>A sentence if fast clients have used up a count of <c>stop</c> before a slow one could move its entry; else null.</summary>

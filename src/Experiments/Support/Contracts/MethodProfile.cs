@@ -24,6 +24,9 @@ internal sealed record MethodProfile
     /// <summary>Whether the server's model is the mean of a table with every client's latest model.</summary>
     public bool KeepsLatestModels { get; private init; }
 
+    /// <summary>Whether it adds momentum to the mean of latest models.</summary>
+    public bool HasMomentumOfLatestModels { get; private init; }
+
     /// <summary>The most clients that train at once; null for all.</summary>
     public int? Concurrency { get; private init; }
 
@@ -114,6 +117,7 @@ internal sealed record MethodProfile
                 HasAsynchronousRounds = server.Trigger is not CohortTrigger,
                 Concurrency = (server as AsyncFedAvg)?.Concurrency ?? (server as FedBuff)?.Concurrency,
                 KeepsLatestModels = server is AsyncFedAvg { Combine: CombineRule.LatestModels },
+                HasMomentumOfLatestModels = server is AsyncFedAvg { Combine: CombineRule.LatestModels, Momentum: not 0 },
                 AddsEachUpdate = server is AsyncFedAvg { Combine: not CombineRule.LatestModels },
                 HasGivenWeights = server.Weights is GivenWeights,
                 Local = server.Local,
