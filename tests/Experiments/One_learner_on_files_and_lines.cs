@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Gossip.Core;
+using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Tests.Drawn;
@@ -146,6 +147,101 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         LossOf(ModelFile.Read(_bench["out/model.json"]), "later.csv").ShouldBeLessThan(1.05 * alone);
     }
 
+    /// <summary>Sorted by their targets, the nodes differ in how often they meet each text. A warning would tell of a bias.</summary>
+    [Fact]
+    public void Reaches_the_pooled_fit_of_classes_from_a_first_experiment_on_a_sorted_ring()
+    {
+        WriteCities("rows.csv", 2000, "logistic");
+
+        RunFirst("rows.csv", "ring:4", "problem.split=sorted").Advice.ShouldBeNull();
+    }
+
+    /// <summary>A few of 1,000 words are frequent, and most come once or twice.</summary>
+    [Fact]
+    public void Does_not_overfit_a_wide_file_in_a_first_experiment()
+    {
+        Dice dice = new(1);
+        double[] effects = [.. Enumerable.Range(0, 1001).Select(_ => dice.Normal())];
+        _bench.Write("rows.svm", Lines());
+        _bench.Write("later.svm", Lines());
+
+        RunFirst("rows.svm", "").Advice.ShouldBeNull();
+        double ofFirst = LossOf(ModelFile.Read(_bench["out/model.json"]), "later.svm");
+        RunFirst("rows.svm", "", "problem.stream.passes=10");
+
+        ofFirst.ShouldBeLessThan(0.95 * LossOf(ModelFile.Read(_bench["out/model.json"]), "later.svm"));
+
+        string Lines() => string.Join('\n', Enumerable.Range(0, 500).Select(_ => Line()));
+
+        string Line()
+        {
+            int[] words = [.. Enumerable.Range(0, 8).Select(_ => (int)dice.Scale(1, 999)).Append(1000).Distinct().Order()];
+            double score = words.Sum(word => effects[word]) - effects[1000] + 1.7 * dice.Normal();
+            return string.Join(' ', words.Select(word => $"{word}:1").Prepend(score > 0 ? "1" : "0"));
+        }
+    }
+
+    [Theory, InlineData("logistic"), InlineData("least-squares")]
+    public void Learns_the_few_rows_of_a_first_experiment_once_after_a_start(string loss)
+    {
+        WriteCities("year.csv", 2000, loss);
+        WriteCities("today.csv", 40, loss);
+        WriteCities("later.csv", 1000, loss);
+        Runner.Run(_bench.Read($"problem={{ stream: {{ file: year.csv, loss: {loss} }}, bias: true }}"), new() { Folder = _bench["year"] });
+
+        Summary today = RunFirst("today.csv", "", "start.from=year/model.json");
+
+        today.Rounds.ShouldBe(40);
+        today.Advice.ShouldBeNull();
+        double before = LossOf(ModelFile.Read(_bench["year/model.json"]), "later.csv");
+        LossOf(ModelFile.Read(_bench["out/model.json"]), "later.csv").ShouldBeLessThan(1.05 * before);
+    }
+
+    [Theory, InlineData(1), InlineData(2)]
+    public void Says_that_repeated_rows_flatter_its_loss_and_may_harm_a_start(int passes)
+    {
+        _bench.Write("rows.csv", string.Join('\n', Enumerable.Range(0, 30).Select(r => $"{r % 7},{2 * (r % 7)}").Prepend("a,y")));
+        const string Problem = "problem={ stream: { file: rows.csv, loss: least-squares } }";
+        Runner.Run(_bench.Read(Problem), new() { Folder = _bench["year"] });
+        Experiment again = _bench.Read(Problem, $"problem.stream.passes={passes}", "start.from=year/model.json");
+
+        Runner.Run(again, new() { Folder = _bench["out"] });
+
+        string report = File.ReadAllText(_bench["out/report.html"]);
+        report.Contains("rows came repeatedly").ShouldBe(passes > 1);
+        report.Contains("may harm the model of start.from").ShouldBe(passes > 1);
+    }
+
+    [Theory, InlineData("indicator", "and marked by an indicator: a (1)"), InlineData("mean", "and count as data: a (1)")]
+    public void Is_told_what_becomes_of_its_gaps(string missing, string note)
+    {
+        _bench.Write("rows.csv", "a,y\n1,2\n,3\n2,5");
+
+        using Setup setup = Setup.Of(_bench.Read($"problem={{ stream: {{ file: rows.csv, loss: least-squares }}, missing: {missing} }}"));
+
+        setup.Warnings.ShouldContain(warning => warning.Contains(note));
+    }
+
+    /// <summary>So many texts make the table a compressed one, whose zeros the learner skips.</summary>
+    [Fact]
+    public void Has_the_same_losses_on_compressed_rows()
+    {
+        Dice dice = new(1);
+        Row[] rows =
+        [
+            .. from r in Enumerable.Range(0, 1600)
+            let a = r % 11 == 10 ? null : (object)(double)(r % 3)
+            select new Row(new() { ["a"] = a, ["kind"] = $"t{r % 320}" }, r % 3 + r % 320 / 100.0 + dice.Normal()),
+        ];
+        Write("rows.csv", rows);
+        Law law = new(3);
+
+        _bench.Run(law.OnFile("rows.csv"), "problem.categories=320", "record.predictions=true");
+        double[] ofFile = _bench.Column("predictions.csv", "loss");
+
+        ofFile.ShouldBe(LossesOfLines(law, rows), 1e-6);
+    }
+
     [Theory]
     [InlineData("seed=1")]
     [InlineData("graph=ring:3")]
@@ -217,6 +313,28 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         Should
             .Throw<InputException>(() => _bench.Run("problem={ stream: { file: rows.csv, loss: least-squares } }"))
             .Message.ShouldContain("line 3");
+    }
+
+    /// <summary>Runs what <c>gossip new</c> writes into the folder out.</summary>
+    private Summary RunFirst(string file, string network, params string[] changes)
+    {
+        FirstExperiment first = new(file, null, network, Time: 1000) { Method = "sea-omd", Changes = changes };
+        Experiment experiment = Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"]);
+        return Runner.Run(experiment, new() { Folder = _bench["out"], Predicts = false }).Summary;
+    }
+
+    /// <summary>Writes rows of a number and a text, both of which matter much. Their count is their seed.</summary>
+    private void WriteCities(string file, int count, string loss)
+    {
+        Dice dice = new(count);
+        IEnumerable<string> rows =
+            from _ in Enumerable.Range(0, count)
+            let a = dice.Normal()
+            let city = dice.Between(0, 5)
+            let score = a + city - 2.5 + 1.7 * dice.Normal()
+            let y = loss == "logistic" ? (score > 0 ? 1 : 0) : score
+            select string.Join(',', Key.Text(a), "ABCDEF"[city..(city + 1)], Key.Text(y));
+        _bench.Write(file, string.Join('\n', rows.Prepend("a,city,y")));
     }
 
     private void Write(string file, Row[] rows)

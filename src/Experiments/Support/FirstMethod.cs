@@ -35,6 +35,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>A learner passes over a small table until it has played so many rounds.</summary>
     private const int LeastRounds = 20_000;
 
+    /// <summary>On a table with hardly more rows than columns, <c>sea-omd</c> predicts new rows best after about so many passes.</summary>
+    private const int PassesOfWideTables = 2;
+
     /// <summary>The radius of a learner's ball: in deviations of a numeric target, and for classes.</summary>
     private const double RadiusOfNumbers = 3,
         RadiusOfClasses = 10;
@@ -80,6 +83,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         Line[] record = isSingle ? [("record: { optimum: auto }", "spares the CPU the search for a large model's exact optimum")] : [];
         return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop, .. record] };
     }
+
+    /// <summary>The same with one pass, in which new rows count as much as those that a start has learned.</summary>
+    public FirstMethod InOnePass() => this with { Passes = 1 };
 
     /// <summary>The network of somebody who names none. It is empty for a learner of one file, which learns alone.</summary>
     public static string UsualNetwork(string? method, int nodes, bool hasFilePerNode = false) =>
@@ -220,7 +226,11 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                     ($"  domain: {{ ball: {Key.Text(radius)} }}", "the greatest length of the coefficients"),
                 ];
         Line[] averaged = isAlone ? [("record: { average-from: 0.5 }", "the model is the mean of the later half of its points")] : [];
-        return new(default, [s_centred], [.. named, .. averaged]) { Passes = (LeastRounds + rows - 1) / rows };
+        long passes = (LeastRounds + rows - 1) / rows;
+        // Without a ball or a penalty, only an early stop keeps a learner from overfitting.
+        if (method is SeaOmd)
+            passes = Math.Min(passes, Math.Max(PassesOfWideTables, rows / tables.Features.Width));
+        return new(default, [s_centred], [.. named, .. averaged]) { Passes = passes };
     }
 
     private static FirstMethod WithSums(long rows, string name, string why, double time) =>

@@ -4,7 +4,7 @@ using Gossip.Objectives.Streams;
 
 namespace Gossip.Methods.Online;
 
-/// <summary>A <see cref="TableLearner"/> on a graph. Neighbours average its hidden weights x̂, and its step sizes stay its own.</summary>
+/// <summary>A <see cref="TableLearner"/> on a graph. Neighbours average its hidden weights x̂.</summary>
 internal sealed class SharedTableLearner : ISharingLearner
 {
     /// <summary>The share of the rounds over which steps fall to 0, see <see cref="FadesOut"/>.</summary>
@@ -27,8 +27,8 @@ internal sealed class SharedTableLearner : ISharingLearner
     }
 
     /// <summary>
-    /// Whether its steps fall to 0 towards its last round. On clocks, nodes finish at different times, and the last one would otherwise
-    /// pull all models towards its own rows.
+    /// Whether its steps fall to 0 towards its last round, which takes the noise of the last rows out of the model. On clocks, the node
+    /// that finishes last would otherwise pull all models towards its own rows.
     /// </summary>
     public bool FadesOut { get; init; }
 

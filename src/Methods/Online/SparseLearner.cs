@@ -114,10 +114,11 @@ internal sealed class SparseLearner
     public double Refuted { get; set; }
 
     /// <summary>
-    /// Whether neighbours average its weights. The step sizes of probabilities then ignore the labels: a node with one class meets no
-    /// surprises, and its long steps would outweigh those of the others.
+    /// The mean z² of each slot over the rows of all nodes, where neighbours average the weights; else null. The step sizes of
+    /// probabilities then follow from these alone. By its own rows, a node with one class or a rare text would take longer steps
+    /// than the others, and outweigh them.
     /// </summary>
-    public bool IsShared { get; init; }
+    public double[]? MeanSquares { get; init; }
 
     /// <summary>A factor of all its step sizes.</summary>
     public double Pace { get; set; } = 1;
@@ -296,6 +297,7 @@ internal sealed class SparseLearner
         ref Term term = ref _terms[_termCount++];
         (Weight[] weights, int offset) = state.Location;
         (term.Weights, term.First, term.Z, term.Unit, term.Pace) = (weights, offset + first, z, unit, pace);
+        term.Key = state.Key;
         term.MeanRate = Model.IsAveraged ? WeightAverage.RateOf(state.Rows, _rows) : 0;
     }
 
@@ -411,14 +413,18 @@ internal sealed class SparseLearner
         double load = isBlind ? Math.Max(1, weight) : weight;
         double allowed = load * Math.Max(1, Math.Abs(slope.Value));
         double c = C * Pace;
-        double assumed = IsShared && HasProbabilities ? VarianceAtEvenOdds : 0;
+        bool isPooled = MeanSquares is not null && HasProbabilities;
         foreach (ref Term term in terms)
         {
             ref Weight w = ref term.Weights[term.First + output];
             double g = weight * slope.Value * term.Z;
             double earlier = w.Deviation;
             double faded = double.MaxNative(0, earlier - Lasting) * (1 / Memory);
-            w.Deviation += (assumed > 0 ? assumed * term.Z * term.Z : (g - w.Hint) * (g - w.Hint)) - faded;
+            // Pooled steps leave only the trust in a start in this sum.
+            if (isPooled)
+                earlier = Math.Max(earlier, PooledDeviation(term.Key));
+            else
+                w.Deviation += (g - w.Hint) * (g - w.Hint) - faded;
             double squares = isBlind ? Delta + allowed * allowed * term.Z * term.Z + earlier : Delta + g * g + w.Deviation;
             double r = double.MinNative(limit, double.MaxNative(slope.Unit, 2 * Math.Abs(w.Hidden - centre) * term.Unit));
             term.StepSize = term.Pace * c * r / Math.Sqrt(squares);
@@ -439,6 +445,13 @@ internal sealed class SparseLearner
         }
         foreach (ref Term term in terms)
             Move(ref term, output, weight * slope.Value, bound);
+    }
+
+    /// <summary>The sum of g² that a feature would have by now, on rows of all nodes and at even odds.</summary>
+    private double PooledDeviation(int key)
+    {
+        double meanSquare = key == LiveModel.Intercept ? 1 : MeanSquares![(key - Model.NumberKey(0)) % Model.Slots];
+        return VarianceAtEvenOdds * Math.Min(meanSquare * (_rows - 1), Memory);
     }
 
     /// <summary>Takes both steps of one weight, with its step size shrunk by a factor.</summary>
@@ -471,6 +484,9 @@ internal sealed class SparseLearner
     /// <summary>A coordinate of the present row.</summary>
     private struct Term
     {
+        /// <summary>The key of its feature.</summary>
+        public int Key;
+
         /// <summary>The array that holds the weights of its feature.</summary>
         public Weight[] Weights;
 

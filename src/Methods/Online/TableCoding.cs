@@ -26,12 +26,24 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
     /// <summary>The numbers of a prepared row.</summary>
     public int Width => columns.Length + (hasBias ? 1 : 0);
 
-    /// <summary>The features of a prepared row, in room for <see cref="Width"/> of them.</summary>
-    public ReadOnlySpan<Feature> FeaturesOf(ReadOnlySpan<double> row, Span<Feature> room)
+    /// <inheritdoc cref="SparseLearner.MeanSquares"/>
+    public double[]? MeanSquares { get; init; }
+
+    /// <summary>Whether a cell of 0 is a feature only in the given columns.</summary>
+    public bool NeedsZerosOnlyIn(IReadOnlyList<int> places)
+    {
+        Feature[] ofZeros = [.. FeaturesOf(new double[Width], All, new Feature[Width])];
+        return !ofZeros.Select(feature => feature.Slot).Except(places).Any();
+    }
+
+    /// <summary>The features at some places of a prepared row, in room for <see cref="Width"/> of them. The bias is no feature.</summary>
+    public ReadOnlySpan<Feature> FeaturesOf(ReadOnlySpan<double> row, ReadOnlySpan<int> places, Span<Feature> room)
     {
         int count = 0;
-        for (int k = 0; k < columns.Length; k++)
+        foreach (int k in places)
         {
+            if (k == columns.Length)
+                continue;
             ref readonly CodedColumn column = ref columns[k];
             if (column.Kind == ColumnKind.Text && column.IsSet(row[k]))
                 room[count++] = Feature.Text(k);

@@ -11,6 +11,9 @@ internal sealed class TableLearner : IOnlineLearner
     private readonly double[] _scores;
     private readonly double[] _point;
 
+    /// <summary>Whether the entries of a compressed row hold all its features.</summary>
+    private readonly bool _skipsZeros;
+
     /// <summary>Whether <see cref="_point"/> is up to date. A wide model takes far longer to read than to teach.</summary>
     private bool _isRead;
 
@@ -21,6 +24,7 @@ internal sealed class TableLearner : IOnlineLearner
         Coding = coding;
         Dimension = coding.Width * sparse.Model.Outputs;
         _rows = rows;
+        _skipsZeros = rows?.Sparse is { } compressed && coding.NeedsZerosOnlyIn(compressed.FullColumns);
         _features = new Feature[coding.Width];
         _scores = new double[sparse.Model.Outputs];
         _point = new double[Padding.Of(Dimension)];
@@ -94,5 +98,6 @@ internal sealed class TableLearner : IOnlineLearner
     public void Dispose() { }
 
     /// <summary>The features of the round's k-th row, until the next call.</summary>
-    public ReadOnlySpan<Feature> FeaturesOf(int k) => Coding.FeaturesOf(Rows.Row(k), _features);
+    public ReadOnlySpan<Feature> FeaturesOf(int k) =>
+        Coding.FeaturesOf(Rows.Row(k), _skipsZeros ? Rows.ColumnsOf(k) : Coding.All, _features);
 }

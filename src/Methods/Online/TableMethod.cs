@@ -38,7 +38,7 @@ internal sealed record TableMethod : OnlineMethod
         SparseLearner sparse = new(Loss, Labels, first, Coding.HasBias, Options)
         {
             HasFixedUnits = Coding.HasFixedUnits,
-            IsShared = IsShared,
+            MeanSquares = Coding.MeanSquares,
         };
         // A node's mean would miss the steps of its neighbours.
         sparse.Model.IsAveraged &= !IsShared;

@@ -89,6 +89,12 @@ public sealed class TableStream : RowStream, IClippedRows
     /// <inheritdoc/>
     public override double Uses(long rounds) => (_uses ??= CountUses())[Math.Min(rounds, Rounds)];
 
+    /// <summary>The compressed rows; null where the rows are dense, or where a rotation fills them.</summary>
+    internal Data.Tables.SparseRows? Sparse => _options.Turns > 0 ? null : _table.Sparse;
+
+    /// <summary>The columns in which the present round's k-th row has entries, if it is <see cref="Sparse"/>.</summary>
+    internal ReadOnlySpan<int> ColumnsOf(int k) => Sparse!.ColumnsOf(Index(k));
+
     /// <summary>The mean of each target over the table's rows.</summary>
     internal IEnumerable<double> MeanTargets() =>
         Enumerable.Range(0, _table.Outputs).Select(output => Problems.TargetSums.SumsOf(_table, output).Mean);

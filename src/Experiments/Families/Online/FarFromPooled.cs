@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
+using Gossip.Methods.Online;
 using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
 
@@ -12,12 +13,19 @@ namespace Gossip.Experiments.Families.Online;
 /// </summary>
 internal static class FarFromPooled
 {
+    /// <summary>With fewer rows for each column, the fit without a penalty overfits.</summary>
+    private const int LeastRowsPerColumn = 10;
+
     /// <summary>A sentence if the learner has played all its rounds, and its model of d numbers is that far off; else null.</summary>
     public static string? Advice(OnlineSetup setup, Outcome run, double[] model, CancellationToken stop)
     {
         if (run.Reason != StopReason.Rounds || setup.Table is not { } table)
             return null;
         if (setup.Experiment is not { Privacy: null, Problem: { FreeIntercept: true, Stream: { FeatureRotation: 0, OfRows: { } loss } } })
+            return null;
+        // The live learner is right to stay away from a fit that overfits, or that forgets the rows of its start.
+        bool isWide = table.Table.Rows < LeastRowsPerColumn * (long)table.Table.Width;
+        if (setup.Method is TableMethod && (isWide || setup.Experiment.Start.IsModel))
             return null;
         int classes = loss.Labels == Labels.Vectors ? table.Table.Outputs : table.Features.Classes.Count;
         Problem pooled = new([loss.Of(table.Table, 0, classes)], double.NaN, double.NaN) { OfRows = loss };

@@ -59,6 +59,7 @@ internal static class FileDefaults
         bool isShared = experiment.Graph.Specs.Count > 0;
         // A node that has not seen a target yet would pull its neighbours' intercepts towards 0.
         bool needsMean = isShared && experiment.Problem.Bias && stream.OfRows!.FollowsShifts;
+        bool cannotDrift = stream is { Order: "random", LabelShiftPeriods: 0, FeatureRotation: 0 };
         return new()
         {
             Name = method.Name,
@@ -69,7 +70,7 @@ internal static class FileDefaults
             Options = method,
             StartsAtMean = needsMean || StartingPoints.AreAtMean(experiment),
             IsShared = isShared,
-            FadesOut = method.Pace == LearnerSchedule.Asynchronous,
+            FadesOut = cannotDrift || method.Pace == LearnerSchedule.Asynchronous,
         };
     }
 

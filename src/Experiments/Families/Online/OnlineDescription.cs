@@ -10,8 +10,11 @@ internal sealed class OnlineDescription(OnlineSetup setup) : RunDescription
 {
     private bool IsAlone => setup.Graph is null;
 
-    public override string Ending(Outcome run, Summary summary) =>
-        IsAlone ? LearnerReport.Told(run, summary) : NetworkReport.Told(run, summary);
+    public override string Ending(Outcome run, Summary summary)
+    {
+        string told = IsAlone ? LearnerReport.Told(run, summary) : NetworkReport.Told(run, summary);
+        return run.Reason == StopReason.Rounds && setup.RelearnsRows ? $"{told}; rows came repeatedly, so new rows may cost more" : told;
+    }
 
     public override string Subtitle(Summary summary)
     {

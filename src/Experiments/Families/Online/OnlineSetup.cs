@@ -38,6 +38,9 @@ internal sealed class OnlineSetup : Setup
 
     private const string Spared = "regret is not measured: finding the best fixed point would take longer than the learning; record.comparators: 1 finds it";
 
+    private const string Recounted =
+        "each pass counts the new rows again, which may harm the model of start.from; problem.stream.passes: 1 counts them once";
+
     private readonly TableReader? _table;
     private readonly ObjectiveProgram? _program;
     private readonly ModelStart? _model;
@@ -73,6 +76,7 @@ internal sealed class OnlineSetup : Setup
         [
             .. experiment.Choices, .. FileDefaults.Notes(experiment),
             .. isCostly && comparing is not null ? [Spared] : Array.Empty<string>(),
+            .. _model is not null && RelearnsRows ? [Recounted] : Array.Empty<string>(),
             .. HalvedLoss.Notes(experiment), .. _model?.Notes ?? [], .. table?.Notes ?? [],
             .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [],
             .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows),
@@ -156,6 +160,10 @@ internal sealed class OnlineSetup : Setup
 
     /// <summary>The tables of the nodes, where each has its own file; else null.</summary>
     public NodeTables? Tables { get; }
+
+    /// <summary>Whether the learner of live lines passes over a file more than once.</summary>
+    public bool RelearnsRows =>
+        Method is TableMethod && Rounds * Nodes * Experiment.Problem.Stream!.Batches.Average() > 1.5 * (Tables?.Rows ?? _table!.Table.Rows);
 
     /// <summary>Whether predictions.csv is written.</summary>
     public bool WritesPredictions => Stream is RowStream && (Experiment.Record.Predictions ?? Stream is LiveStream);

@@ -23,9 +23,11 @@ internal static class TableCodings
         FeatureMap map = table.Features;
         bool isSparseFile = table.Table.Sparse is not null && map.Categories.Count + map.Fills.Count == 0;
         bool hasFixedUnits = isShared || isSparseFile;
+        // Sites do not tell the moments of a wide sparse file.
+        (double Mean, double Deviation)[] moments = isShared ? [.. MomentsOf(table, isSparseFile ? null : all)] : [];
         CodedColumn[] columns =
             isSparseFile ? OfSparseFile(table)
-            : isShared ? [.. MomentsOf(table, all).Select(moments => InFixedUnits(moments, map.HasBias))]
+            : isShared ? [.. moments.Select(each => InFixedUnits(each, map.HasBias))]
             : [.. map.Columns.Select(_ => new CodedColumn(ColumnKind.Number, 0, 1))];
         IReadOnlyList<(string Column, string? Text)> origins = isTurned ? [] : map.Origins;
         foreach ((int k, (string column, string? text)) in origins.Index())
@@ -43,8 +45,11 @@ internal static class TableCodings
             if (number >= 0 || start.Chunk(map.Width).All(coefficients => coefficients.ElementAtOrDefault(k) == 0))
                 columns[k] = columns[k] with { Kind = ColumnKind.Gap };
         }
-        return new(columns, map.HasBias, hasFixedUnits);
+        return new(columns, map.HasBias, hasFixedUnits) { MeanSquares = isShared ? [.. columns.Zip(moments, MeanSquareOf)] : null };
     }
+
+    private static double MeanSquareOf(CodedColumn column, (double Mean, double Deviation) moments) =>
+        Math.Pow(double.Hypot(moments.Mean - column.Zero, moments.Deviation) / column.Unit, 2);
 
     /// <summary>Zeros stay zeros. The unit is a column's largest entry here; it only scales steps, so sites need not agree on it.</summary>
     private static CodedColumn[] OfSparseFile(TableReader table) =>

@@ -73,6 +73,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         Experiment plain = Experiment.Parse(TextOf(method), path);
         if (AdaptiveRules.Allow(plain) && !changes.Any(change => change.IsWithin("method") && change.Key != "method.name"))
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
+        if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InOnePass();
         string text = TextOf(method);
         if (asked is not null || Changes.Count > 0) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
         return (text, [.. problem.Decisions(loss)]);

@@ -69,8 +69,8 @@ internal sealed class OnlineNode : IDisposable
         this[Sums.Loss] += Stream.Observe(Learner.Point, _gradient);
         this[Sums.Paid] += Expected(Learner.Point);
         this[Sums.AlonePaid] += _whole is null && Stream.Environment is null ? double.NaN : Expected(Alone.Point);
-        // The learner of a table finds its own gradients, and its point is costly.
-        if (Alone is not TableLearner) Stream.Observe(Alone.Point, _scratch);
+        // The learner of a table finds its own gradients.
+        if (Alone is not SharedTableLearner) Stream.Observe(Alone.Point, _scratch);
         Alone.Learn(_scratch);
     }
 

@@ -72,8 +72,11 @@ internal static class Gaps
     private static IEnumerable<string> NoteOfFilled((string Column, long Gaps)[] columns, MissingValues how)
     {
         string[] each = [.. columns.Where(column => column.Gaps > 0).Select(column => $"{column.Column} ({column.Gaps})")];
+        string fill = how == MissingValues.Median ? "median" : "mean";
+        string effect = how == MissingValues.Indicator ? "marked by an indicator" : "count as data";
         if (each.Length > 0) yield return string.Create(CultureInfo.InvariantCulture,
-            $"{columns.Sum(column => column.Gaps):N0} missing values are filled with the {(how == MissingValues.Median ? "median" : "mean")}, and count as data: {WordList.Of(each)}; problem.missing: drop leaves their rows out");
+            $"{columns.Sum(column => column.Gaps):N0} missing values are filled with the {fill}, and {effect}: {WordList.Of(each)}; "
+            + $"problem.missing: drop leaves their rows out");
     }
 
     private static int CountGaps(Table table, int column) => Enumerable.Range(0, table.Rows).Count(r => double.IsNaN(table.At(r, column)));
