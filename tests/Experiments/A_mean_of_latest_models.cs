@@ -114,13 +114,66 @@ public sealed class A_mean_of_latest_models : IDisposable
         (run.Advice ?? "").ShouldNotContain("silent");
     }
 
-    /// <summary>Between 300 and 400 updates pass in a round of the last client, of which 40 are made up for.</summary>
+    /// <summary>Between 300 and 400 updates pass in the first round of the last client, of which 40 are made up for.</summary>
     [Theory, InlineData("1", "^"), InlineData("1e9", "^client 8 is silent, .*; ")]
     public void Names_a_sampled_client_that_is_too_slow_to_keep_its_weight(string timeOfAnother, string before) =>
         _bench
-            .Run("method.concurrency=5", $"clients.round-times=[1, 1, 1, 1, 1, 1, 1, 1, {timeOfAnother}, 100]", "stop.time=2000")
+            .Run("method.concurrency=5", $"clients.round-times=[1, 1, 1, 1, 1, 1, 1, 1, {timeOfAnother}, 100]", "stop.time=150")
             .Advice.ShouldNotBeNull()
             .ShouldMatch($"{before}client 9 is .* slower than the mean, and has only (9|1[0-3]) % of its weight");
+
+    [Fact]
+    public void Keeps_the_data_of_a_sampled_client_that_is_always_slow()
+    {
+        string[] keys = ["method.concurrency=5", "method.local.step-size=0.02", "clients.round-times=[30, 1, 1, 1, 1, 1, 1, 1, 1, 30]"];
+
+        ErrorOf("reading=7").ShouldBeLessThan(Math.Min(0.05, ErrorOf("reading=6") / 3));
+
+        double ErrorOf(string reading) =>
+            _bench
+                .Run([.. keys, reading, "stop.time=15000", "record={ every: 5000, average-from: 0.5 }"])
+                .AveragedModel!.Zip(UnequalSites.Fit, (found, fit) => Math.Abs(found - fit))
+                .Max();
+    }
+
+    /// <summary>One of ten clients has over half of the weight, and so almost always one of the three places.</summary>
+    [Fact]
+    public void Draws_a_heavy_client_more_often()
+    {
+        string weights = string.Join(", ", Enumerable.Repeat("0.05", 9).Prepend("0.55"));
+        string[] keys = ["method.concurrency=3", $"clients={{ count: 10, weights: [{weights}] }}", "stop.time=300"];
+
+        ShareOfFirst("reading=6").ShouldBe(0.1, 0.03);
+        ShareOfFirst("reading=7").ShouldBeInRange(0.2, 1.0 / 3);
+
+        double ShareOfFirst(string reading)
+        {
+            _bench.Run([.. keys, reading, "record.events=true"]);
+            return _bench.Column("events.csv", "client").Average(client => client == 0 ? 1.0 : 0);
+        }
+    }
+
+    [Fact]
+    public void Names_scaffold_where_a_client_lacks_weight() =>
+        _bench
+            .Run("method.concurrency=5", "clients.round-times=[1, 1, 1, 1, 1, 1, 1, 1, 1, 100]", "stop.time=150")
+            .Advice.ShouldNotBeNull()
+            .ShouldContain("correction: scaffold");
+
+    [Fact]
+    public void Names_scaffold_before_and_after_a_small_sample_swings()
+    {
+        string[] keys = ["method.concurrency=3", "method.local.step-size=0.3"];
+        using Setup setup = Setup.Of(_bench.Read(keys));
+
+        setup.Warnings.ShouldContain(note => note.Contains("correction: scaffold"));
+        _bench.Run(keys).Advice.ShouldNotBeNull().ShouldMatch("far from the optimum.*correction: scaffold");
+        _bench.Run([.. keys, "method.local.correction=scaffold"]).Advice.ShouldBeNull();
+    }
+
+    [Theory, InlineData("0", "halve method.local.step-size"), InlineData("0.5", "or lower method.momentum")]
+    public void Advises_less_momentum_only_where_it_has_some(string momentum, string end) =>
+        _bench.Run("method.local={ steps: 20, step-size: 0.3 }", $"method.momentum={momentum}").Advice.ShouldEndWith(end);
 
     [Theory]
     [InlineData("method.local.correction=scaffold"), InlineData("reading=5")]

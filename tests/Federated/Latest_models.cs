@@ -13,6 +13,7 @@ public sealed class Latest_models
     {
         Combine = CombineRule.LatestModels,
         KeepsAllShares = false,
+        MakesUpForSlowness = true,
     };
     private static readonly ClientDurations s_times = new([1, .9, .7, .5, .2], new FixedTime(), 0.1);
 
@@ -187,6 +188,31 @@ public sealed class Latest_models
         }
     }
 
+    /// <summary>Client i goes a hundredth of the way to i. From the tenth round on, the last of them is eight times slower.</summary>
+    [Fact]
+    public void Are_not_held_back_by_a_client_that_slows_down()
+    {
+        ErrorAfter(rounds: 200, s_method).ShouldBeLessThan(0.01 * ErrorAfter(rounds: 200, s_method with { MakesUpForSlowness = false }));
+
+        static double ErrorAfter(int rounds, FederatedMethod method)
+        {
+            (double[] x, double[] δ) = (Padding.Copy([0]), Padding.Copy([0]));
+            using LatestModels table = new(method, [0.2, 0.2, 0.2, 0.2, 0.2], x);
+            Array.ForEach([0, 1, 2, 3, 4], table.HandOut);
+            for (int round = 0; round < rounds; round++)
+            {
+                foreach (int client in Enumerable.Range(0, round < 10 || round % 8 == 0 ? 5 : 4))
+                {
+                    δ[0] = (client - table.HandedTo(client)[0]) / 100;
+                    table.Replace(client, δ, stride: 0);
+                    table.WriteModel(x);
+                    table.HandOut(client);
+                }
+            }
+            return Math.Abs(x[0] - 2);
+        }
+    }
+
     /// <summary>Some clients go half of the way to 0, as with the default step size, and the others do not see that direction.</summary>
     [Fact]
     public void Never_diverge_with_a_sample_of_unequal_clients() => Effort.Seeds(1000, seed =>
@@ -198,15 +224,18 @@ public sealed class Latest_models
             double[] times = [.. p.Select(_ => Math.Pow(10, spread * random.NextDouble()))];
             double[] shares = [.. p.Select((_, i) => i == 0 || random.NextDouble() < seeing ? 0.5 : 0)];
             (double[] x, double[] δ) = (Padding.Copy([1]), Padding.Copy([0]));
-            using LatestModels table = new(s_method with { Trigger = new BufferTrigger(1) { Concurrency = places } }, p, x);
+            FederatedMethod method = s_method with { Trigger = new BufferTrigger(1) { Concurrency = places } };
+            using LatestModels table = new(method, p, x);
+            double total = 0;
+            double[] sums = [.. method.OddsOfDraws(p).Select(odds => total += odds)];
             PriorityQueue<int, double> atWork = new();
-            List<int> idle = [.. Enumerable.Range(0, clients)];
+            HashSet<int> idle = [.. Enumerable.Range(0, clients)];
             double now = 0;
             for (int update = 0; update < 20_000; update++)
             {
                 while (atWork.Count < places)
                 {
-                    int drawn = idle[random.Next(idle.Count)];
+                    int drawn = Draw();
                     idle.Remove(drawn);
                     table.HandOut(drawn);
                     atWork.Enqueue(drawn, now + times[drawn]);
@@ -218,6 +247,13 @@ public sealed class Latest_models
                 idle.Add(client);
             }
             Math.Abs(x[0]).ShouldBeLessThan(0.01, $"{places} places, skew {skew}, spread {spread}, seeing {seeing}");
+
+            int Draw()
+            {
+                int found = Array.BinarySearch(sums, random.NextDouble() * sums[^1]);
+                int client = found < 0 ? ~found : found;
+                return idle.Contains(client) ? client : Draw();
+            }
         });
 
     [Theory]

@@ -35,6 +35,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>A learner passes over a small table until it has played so many rounds.</summary>
     private const int LeastRounds = 20_000;
 
+    /// <summary>On a table with hardly more rows than columns, <c>sea-omd</c> predicts new rows best after about so many passes.</summary>
+    private const int PassesOfWideTables = 2;
+
     /// <summary>The radius of a learner's ball: in deviations of a numeric target, and for classes.</summary>
     private const double RadiusOfNumbers = 3,
         RadiusOfClasses = 10;
@@ -81,6 +84,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop, .. record] };
     }
 
+    /// <summary>The same with one pass, in which new rows count as much as those that a start has learned.</summary>
+    public FirstMethod InOnePass() => this with { Passes = 1 };
+
     /// <summary>The network of somebody who names none. It is empty for a learner of one file, which learns alone.</summary>
     public static string UsualNetwork(string? method, int nodes, bool hasFilePerNode = false) =>
         Find(method) switch
@@ -95,8 +101,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         Find(method) switch
         {
             null => !HasServer(network),
-            SeaOmd => network == "",
-            var named => named is FitOptions or Dadao,
+            var named => named is FitOptions or Dadao or SeaOmd,
         };
 
     /// <summary>The method of a name, with its defaults; null for no name.</summary>
@@ -204,7 +209,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         };
     }
 
-    /// <summary>A single <c>sea-omd</c> finds its own domain. Other learners get a ball in the units of the target.</summary>
+    /// <summary><c>sea-omd</c> needs no domain. Other learners get a ball in the units of the target.</summary>
     private static FirstMethod OfLearner(MethodOptions method, string keys, long rows, PreparedTables tables, bool isAlone)
     {
         ColumnSums targets = ColumnSums.Of(tables.Nodes.SelectMany(table => table.Targets));
@@ -212,7 +217,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             tables.Features.Classes.Count > 0 ? RadiusOfClasses : RadiusOfNumbers * (targets.Squares > 0 ? targets.Deviation : 1);
         radius = double.Parse(radius.ToString("G2", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
         Line[] named =
-            method is SeaOmd && isAlone
+            method is SeaOmd
                 ? [($"method: {method.Name}", keys)]
                 :
                 [
@@ -221,7 +226,11 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                     ($"  domain: {{ ball: {Key.Text(radius)} }}", "the greatest length of the coefficients"),
                 ];
         Line[] averaged = isAlone ? [("record: { average-from: 0.5 }", "the model is the mean of the later half of its points")] : [];
-        return new(default, [s_centred], [.. named, .. averaged]) { Passes = (LeastRounds + rows - 1) / rows };
+        long passes = (LeastRounds + rows - 1) / rows;
+        // Without a ball or a penalty, only an early stop keeps a learner from overfitting.
+        if (method is SeaOmd)
+            passes = Math.Min(passes, Math.Max(PassesOfWideTables, rows / tables.Features.Width));
+        return new(default, [s_centred], [.. named, .. averaged]) { Passes = passes };
     }
 
     private static FirstMethod WithSums(long rows, string name, string why, double time) =>

@@ -73,6 +73,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         Experiment plain = Experiment.Parse(TextOf(method), path);
         if (AdaptiveRules.Allow(plain) && !changes.Any(change => change.IsWithin("method") && change.Key != "method.name"))
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
+        if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InOnePass();
         string text = TextOf(method);
         if (asked is not null || Changes.Count > 0) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
         return (text, [.. problem.Decisions(loss)]);
@@ -143,7 +144,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                     [
                         method.IsForInference && !problem.HasUnmeasured
                             ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps")
-                            : ("  missing: mean", "fills gaps; or median, indicator, drop"),
+                        : asked is Methods.Online.SeaOmd ? ("  missing: indicator", "the learner knows a gap for what it is; or mean, drop")
+                        : ("  missing: mean", "fills gaps; or median, indicator, drop"),
                     ],
             .. source.PerNode || isStream ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
