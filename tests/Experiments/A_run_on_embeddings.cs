@@ -38,6 +38,8 @@ public sealed class A_run_on_embeddings : IDisposable
         IPredictor model = TrainedModels.Read(_bench["out"]);
 
         Should.Throw<InputException>(() => ModelRows.Read(file, model)).Message.ShouldContain("found lists of 3 numbers in e");
+        Should.Throw<InputException>(() => ModelRows.Read(file, model, new() { Drop = "note" })).Message.ShouldContain("lists of 3");
+        ModelRows.Read(file, model, new() { Drop = "e3" }).Rows.Columns.ShouldBe(["e1", "e2"]);
         ModelRows.Read(file, model, new() { Columns = "e" }).Rows.Columns.ShouldBe(["e1", "e2"]);
     }
 

@@ -34,10 +34,14 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
         return new(numbers, places, $"columns are taken in their order; predictions are compared with column {string.Join(", ", places.Select(data.NameOf))}");
     }
 
-    /// <summary>Refuses lists of which the model takes only a part, since these are other embeddings than it was trained on.</summary>
-    public void RequireWholeLists(RawData data)
+    /// <summary>
+    /// Refuses lists of which the model takes only a part, since these are other embeddings than it was trained on. Keys that name a list
+    /// or one of its numbers allow that.
+    /// </summary>
+    public void RequireWholeLists(RawData data, ColumnOptions given)
     {
-        foreach (ListColumn list in data.Lists)
+        string[] patterns = [.. given.Columns?.Names ?? [], .. given.Drop?.Names ?? []];
+        foreach (ListColumn list in data.Lists.Where(list => !patterns.Any(list.MatchesAnyPart)))
         {
             int taken = list.Columns.Intersect(Features.Concat(Targets)).Count();
             if (taken > 0 && taken < list.Length)

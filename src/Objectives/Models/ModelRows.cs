@@ -100,7 +100,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         if (data.Content is SparseRows && map.Columns.Count > SparseRows.MostDenseColumns && map.Categories.Count + map.Fills.Count == 0) return OfSparse(data, model);
         if (data.Content is SparseRows) data = data with { Content = new Numbers<double>(data.Values) };
         ModelColumns columns = ModelColumns.Of(data, model);
-        if (given is { Columns: null, Drop: null }) columns.RequireWholeLists(data);
+        columns.RequireWholeLists(data, given);
         data.RequireReadable(column => columns.Features.Contains(column) || columns.Targets.Contains(column));
         // None is a category where it was one in training
         foreach ((string source, int at) in map.Sources.Zip(columns.Features))
