@@ -148,12 +148,27 @@ public sealed class One_learner_on_files_and_lines : IDisposable
     }
 
     /// <summary>Sorted by their targets, the nodes differ in how often they meet each text. A warning would tell of a bias.</summary>
-    [Fact]
-    public void Reaches_the_pooled_fit_of_classes_from_a_first_experiment_on_a_sorted_ring()
+    [Theory, InlineData("logistic"), InlineData("least-squares")]
+    public void Reaches_the_pooled_fit_from_a_first_experiment_on_a_sorted_ring(string loss)
     {
-        WriteCities("rows.csv", 2000, "logistic");
+        WriteCities("rows.csv", 2000, loss);
 
         RunFirst("rows.csv", "ring:4", "problem.split=sorted").Advice.ShouldBeNull();
+    }
+
+    /// <summary>The targets of Huber's loss are in units of 100 deltas, and every fiftieth is absurd. These go to one node.</summary>
+    [Theory]
+    [InlineData("least-squares", 0.002), InlineData("poisson", 0.002), InlineData("squared-hinge", 0.001), InlineData("huber", 0.5)]
+    public void Weighs_the_nodes_of_a_sorted_ring_alike_with_any_loss(string loss, double mostExcess)
+    {
+        WriteCities("rows.csv", 2000, loss);
+        _bench.Run($"problem={{ data: rows.csv, loss: {loss}, bias: true, l2: 1e-9 }}", "method=lbfgs", "graph=complete:2");
+        double pooled = LossOf(ModelFile.Read(_bench["out/model.json"]), "rows.csv");
+
+        string stream = $"{{ file: rows.csv, loss: {loss}, order: random, passes: 10 }}";
+        _bench.Run($"problem={{ stream: {stream}, bias: true, split: sorted }}", "graph=ring:4");
+
+        LossOf(ModelFile.Read(_bench["out/model.json"]), "rows.csv").ShouldBe(pooled, mostExcess);
     }
 
     /// <summary>A few of 1,000 words are frequent, and most come once or twice.</summary>
@@ -328,11 +343,17 @@ public sealed class One_learner_on_files_and_lines : IDisposable
     {
         Dice dice = new(count);
         IEnumerable<string> rows =
-            from _ in Enumerable.Range(0, count)
+            from row in Enumerable.Range(0, count)
             let a = dice.Normal()
             let city = dice.Between(0, 5)
             let score = a + city - 2.5 + 1.7 * dice.Normal()
-            let y = loss == "logistic" ? (score > 0 ? 1 : 0) : score
+            let y = loss switch
+            {
+                "least-squares" => score,
+                "poisson" => Math.Floor(Math.Exp(1 + score / 4)),
+                "huber" => row % 50 == 0 ? 1e5 : 100 * score,
+                _ => score > 0 ? 1 : 0,
+            }
             select string.Join(',', Key.Text(a), "ABCDEF"[city..(city + 1)], Key.Text(y));
         _bench.Write(file, string.Join('\n', rows.Prepend("a,city,y")));
     }

@@ -301,8 +301,8 @@ internal struct Weight
     [UnscopedRef]
     public ref double Lag => ref _ofLoss;
 
-    /// <summary>The weight that predicts, where its mean has a share.</summary>
-    public readonly double Blended(double share) => Played + share * _ofLoss;
+    /// <summary>The weight that predicts, where its mean makes up a fraction.</summary>
+    public readonly double Blended(double blend) => Played + blend * _ofLoss;
 
     public void Add(double change) => (Hidden, Played) = (Hidden + change, Played + change);
 

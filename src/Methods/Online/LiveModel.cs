@@ -35,8 +35,8 @@ internal sealed class LiveModel(int slots, int outputs)
     /// <summary>Whether it has a <see cref="WeightAverage"/>.</summary>
     public bool IsAveraged { get; set; }
 
-    /// <summary>The share of that mean in the weights that predict.</summary>
-    public double Blend => IsAveraged && Find(Lead) is { } lead ? WeightAverage.ShareAt(lead.Moments.Mean) : 0;
+    /// <summary>The fraction of that mean in the weights that predict.</summary>
+    public double Blend => IsAveraged && Find(Lead) is { } lead ? WeightAverage.BlendAt(lead.Moments.Mean) : 0;
 
     public IEnumerable<FeatureState> States => _pages.States;
 
@@ -94,9 +94,9 @@ internal sealed class LiveModel(int slots, int outputs)
     /// <summary>Turns the scores of the last point into those that predict.</summary>
     public void AddBlend(Span<double> scores, ReadOnlySpan<double> lags)
     {
-        double share = Blend;
-        for (int output = 0; share > 0 && output < outputs; output++)
-            scores[output] += share * lags[output];
+        double blend = Blend;
+        for (int output = 0; blend > 0 && output < outputs; output++)
+            scores[output] += blend * lags[output];
     }
 
     /// <summary>
@@ -135,18 +135,18 @@ internal sealed class LiveModel(int slots, int outputs)
     public void WriteVector(Span<double> x, bool hasBias)
     {
         int width = slots + (hasBias ? 1 : 0);
-        double share = Blend;
+        double blend = Blend;
         for (int output = 0; output < outputs; output++)
         {
-            double intercept = Find(Intercept)?.Weights[output].Blended(share) ?? 0;
+            double intercept = Find(Intercept)?.Weights[output].Blended(blend) ?? 0;
             for (int slot = 0; slot < slots; slot++)
             {
                 FeatureState? number = Find(NumberKey(slot));
-                double weight = number?.Weights[outputs + output].Blended(share)
-                    ?? Find(TextKey(slot))?.Weights[output].Blended(share)
+                double weight = number?.Weights[outputs + output].Blended(blend)
+                    ?? Find(TextKey(slot))?.Weights[output].Blended(blend)
                     ?? 0;
                 x[output * width + slot] = weight;
-                intercept += number?.Weights[output].Blended(share) - weight * number?.Moments.Mean ?? 0;
+                intercept += number?.Weights[output].Blended(blend) - weight * number?.Moments.Mean ?? 0;
             }
             if (hasBias)
                 x[output * width + slots] = intercept;

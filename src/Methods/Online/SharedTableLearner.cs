@@ -7,9 +7,6 @@ namespace Gossip.Methods.Online;
 /// <summary>A <see cref="TableLearner"/> on a graph. Neighbours average its hidden weights x̂.</summary>
 internal sealed class SharedTableLearner : ISharingLearner
 {
-    /// <summary>The share of the rounds over which steps fall to 0, see <see cref="FadesOut"/>.</summary>
-    private const double FadingShare = 0.25;
-
     private readonly TableLearner _own;
     private readonly List<int> _places = [];
     private readonly double[] _hidden;
@@ -27,10 +24,10 @@ internal sealed class SharedTableLearner : ISharingLearner
     }
 
     /// <summary>
-    /// Whether its steps fall to 0 towards its last round, which takes the noise of the last rows out of the model. On clocks, the node
-    /// that finishes last would otherwise pull all models towards its own rows.
+    /// The last fraction of its rounds, in which its steps fall to 0. That takes the noise of the last rows out of the model. On clocks,
+    /// the node that finishes last would otherwise pull all models towards its own rows.
     /// </summary>
-    public bool FadesOut { get; init; }
+    public double Fading { get; init; }
 
     public int Dimension => _own.Dimension;
 
@@ -49,8 +46,8 @@ internal sealed class SharedTableLearner : ISharingLearner
     public void Absorb(ReadOnlySpan<double> gradient)
     {
         SparseLearner sparse = _own.Sparse;
-        if (FadesOut && _own.Rows.Length is { } all)
-            sparse.Pace = Math.Min(1, (all - Rounds) / (FadingShare * all));
+        if (Fading > 0 && _own.Rows.Length is { } all)
+            sparse.Pace = Math.Min(1, (all - Rounds) / (Fading * all));
         // Neighbours may have moved x̂ since the point was played.
         Prepare();
         ReadOnlySpan<int> places = PlacesOfRound();

@@ -48,6 +48,12 @@ internal sealed class SparseLearner
     /// </summary>
     private const double WidestRadiusOfIntercept = 4;
 
+    /// <summary>Where step sizes are pooled, every radius for numbers and counts is so many usual residuals.</summary>
+    private const double PooledRadius = 4;
+
+    /// <summary>The <see cref="TargetSpread"/> counts as at most so many of a node's usual residuals.</summary>
+    private const double WidestAgreedUnit = 3;
+
     /// <summary>L for probabilities. Their curvature p(1 − p) is twice as large only at even odds.</summary>
     private const double UsualCurvature = 1.0 / 8;
 
@@ -110,15 +116,21 @@ internal sealed class SparseLearner
     /// <summary>Whether numbers come measured already, so that it keeps no moments and cuts none. Their ranges must be open.</summary>
     public bool HasFixedUnits { get; init; }
 
-    /// <summary>The rows that were left out lately, less the share that is allowed.</summary>
+    /// <summary>The rows that were left out lately, less the fraction that is allowed.</summary>
     public double Refuted { get; set; }
 
     /// <summary>
-    /// The mean z² of each slot over the rows of all nodes, where neighbours average the weights; else null. The step sizes of
-    /// probabilities then follow from these alone. By its own rows, a node with one class or a rare text would take longer steps
-    /// than the others, and outweigh them.
+    /// The mean z² of each slot over the rows of all nodes, where neighbours average the weights; else null. The step sizes are then
+    /// pooled: they follow from these and from the shared weights. By its own rows, a node with one class, small residuals or a rare
+    /// text would take longer steps than the others, and outweigh them.
     /// </summary>
     public double[]? MeanSquares { get; init; }
+
+    /// <summary>
+    /// A spread of the targets on which all nodes agree; else null. It replaces their own units of residuals, unless these are far smaller.
+    /// Only a loss whose slope is not linear needs it.
+    /// </summary>
+    public double? TargetSpread { get; init; }
 
     /// <summary>A factor of all its step sizes.</summary>
     public double Pace { get; set; } = 1;
@@ -146,10 +158,17 @@ internal sealed class SparseLearner
 
     private bool HasNumericTargets => _labels is Labels.Numbers or Labels.Vectors;
 
+    private bool HasClasses => _labels is Labels.Signs or Labels.Classes;
+
+    private bool IsPooled => MeanSquares is not null;
+
     private bool HasProbabilities => _loss is LogisticRowLoss or SoftmaxRowLoss;
 
-    /// <summary>p(1 − p), where all classes are equally likely.</summary>
-    private double VarianceAtEvenOdds => _outputs == 1 ? 0.25 : (1 - 1.0 / _outputs) / _outputs;
+    /// <summary>The usual square of a scaled slope. For probabilities, it is p(1 − p) where all classes are equally likely.</summary>
+    private double UsualSquare =>
+        !HasProbabilities ? 1
+        : _outputs == 1 ? 0.25
+        : (1 - 1.0 / _outputs) / _outputs;
 
     /// <summary>Plays a round on a row with its targets, whose loss has a weight. Returns the scores before that, until the next call.</summary>
     public double[] Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
@@ -322,7 +341,7 @@ internal sealed class SparseLearner
         double target = Math.Max(1, y);
         double curvature =
             target > 2 * predicted ? (target - predicted) / (Math.Log(target) - _scores[output]) : Math.Max(target, predicted);
-        return new(cut / size, Unit: size / Math.Max(size, predicted), L: 2 * curvature / size);
+        return new(cut / size, Unit: size / Math.Max(IsPooled ? 1 : size, predicted), L: 2 * curvature / size);
     }
 
     /// <summary>Lets a numeric target move its moments, and measures the round in their units. The first target becomes the intercept.</summary>
@@ -330,7 +349,8 @@ internal sealed class SparseLearner
     {
         ref RunningMoments targets = ref CountRow(LiveModel.TargetKey(output)).Moments;
         ref Weight intercept = ref Model[LiveModel.Intercept].Weights[output];
-        bool isFirst = targets.IsEmpty && HasBias && intercept.Deviation == 0;
+        // Neighbours would take over a bad first target, and never forget it.
+        bool isFirst = targets.IsEmpty && HasBias && intercept.Deviation == 0 && !IsPooled;
         double residual = _scores[output] - y;
         if (isBelieved && !targets.IsEmpty)
             targets.WidenRangeFor(y);
@@ -346,7 +366,7 @@ internal sealed class SparseLearner
         if (isUsual)
             residuals.WidenRangeFor(residual);
         double cut = residuals.Add(residual, centres: false);
-        double unit = residuals.Spread;
+        double unit = TargetSpread is { } agreed ? Math.Min(agreed, WidestAgreedUnit * residuals.Spread) : residuals.Spread;
         double usualSlope = SlopeAt(unit);
         if (usualSlope == 0)
             return default;
@@ -405,15 +425,14 @@ internal sealed class SparseLearner
             return;
         Span<Term> terms = _terms.AsSpan(0, _termCount);
         (double length, double size) = (0, 0);
-        double widest = _labels is Labels.Signs or Labels.Classes ? double.MaxValue : WidestRadius * slope.Unit;
+        double widest = HasClasses ? double.MaxValue : WidestRadius * slope.Unit;
         double centre = HasBias ? slope.Centre - _commonLevels[output] : 0;
         bool isBlind = HasProbabilities || _labels == Labels.Counts;
         double limit = isBlind && HasBias ? Math.Min(widest, WidestRadiusOfIntercept) : widest;
         // A weight may depend on the label too, so a light row takes the step sizes of a usual one.
         double load = isBlind ? Math.Max(1, weight) : weight;
-        double allowed = load * Math.Max(1, Math.Abs(slope.Value));
+        double allowed = IsPooled ? load : load * Math.Max(1, Math.Abs(slope.Value));
         double c = C * Pace;
-        bool isPooled = MeanSquares is not null && HasProbabilities;
         foreach (ref Term term in terms)
         {
             ref Weight w = ref term.Weights[term.First + output];
@@ -421,12 +440,16 @@ internal sealed class SparseLearner
             double earlier = w.Deviation;
             double faded = double.MaxNative(0, earlier - Lasting) * (1 / Memory);
             // Pooled steps leave only the trust in a start in this sum.
-            if (isPooled)
+            if (IsPooled)
                 earlier = Math.Max(earlier, PooledDeviation(term.Key));
             else
                 w.Deviation += (g - w.Hint) * (g - w.Hint) - faded;
-            double squares = isBlind ? Delta + allowed * allowed * term.Z * term.Z + earlier : Delta + g * g + w.Deviation;
-            double r = double.MinNative(limit, double.MaxNative(slope.Unit, 2 * Math.Abs(w.Hidden - centre) * term.Unit));
+            double squares = isBlind || IsPooled ? Delta + allowed * allowed * term.Z * term.Z + earlier : Delta + g * g + w.Deviation;
+            // The slope was divided by the node's own unit, which a fixed multiple of that unit cancels.
+            double r =
+                IsPooled && !HasClasses
+                    ? PooledRadius * slope.Unit
+                    : double.MinNative(limit, double.MaxNative(slope.Unit, 2 * Math.Abs(w.Hidden - centre) * term.Unit));
             term.StepSize = term.Pace * c * r / Math.Sqrt(squares);
             length += term.StepSize * term.Z * term.Z;
             size += term.Pace * term.Z * term.Z;
@@ -447,11 +470,11 @@ internal sealed class SparseLearner
             Move(ref term, output, weight * slope.Value, bound);
     }
 
-    /// <summary>The sum of g² that a feature would have by now, on rows of all nodes and at even odds.</summary>
+    /// <summary>The sum of g² that a feature would have by now, on rows of all nodes with usual slopes.</summary>
     private double PooledDeviation(int key)
     {
         double meanSquare = key == LiveModel.Intercept ? 1 : MeanSquares![(key - Model.NumberKey(0)) % Model.Slots];
-        return VarianceAtEvenOdds * Math.Min(meanSquare * (_rows - 1), Memory);
+        return UsualSquare * Math.Min(meanSquare * (_rows - 1), Memory);
     }
 
     /// <summary>Takes both steps of one weight, with its step size shrunk by a factor.</summary>
@@ -500,7 +523,7 @@ internal sealed class SparseLearner
         /// <summary>A factor of its step size.</summary>
         public double Pace;
 
-        /// <summary>The share of this round in the mean of its weights; 0 where there is no mean.</summary>
+        /// <summary>The weight of this round in the mean of its weights; 0 where there is no mean.</summary>
         public double MeanRate;
 
         /// <summary>η′ for the present output.</summary>

@@ -77,7 +77,7 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
     /// <summary>Reads the bias and some coefficients x from a model. Played ones are blended with their mean, as in predictions.</summary>
     public void Read(LiveModel model, Iterate iterate, Span<double> x, ReadOnlySpan<int> places)
     {
-        double share = model.Blend;
+        double blend = model.Blend;
         for (int output = 0; output < model.Outputs; output++)
         {
             Span<double> coefficients = x.Slice(output * Width, Width);
@@ -103,7 +103,7 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
         }
 
         double ValueOf(int key, int place) =>
-            iterate == Iterate.Hidden ? model[key].Weights[place].Hidden : model[key].Weights[place].Blended(share);
+            iterate == Iterate.Hidden ? model[key].Weights[place].Hidden : model[key].Weights[place].Blended(blend);
     }
 
     /// <summary>Writes the bias and some coefficients x into a model whose numbers all have the mean 0.</summary>

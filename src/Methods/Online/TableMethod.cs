@@ -1,5 +1,6 @@
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
+using MathNet.Numerics.Statistics;
 
 namespace Gossip.Methods.Online;
 
@@ -15,14 +16,20 @@ internal sealed record TableMethod : OnlineMethod
     /// <summary>The method's keys, for its optimism.</summary>
     public required LearnerOptions Options { get; init; }
 
-    /// <summary>Whether a learner without a given start predicts the mean of its targets for its first row.</summary>
+    /// <summary>
+    /// Whether a learner without a given start predicts the mean of its targets for its first row. On a graph it takes their median,
+    /// since its neighbours take over that start.
+    /// </summary>
     public bool StartsAtMean { get; init; }
 
     /// <summary>Whether neighbours average the weights. All numbers must then have fixed units.</summary>
     public bool IsShared { get; init; }
 
-    /// <inheritdoc cref="SharedTableLearner.FadesOut"/>
-    public bool FadesOut { get; init; }
+    /// <inheritdoc cref="SharedTableLearner.Fading"/>
+    public double Fading { get; init; }
+
+    /// <inheritdoc cref="SparseLearner.TargetSpread"/>
+    public double? TargetSpread { get; init; }
 
     /// <summary>A learner without rows, which can only take the saved state of another.</summary>
     public override IOnlineLearner Start(int dimension, ReadOnlySpan<double> start = default) => Start(rows: null, start);
@@ -33,16 +40,17 @@ internal sealed record TableMethod : OnlineMethod
     {
         LiveModel first = Coding.ModelOf(start, Loss.DimensionFor(1));
         if (StartsAtMean && start.IsEmpty && rows is not null)
-            foreach ((int output, double mean) in rows.MeanTargets().Index())
-                first[LiveModel.Intercept].Weights[output].Add(mean);
+            foreach ((int output, IEnumerable<double> targets) in rows.TargetColumns().Index())
+                first[LiveModel.Intercept].Weights[output].Add(IsShared ? targets.Median() : targets.Average());
         SparseLearner sparse = new(Loss, Labels, first, Coding.HasBias, Options)
         {
             HasFixedUnits = Coding.HasFixedUnits,
             MeanSquares = Coding.MeanSquares,
+            TargetSpread = TargetSpread,
         };
         // A node's mean would miss the steps of its neighbours.
         sparse.Model.IsAveraged &= !IsShared;
         TableLearner learner = new(sparse, Coding, rows);
-        return IsShared ? new SharedTableLearner(learner) { FadesOut = FadesOut } : learner;
+        return IsShared ? new SharedTableLearner(learner) { Fading = Fading } : learner;
     }
 }

@@ -18,17 +18,17 @@ internal sealed class WeightAverage(RowLoss loss, LiveModel model)
     /// <summary>The lead is the loss that the mean has saved, kept between 0 and this. So a drift costs at most about that much.</summary>
     private const double MostLead = 8;
 
-    /// <summary>The mean's share in the blend rises from 0 to 1 between these leads.</summary>
+    /// <summary>The mean's fraction of the blend rises from 0 to 1 between these leads.</summary>
     private const double LeastLead = 1;
     private const double FullLead = 5;
 
     private readonly double[] _scores = new double[model.Outputs];
     private readonly double[] _slopes = new double[model.Outputs];
 
-    /// <summary>The mean's share in the blend.</summary>
-    public static double ShareAt(double lead) => Math.Clamp((lead - LeastLead) / (FullLead - LeastLead), 0, 1);
+    /// <summary>The mean's fraction of the blend.</summary>
+    public static double BlendAt(double lead) => Math.Clamp((lead - LeastLead) / (FullLead - LeastLead), 0, 1);
 
-    /// <summary>The share of a new point in the mean of a weight that so many of all rows have had.</summary>
+    /// <summary>The weight of a new point in the mean of a weight that so many of all rows have had.</summary>
     public static double RateOf(long rows, long allRows) => Math.Min(1, Math.Max(Recency, allRows / Memory) / rows);
 
     /// <summary>Returns the lead after a row, on which the last point had some scores and a loss.</summary>

@@ -95,9 +95,9 @@ public sealed class TableStream : RowStream, IClippedRows
     /// <summary>The columns in which the present round's k-th row has entries, if it is <see cref="Sparse"/>.</summary>
     internal ReadOnlySpan<int> ColumnsOf(int k) => Sparse!.ColumnsOf(Index(k));
 
-    /// <summary>The mean of each target over the table's rows.</summary>
-    internal IEnumerable<double> MeanTargets() =>
-        Enumerable.Range(0, _table.Outputs).Select(output => Problems.TargetSums.SumsOf(_table, output).Mean);
+    /// <summary>The values of each target in the table's rows.</summary>
+    internal IEnumerable<IEnumerable<double>> TargetColumns() =>
+        Enumerable.Range(0, _table.Outputs).Select(output => Enumerable.Range(0, _table.Rows).Select(row => _table.Target(row)[output]));
 
     private double[] CountUses()
     {

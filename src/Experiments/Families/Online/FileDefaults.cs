@@ -7,7 +7,9 @@ using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Streams;
+using MathNet.Numerics.Statistics;
 
 namespace Gossip.Experiments.Families.Online;
 
@@ -17,6 +19,9 @@ namespace Gossip.Experiments.Families.Online;
 /// </summary>
 internal static class FileDefaults
 {
+    /// <summary>Rows that may drift keep their full steps on clocks, except in this last fraction of the rounds.</summary>
+    private const double LateFading = 0.25;
+
     /// <summary>The experiment with that default, which also goes into its resolved file.</summary>
     public static Experiment Applied(Experiment experiment)
     {
@@ -50,8 +55,9 @@ internal static class FileDefaults
     /// <param name="table">The rows that are here.</param>
     /// <param name="all">The sums of all sites; null where all rows are here.</param>
     /// <param name="start">The coefficients of the start; empty for none.</param>
+    /// <param name="sites">The other processes; null where there are none.</param>
     /// <exception cref="InputException">A number is too large for that learner.</exception>
-    public static TableMethod LiveLearner(Experiment experiment, TableReader table, AllSums? all, double[] start)
+    public static TableMethod LiveLearner(Experiment experiment, TableReader table, AllSums? all, double[] start, ISites? sites)
     {
         RequireSmallNumbers(table.Table);
         StreamSettings stream = experiment.Problem.Stream!;
@@ -60,6 +66,7 @@ internal static class FileDefaults
         // A node that has not seen a target yet would pull its neighbours' intercepts towards 0.
         bool needsMean = isShared && experiment.Problem.Bias && stream.OfRows!.FollowsShifts;
         bool cannotDrift = stream is { Order: "random", LabelShiftPeriods: 0, FeatureRotation: 0 };
+        bool needsSpread = isShared && stream.OfRows is Huber;
         return new()
         {
             Name = method.Name,
@@ -70,7 +77,11 @@ internal static class FileDefaults
             Options = method,
             StartsAtMean = needsMean || StartingPoints.AreAtMean(experiment),
             IsShared = isShared,
-            FadesOut = cannotDrift || method.Pace == LearnerSchedule.Asynchronous,
+            Fading =
+                cannotDrift ? 1
+                : method.Pace == LearnerSchedule.Asynchronous ? LateFading
+                : 0,
+            TargetSpread = needsSpread ? sites?.Max("spread of targets", () => SpreadOfTargets(table)) ?? SpreadOfTargets(table) : null,
         };
     }
 
@@ -107,6 +118,18 @@ internal static class FileDefaults
             ? LiveDefaults.SuitsSharing(method)
             : experiment.Follows(Editions.GrowingDomain) && experiment.Graph.Specs.Count == 0 && method.Deviation is null;
         return suits && LiveDefaults.IsPlain(experiment, method) ? method with { Domain = new AllSpace(), Map = Distance.Diagonal } : null;
+    }
+
+    /// <summary>
+    /// The median distance of the targets that differ from their median, or from 0 without an intercept. It is rounded to a power of 2, so
+    /// that it tells other sites nothing of single rows.
+    /// </summary>
+    private static double SpreadOfTargets(TableReader table)
+    {
+        double[] targets = table.Table.Targets;
+        double centre = table.Features.HasBias ? targets.Median() : 0;
+        double spread = targets.Select(y => Math.Abs(y - centre)).Where(distance => distance > 0).DefaultIfEmpty(1).Median();
+        return Math.Pow(2, Math.Round(Math.Log2(spread)));
     }
 
     private static void RequireSmallNumbers(Table table)

@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Methods.Online;
 
 /// <summary>xₖ ≥ 0, Σ xₖ = s: probabilities, or shares of a budget.</summary>
-[Choice("simplex", "probabilities, or shares of a budget")]
+[Choice("simplex", "probabilities, or fractions of a budget")]
 public sealed record Simplex : Domain
 {
     /// <summary>s; null takes 1.</summary>
