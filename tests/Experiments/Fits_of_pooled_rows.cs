@@ -276,6 +276,19 @@ public sealed class Fits_of_pooled_rows : IDisposable
         Run($"{plain};method=dadao;problem.l2=0.1;stop.time=400").Advice.ShouldBeNull();
     }
 
+    [Theory, InlineData(1e-4, 100, true), InlineData(0.05, 400, false)]
+    public void Are_foreseen_to_be_far_only_where_the_run_ends_so(double step, int time, bool isFar)
+    {
+        string plain = $"{Sick};problem.reference=null;problem.free-intercept=null;problem.l2=1;stop.time={time}";
+        Experiment experiment = _bench.Read($"{plain};method={{ name: extra, step-size: {Key.Text(step)} }}".Split(';'));
+        List<string> notes = [];
+
+        Summary summary = Runner.Run(experiment, new() { Folder = _bench["out"], Notice = notes.Add }).Summary;
+
+        notes.Exists(note => note.Contains("will probably end far", StringComparison.Ordinal)).ShouldBe(isFar);
+        (summary.Advice is not null).ShouldBe(isFar);
+    }
+
     private static void ShouldMatch(JsonNode? expected, FitFacts fit, Func<FitCoefficient, double?> found, double tolerance = 1e-4)
     {
         foreach ((string label, JsonNode? value) in expected?.AsObject() ?? [])

@@ -16,10 +16,10 @@ namespace Gossip.Experiments.Running;
 /// </summary>
 internal static class FarFromOptimum
 {
-    /// <summary>The share of the loss that a far model's excess loss is above.</summary>
+    /// <summary>The fraction of the loss that a far model's excess loss is above.</summary>
     private const double Far = 0.01;
 
-    /// <summary>The share of the first excess loss below which a model is near, however small its loss is.</summary>
+    /// <summary>The fraction of the first excess loss below which a model is near, however small its loss is.</summary>
     private const double Near = 1e-4;
 
     /// <summary>The first error above which an earlier model is a bad start: it is ten times as far away as the usual one.</summary>
@@ -30,6 +30,18 @@ internal static class FarFromOptimum
 
     /// <summary>Where no optimum is known, a search for a lower loss takes at most so many passes, and a tenth of the run's.</summary>
     private const int MostPasses = 30;
+
+    /// <summary>A sentence if the forecast says that a run without goals will end far from the optimum; else null.</summary>
+    public static string? Before(Setup setup)
+    {
+        if (!Applies(setup) || setup.Experiment.Stop is not { Time: >= LeastTime and var time, Goals: null })
+            return null;
+        if (setup.LeastExcessAt(time) is not { } excess)
+            return null;
+        Optimum optimum = setup.Data!.Optimum;
+        double first = setup.Data.Value(new double[optimum.Point.Length]) - optimum.Value;
+        return IsFar(excess, optimum.Value + excess, first) ? $"the run will probably end far from the optimum; {Remedy(setup)}" : null;
+    }
 
     /// <summary>A sentence if a run has ended far from the optimum; else null.</summary>
     public static string? After(Setup setup, Outcome run, Summary summary, CancellationToken stop)
@@ -52,8 +64,8 @@ internal static class FarFromOptimum
 
     /// <summary>What the estimate of adaptive constants says of a model that is far; else null.</summary>
     public static string? ByEstimate(Row last) =>
-        last[Columns.ExcessLoss] is > Near and var share
-            ? $"may be far from the optimum, with up to {NumberFormat.Number(share)} of its first excess loss"
+        last[Columns.ExcessLoss] is > Near and var fraction
+            ? $"may be far from the optimum, with up to {NumberFormat.Number(fraction)} of its first excess loss"
             : null;
 
     /// <summary>The excess loss of a model that is far; else null.</summary>
@@ -66,10 +78,13 @@ internal static class FarFromOptimum
             : run.Witness is Runnable ended ? Excess(setup.Data!, ended.Model, summary.Time, stop)
             : double.NaN;
         double first = setup.KnowsOptimum ? run.Points[0]["suboptimality"] : 0;
-        return excess > Math.Max(Far * Math.Abs(summary.Loss ?? 0), Near * first)
+        return IsFar(excess, summary.Loss ?? 0, first)
             ? $"is far from the optimum, whose loss is lower by {(setup.KnowsOptimum ? "" : "at least ")}{NumberFormat.Number(excess)}"
             : null;
     }
+
+    private static bool IsFar(double excess, double loss, double firstExcess) =>
+        excess > Math.Max(Far * Math.Abs(loss), Near * firstExcess);
 
     private static bool Applies(Setup setup) =>
         setup is { Data: not null, Experiment: { Privacy: null, Nodes.Attack: null, Problem.Network: null } }

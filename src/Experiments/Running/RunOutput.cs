@@ -36,6 +36,8 @@ internal static class RunOutput
         // A site has given its warnings before it waited for the others.
         foreach (string note in setup.Study is null ? setup.Warnings : [])
             options.Notice?.Invoke(note);
+        if (isNew && options.Notice is { } notice && FarFromOptimum.Before(setup) is { } expected)
+            notice(expected);
         foreach ((int k, Plan plan) in setup.Plans.Index())
             folder.Put(RunFolder.PlanOf(k, setup.Plans.Count), path => PlanFile.Write(path, plan));
     }

@@ -188,6 +188,14 @@ public sealed class GossipSetup : Setup
         return new(experiment, parts, definition, null) { Predicts = options.Predicts, Account = parts.Account };
     }
 
+    /// <summary>μ/2 times the predicted squared distance. The rate knows no bias, nor the fast first stages of a falling μ.</summary>
+    internal override double? LeastExcessAt(double time)
+    {
+        if (Points is not null || Options.Is(Traits.Biased) || Options is Dadao { FallingMu: true }) return null;
+        if (Forecast is not { Converges: true } forecast) return null;
+        return Problem.Mu / 2 * Problem.Optimum.Point.Sum(x => x * x) * Math.Exp(-forecast.Rates.Rate * time);
+    }
+
     /// <summary>The state at time 0.</summary>
     public StateVectors StartState() => Rounds is null ? StartStates() : RoundState.Start(Rounds, Points);
 
