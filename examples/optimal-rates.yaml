@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # The sixteen hospitals of quickstart.yaml, but a semidefinite program (SDP) decides how often each pair talks.
 # One link joins the two cliques: it gets a fifth of all exchanges,
-# and the run needs about a quarter of those that equal rates need.
+# and the run needs less than a third of those that equal rates need.
 problem:
   loss: logistic
   l2: 0.01
@@ -12,5 +12,5 @@ problem:
 clients: { weights: samples }
 graph: barbell:16
 edge-rates: optimal                              # plan.json in the output folder holds them with their proof
-method: { name: dadao, constants: tuned }
+method: { name: dadao, constants: adaptive }
 stop: { error: 1.0e-8, time: 5000 }

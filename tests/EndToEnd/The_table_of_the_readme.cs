@@ -28,7 +28,8 @@ public sealed partial class The_table_of_the_readme : IDisposable
     [Fact]
     public void Dadao_beats_its_forecast_and_optimal_rates_save_three_quarters()
     {
-        (JsonNode uniform, JsonNode optimal) = (Run("DADAO", "--set", "method.constants=tuned"), Run("Optimal rates"));
+        JsonNode uniform = Run("DADAO", "--set", "method.constants=tuned");
+        JsonNode optimal = Run("Optimal rates", "--set", "method.constants=tuned");
 
         ((double)uniform["convergence_rate"]!).ShouldBeGreaterThan((double)uniform["forecast_rate"]!);
         ((double)uniform["exchanges"]! / (double)optimal["exchanges"]!).ShouldBe((double)optimal["rate_gain"]!, 0.1);
@@ -88,6 +89,17 @@ public sealed partial class The_table_of_the_readme : IDisposable
         JsonNode summary = Run("A local cluster");
 
         ((int)summary["cluster"]!["processes"]!, (string)summary["stop_reason"]!).ShouldBe((4, "error"));
+        _shell
+            .Read("runs/cluster/report.html")
+            .ShouldContain("remark</th><td><span class=\"value\"></span> <small>the run was in real time");
+    }
+
+    [Theory, InlineData("adaptive"), InlineData("tuned")]
+    public void A_first_report_has_no_warning_for_recommended_constants(string constants)
+    {
+        Run("DADAO", "--set", $"method.constants={constants}");
+
+        _shell.Read("runs/quickstart/report.html").ShouldNotContain("Before you trust the numbers");
     }
 
     private static Dictionary<string, string[]> Commands() =>

@@ -85,6 +85,7 @@ internal static class Summaries
             .. (summary.Measures ?? []).Keys.Except([RunFolder.Lacks, RunFolder.Sites]).Select(name => new ReportEntry(Column.Of(name).Title, Display.Number(summary.MeasureOf(name) ?? double.NaN))),
             .. OfCluster(summary.Cluster, setup),
             .. run.Away.Length > 0 ? [new("away", run.Away)] : (ReportEntry[])[],
+            .. Remarks.Among(Cautions(setup, run, summary)),
             new("seed", $"{summary.Seed}"),
             new("digest", summary.Digest),
         ],
@@ -99,7 +100,7 @@ internal static class Summaries
         Graph = setup.Drawn,
         NodeErrors = RelativeNodeErrors(summary),
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
-        Warnings = [.. Cautions(setup, run, summary)],
+        Warnings = [.. Cautions(setup, run, summary).Where(note => !Remarks.Includes(note))],
     };
 
     /// <summary>The run's advice, and then its other <see cref="Warnings"/>.</summary>

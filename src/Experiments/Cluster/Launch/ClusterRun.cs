@@ -235,7 +235,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private IEnumerable<string> Warnings()
     {
         int[] absent = Lost();
-        yield return $"the run was in real time: {meter.Cautions.RealTime}";
+        yield return Remarks.RealTime + meter.Cautions.RealTime;
         if (supervisor.FirstEnd is not null) yield return $"{supervisor.Deaths} {(supervisor.Deaths == 1 ? "process" : "processes")} died, {supervisor.Left} left and {supervisor.Restarts} {(supervisor.Restarts == 1 ? "was" : "were")} restarted{meter.Cautions.Deaths}";
         if (absent.Length > 0) yield return $"at the end {NodeList.Named(absent, setup.Words.Node)} {(absent.Length == 1 ? "was" : "were")} missing: {meter.Cautions.Absence}";
         if (_reading?.Away is [_, ..] away)

@@ -78,7 +78,7 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
     public override IEnumerable<string> Doubts(Outcome run, Summary summary) =>
         [
             .. run.Missing.Length > 0 ? [$"{run.Missing}; all measures refer to the other {Node}s"] : (string[])[],
-            "the run was in real time: results vary between runs",
+            $"{Remarks.RealTime}results vary between runs",
             .. Theories.FasterKeys(Experiment, summary.Time),
         ];
 

@@ -86,9 +86,9 @@ internal static class Theories
         if (experiment.IsAdaptive && !Support.AdaptiveRules.AreNamed(experiment))
             yield return "the objective has no known mu or L, so the run measures them, as constants: adaptive does, without a proof";
         if (experiment is { Method: Dadao { IsAdaptive: false }, Problem.AssumesMu: true })
-            yield return "with a free intercept, this loss is not strongly convex: the rate is predicted, not proven";
+            yield return $"with a free intercept, this loss is not strongly convex{Remarks.Unproven}";
         else if (experiment.Method is Dadao { Constants: DadaoConstantSet.Tuned })
-            yield return "tuned constants: the rate is predicted, not proven; method.constants: certified has a proof";
+            yield return $"tuned constants{Remarks.Unproven}; method.constants: certified has a proof";
         if (experiment.Source.NoteOnMethod is { } renamed) yield return renamed;
         // a file with none of its own keys may have been written for an earlier release
         if (experiment.Method is DecentralizedSgd { Rate: not 0, Momentum: 0, LocalSteps: 1 }

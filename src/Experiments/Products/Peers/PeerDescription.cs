@@ -47,7 +47,7 @@ internal sealed class PeerDescription(PeerSetup setup) : RunDescription
         ];
 
     public override IEnumerable<string> Doubts(Outcome run, Summary summary) =>
-        IsReal ? ["the run was in real time: results vary between runs"] : [];
+        IsReal ? [$"{Remarks.RealTime}results vary between runs"] : [];
 
     public override RunFigures Figures(Outcome run, Summary summary)
     {
