@@ -70,7 +70,7 @@ RACES = {
 }
 
 
-def shares(race: Race) -> list[Vector]:
+def rows_by_node(race: Race) -> list[Vector]:
     """Each node's rows: standardised features, a one, and the class or the label ±1."""
     if race.is_probe:
         from adaptive import embeddings
@@ -87,7 +87,7 @@ class Logistic:
     """One node's loss. With a folder in `log`, gradients last as long as the race says, and are listed there."""
 
     def __init__(self, race: Race, node: int, log: str | None = None) -> None:
-        rows = shares(race)[node]
+        rows = rows_by_node(race)[node]
         self.a = rows[:, :-1] * rows[:, -1:]
         self.mu, self.l = L2, float(np.linalg.norm(self.a, 2) ** 2 / len(rows) / 4 + L2)
         self.race, self.node, self.log = race, node, log
@@ -107,6 +107,9 @@ class Logistic:
     def value(self, x: Vector) -> float:
         return float(np.logaddexp(0, -self.a @ x).mean() + L2 / 2 * x @ x)
 
+    def value_and_gradient(self, x: Vector) -> tuple[float, Vector]:
+        return self.value(x), self.gradient(x)
+
     def measure(self, x: Vector) -> dict[str, float]:
         """Gossip knows no optimum of a program's loss, so the error takes the place of the test loss."""
         return {"loss": self.value(x), "test_loss": error_of(self.race, x)}
@@ -116,7 +119,7 @@ class Probe:
     """One node's loss of many classes, with l2 = 1/N."""
 
     def __init__(self, race: Race, node: int) -> None:
-        rows = shares(race)[node]
+        rows = rows_by_node(race)[node]
         self.a, self.y = rows[:, :-1], np.eye(CLASSES)[rows[:, -1].astype(int)]
         self.mu = 1 / PROBE_ROWS
         self.l = float(np.linalg.norm(self.a, 2) ** 2 / len(rows) / 2 + self.mu)
@@ -124,19 +127,14 @@ class Probe:
     def start(self) -> Vector:
         return np.zeros(CLASSES * self.a.shape[1])
 
-    def gradient(self, x: Vector) -> Vector:
-        slopes = np.exp(self.log_shares(x)) - self.y
-        gradient: Vector = (slopes.T @ self.a).ravel() / len(self.a) + self.mu * x
-        return gradient
-
-    def value(self, x: Vector) -> float:
-        return float(self.mu / 2 * x @ x - (self.log_shares(x) * self.y).sum(1).mean())
-
-    def log_shares(self, x: Vector) -> Vector:
-        t: Vector = self.a @ x.reshape(CLASSES, -1).T
+    def value_and_gradient(self, x: Vector) -> tuple[float, Vector]:
+        t = self.a @ x.reshape(CLASSES, -1).T
         t -= t.max(1, keepdims=True)
-        t -= np.log(np.exp(t).sum(1, keepdims=True))
-        return t
+        odds = np.exp(t)
+        totals = odds.sum(1, keepdims=True)
+        value = np.log(totals).mean() - np.vdot(t, self.y) / len(t) + self.mu / 2 * x @ x
+        slopes = odds / totals - self.y
+        return float(value), (slopes.T @ self.a).ravel() / len(t) + self.mu * x
 
 
 def loss_of(race: Race, node: int, log: str | None = None) -> Logistic | Probe:
@@ -150,7 +148,8 @@ def optimum_of(race: Race) -> Vector:
     losses = [loss_of(race, node) for node in range(race.nodes)]
 
     def oracle(x: Vector) -> tuple[float, Vector]:
-        return sum(loss.value(x) for loss in losses), np.sum([loss.gradient(x) for loss in losses], 0)
+        values, gradients = zip(*(loss.value_and_gradient(x) for loss in losses), strict=True)
+        return sum(values), np.sum(gradients, 0)
 
     optimum: Vector = minimize(oracle, losses[0].start(), jac=True, method="L-BFGS-B", options={"ftol": 0, "gtol": 0, "maxcor": 50}).x
     return optimum
@@ -174,7 +173,8 @@ def rank_of_gloo(race: Race, rank: int, folder: str, opponent: str) -> None:
     def oracle(x: Vector) -> tuple[float, Vector]:
         nonlocal computing, rounds
         began = time.perf_counter()
-        total = np.append(own.gradient(x), own.value(x) if opponent == "L-BFGS" else 0)
+        value, gradient = own.value_and_gradient(x)
+        total = np.append(gradient, value)
         computing += time.perf_counter() - began
         rounds += 1
         dist.all_reduce(torch.from_numpy(total))
@@ -199,7 +199,7 @@ def rank_of_gloo(race: Race, rank: int, folder: str, opponent: str) -> None:
     dist.destroy_process_group()
 
 
-def busy_share(folder: str, node: int) -> float:
+def busy_fraction(folder: str, node: int) -> float:
     """As the gradients themselves have timed it, after the first quarter of the run."""
     times = np.loadtxt(Path(folder, f"times-{node}"))
     times = times[len(times) // 4 :]
@@ -211,13 +211,13 @@ def run_gloo(name: str, folder: str, opponent: str) -> dict[str, float]:
     variables = os.environ | {"GLOO_SOCKET_IFNAME": "lo"}
     ranks = [subprocess.Popen([*command, str(rank)], env=variables, stdout=subprocess.PIPE) for rank in range(RACES[name].nodes)]
     figures: list[dict[str, float]] = [json.loads(rank.communicate()[0]) for rank in ranks]
-    return figures[0] | {"busy": busy_share(folder, 1) if RACES[name].seconds else 0}
+    return figures[0] | {"busy": busy_fraction(folder, 1) if RACES[name].seconds else 0}
 
 
 def run_dadao(name: str, folder: str, gossip: str) -> dict[str, float]:
     race = RACES[name]
     Path(folder, "rows").mkdir()
-    for node, rows in enumerate(shares(race)):
+    for node, rows in enumerate(rows_by_node(race)):
         np.save(f"{folder}/rows/node-{node:02}.npy", rows)
     served = {"loss": "process", "command": [sys.executable, str(Path(__file__).resolve()), name, "--folder", folder, "--serve"]}
     read = {"loss": "softmax", "l2": 1 / PROBE_ROWS, "whiten": True} if race.is_probe else {"loss": "logistic", "l2": L2}
@@ -235,7 +235,7 @@ def run_dadao(name: str, folder: str, gossip: str) -> dict[str, float]:
     if summary["stop_reason"] not in ("error", "goal"):
         sys.exit(f"{name}: DADAO has not reached the goal\n{ended.stderr}")
     unit = 1e3 * summary["seconds"] / summary["time"]
-    return {"seconds": summary["seconds"], "steps": summary["time"], "busy": busy_share(folder, 1) if race.seconds else 0, "unit": unit}
+    return {"seconds": summary["seconds"], "steps": summary["time"], "busy": busy_fraction(folder, 1) if race.seconds else 0, "unit": unit}
 
 
 def report(name: str, runs: int, gossip: str) -> None:
