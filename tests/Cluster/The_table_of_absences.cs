@@ -39,7 +39,7 @@ public sealed class The_table_of_absences
             WithServer + "method: { name: fedbuff, buffer: 2 }",
             WithServer + "method: { name: fedfix, interval: 1 }",
         ],
-        ["`newton`, `lbfgs` and `peers`"] = [OnTables + "method: newton", OnTables + "method: lbfgs"],
+        ["`newton` and `lbfgs`"] = [OnTables + "method: newton", OnTables + "method: lbfgs"],
     };
 
     [Fact]
