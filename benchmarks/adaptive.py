@@ -103,7 +103,7 @@ def all_tables(adult: Path | None) -> Iterator[tuple[str, Table]]:
 
 
 def passes(gossip: str, folder: str, experiment: dict[str, object], least: float, nodes: int) -> Array:
-    """The passes until each goal's share of the first excess loss is left."""
+    """The passes until each goal's fraction of the first excess loss is left."""
     record = {"every": 2, "optimum": "never"}
     Path(folder, "run.yaml").write_text(json.dumps(experiment | {"record": record, "stop": {"time": 1}}))
     command = [gossip, "run", f"{folder}/run.yaml", "--out"]

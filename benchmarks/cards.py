@@ -1,6 +1,6 @@
 """Runs DADAO in four processes on a ring, each on a stand-in for CUDA: python benchmarks/cards.py [--earlier PATH] [--runs 1] [FIGURE ...]
 
-busy  the share of the time in which the cards compute gradients, which take 500 ms each
+busy  the fraction of the time in which the cards compute gradients, which take 500 ms each
 hang  the longest time in which no node begins a gradient after a kernel hangs, also if that kernel holds up all streams of its card
 
 The stand-in has CUDA's waits, and gives each product of two matrices a fixed time. It says nothing of a GPU's speed.
@@ -81,7 +81,7 @@ def training(gossip: str, gradient_seconds: float, is_crowded: bool = False) -> 
                 process.wait()
 
 
-def busy_share(gossip: str, gradient_seconds: float = 0.5) -> float:
+def busy_fraction(gossip: str, gradient_seconds: float = 0.5) -> float:
     with training(gossip, gradient_seconds) as cards:
         began, before = time.monotonic(), cards.gradients()
         time.sleep(BUSY_SECONDS)
@@ -89,7 +89,7 @@ def busy_share(gossip: str, gradient_seconds: float = 0.5) -> float:
 
 
 def busy(gossip: str, runs: int) -> str:
-    return f"{100 * statistics.median(busy_share(gossip) for _ in range(runs)):.0f} %"
+    return f"{100 * statistics.median(busy_fraction(gossip) for _ in range(runs)):.0f} %"
 
 
 def stall(gossip: str, is_crowded: bool) -> tuple[float, int]:

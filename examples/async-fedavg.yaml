@@ -15,7 +15,7 @@ clients:
   distribution: exponential
 method:
   name: async-fedavg
-  combine: latest-models          # an update replaces its client's share of the model; `differences` is the paper's rule
+  combine: latest-models          # an update replaces its client's part of the model; `differences` is the paper's rule
   local: { steps: 5, step-size: 0.05 }
 stop: { time: 300 }
 record: { every: 2 }

@@ -380,8 +380,8 @@ internal static class Editions
     public static readonly EditionRule LatestShares = new(
         6,
         "`latest-models` with silent clients, or with few of many at work",
-        "keeps an entry and the whole share of every client",
-        "takes the share of a silent client, and keeps only the latest updates of a small sample"
+        "keeps an entry and the whole weight of every client",
+        "takes a silent client's weight away, and keeps only the latest updates of a small sample"
     );
 
     public static readonly EditionRule SlowClients = new(

@@ -5,8 +5,9 @@ namespace Gossip.Methods;
 /// <summary>Options with the keys of a <see cref="StepSchedule"/>.</summary>
 public interface IScheduled
 {
-    internal const string OfDecay = "the last share of stop.time, in which the step size falls to zero: 1 for convex losses, 0.25 for networks",
-        OfWarmUp = "the first share of stop.time, in which the step size rises from zero",
+    internal const string OfDecay =
+            "the last fraction of stop.time, in which the step size falls to zero: 1 for convex losses, 0.25 for networks",
+        OfWarmUp = "the first fraction of stop.time, in which the step size rises from zero",
         OfShape = "the course of the step size over stop.time, instead of decay and warm-up";
 
     /// <summary>The last share of a run, in which steps fall; null or 0 where they do not.</summary>

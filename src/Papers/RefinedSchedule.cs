@@ -15,7 +15,8 @@ namespace Gossip.Papers;
 public sealed record RefinedSchedule(
     [Key("the metrics.csv of a run with record.measures: [gradient-norm], or any table with a column gradient_norm")] string Norms,
     [Key("weights are the norms to minus this power: 2 for sgd, 1 for adam", Least = 1, Most = 2)] int Power = 2,
-    [Key("the width of the running median of the norms, as a share of the run", Least = 0, Most = 1)] double Smoothing = 0.1) : ScheduleShape
+    [Key("the width of the running median of the norms, as a fraction of the run", Least = 0, Most = 1)]
+    double Smoothing = 0.1) : ScheduleShape
 {
     private const int MostRows = 20_000;
 

@@ -307,7 +307,7 @@ public sealed class Latest_models
         later.Load(new(new MemoryStream(table)));
 
         Enumerable.Range(0, 3).Where(later.IsOverdue).ShouldBe(atWork == 3 ? [2] : []);
-        later.Shares.Staleness(0, now: 20).ShouldBe(1);
+        later.Influences.Staleness(0, now: 20).ShouldBe(1);
         later.HandOut(0);
         x[0].ShouldBePositive();
         later.HandedTo(0)[0].ShouldBe(x[0]);

@@ -17,7 +17,8 @@ public sealed record ExchangeSettings(
     public bool? AdaptiveClip { get; init; }
 
     /// <summary>Whether the server learns only sums.</summary>
-    [Key("true: secure aggregation on a cluster, for fedavg, newton and lbfgs; nobody learns more than the sum of the updates or shares (docs/how-to/privacy.md)")]
+    [Key("true: secure aggregation on a cluster, for fedavg, newton and lbfgs; nobody learns more than the sum of the updates or "
+        + "summands (docs/how-to/privacy.md)")]
     public bool? Secure { get; init; }
 
     /// <summary>c of secure aggregation.</summary>

@@ -78,7 +78,8 @@ public sealed record Experiment
     public LocalSettings Local { get; init; } = new();
 
     /// <summary>Who exchanges with whom.</summary>
-    [Key("the communication graph. With online learners, each node is one, with its share of the rows (problem.split)", Word = "spec", Scope = KeyScope.Member)]
+    [Key("the communication graph. With online learners, each node is one, with its part of the rows (problem.split)",
+        Word = "spec", Scope = KeyScope.Member)]
     public GraphSettings Graph { get; init; } = new();
 
     /// <summary>How often.</summary>

@@ -24,7 +24,9 @@ public sealed record ProblemSettings(
     [Key("the decimal mark of a text file: auto (detected) | point | comma", Without = "loss: process", Scope = KeyScope.Member)] DecimalMark Decimal = DecimalMark.Auto,
     [Key("the factor of |x|^2/2 in every node's objective; default 0, or as in problem.json", Least = 0, Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))] double? L2 = null,
     [Key("how the rows of one file are split over the nodes", Word = "kind", Without = "loss: quadratic | loss: dispatch | loss: process | client-column")] SplitSettings? Split = null,
-    [Key("test rows, held out from training: a file, or a share of the rows, such as 0.2. The run records their loss and accuracy", Name = "test", Without = "loss: dispatch | loss: process", Not = typeof(LearnerOptions))] string? HeldOut = null,
+    [Key("test rows, held out from training: a file, or a fraction of the rows, such as 0.2. The run records their loss and accuracy",
+        Name = "test", Without = "loss: dispatch | loss: process", Not = typeof(LearnerOptions))]
+    string? HeldOut = null,
     [Key("divide all features by this first, such as 255 for pixels", Above = 0, Without = "loss: quadratic | loss: dispatch | loss: process")] double Scale = 1,
     [Key("scale features to mean 0 and standard deviation 1, over all nodes", Without = "loss: quadratic | loss: dispatch | loss: process")] bool Standardise = false,
     [Key("append a feature that is always 1; the layers of a network have their own", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process")] bool Bias = false,

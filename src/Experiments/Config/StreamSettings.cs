@@ -17,7 +17,8 @@ public sealed record StreamSettings(
     [Key("draws or rows per round, whose mean is the loss; default 1. A list is repeated", Least = 1, Without = "input | command | kind: random-order")] IReadOnlyList<int>? Batch = null,
     [Key("file | random (shuffled in every pass)", Words = "file | random", Beside = "file")] string Order = "file",
     [Key("passes over the file, unless stop.rounds is set; for random-order, passes over the pool within stop.rounds", Least = 1, Beside = "file | kind: random-order")] int Passes = 1,
-    [Key("periods of rising and falling class shares, by which rows are drawn", Also = "label-shift", Least = 0, Beside = "file")] double LabelShiftPeriods = 0,
+    [Key("periods of rising and falling class fractions, by which rows are drawn", Also = "label-shift", Least = 0, Beside = "file")]
+    double LabelShiftPeriods = 0,
     [Key("full rotations of feature pairs, as a drift", Also = "turns", Least = 0, Beside = "file")] double FeatureRotation = 0,
     [Key("the number of features in x, or their names, [age, income], if lines name them: {\"x\": {\"age\": 42}, \"y\": 1}. Without it, sea-omd hashes any names and texts", Name = "features", Beside = "input")] IReadOnlyList<string>? OfLines = null,
     [Key("the number of classes of a live line's y; labels gives their names instead", Least = 2, Beside = "loss: softmax", Without = "file")] int? Classes = null,

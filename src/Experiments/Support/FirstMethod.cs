@@ -78,7 +78,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         Line method = ("method: { name: dadao, constants: adaptive }", "needs no common rounds, and finds its own step sizes");
         Line stop = (
             string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{(isSingle ? 6 : 9)}, time: {limit} }}"),
-            "ends when this share of the first excess loss is left; the time is only a limit"
+            "ends when this fraction of the first excess loss is left; the time is only a limit"
         );
         Line[] record = isSingle ? [("record: { optimum: auto }", "spares the CPU the search for a large model's exact optimum")] : [];
         return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop, .. record] };

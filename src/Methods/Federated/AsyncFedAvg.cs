@@ -7,11 +7,13 @@ namespace Gossip.Methods.Federated;
 public sealed record AsyncFedAvg : ServerOptions
 {
     /// <summary>See <see cref="FederatedMethod.Combine"/>; null means differences.</summary>
-    [Key("latest-models: an update replaces its client's share of the model, which settles at fedavg's model with fedavg's step size, or moves about it if few of many clients train at once | differences (default): updates are added, as in the paper")]
+    [Key("latest-models: an update replaces its client's part of the model, which settles at fedavg's model with fedavg's step size, or"
+        + " moves about it if few of many clients train at once | differences (default): updates are added, as in the paper")]
     public CombineRule? Combine { get; init; }
 
     /// <summary>See <see cref="FederatedMethod.Momentum"/>; null means 0.9.</summary>
-    [Key("the largest momentum of the server; default 0.9, and 0 with privacy. With 0, the rule is slower, but proven while every client has its share", Least = 0, Most = 0.9, Beside = "combine: latest-models")]
+    [Key("the largest momentum of the server; default 0.9, and 0 with privacy. With 0, the rule is slower, but proven while every "
+        + "client has its weight", Least = 0, Most = 0.9, Beside = "combine: latest-models")]
     public double? Momentum { get; init; }
 
     /// <summary>See <see cref="BufferTrigger.MaxStaleness"/>.</summary>

@@ -11,7 +11,7 @@ public sealed record FedAvg : ServerOptions
     public SamplingKind? Sampling { get; init; }
 
     /// <summary>m, how many a round has, or below 1 which share of all.</summary>
-    [Key("the number of clients per round, with sampling; below 1 their share, such as 0.1", Above = 0)]
+    [Key("the number of clients per round, with sampling; below 1 their fraction, such as 0.1", Above = 0)]
     public double? Sample { get; init; }
 
     /// <summary>What else the server and its clients do in a round; null for nothing.</summary>

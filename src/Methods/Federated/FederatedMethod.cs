@@ -47,8 +47,8 @@ public sealed record FederatedMethod
     internal bool KeepsLatestModels => Combine == CombineRule.LatestModels;
 
     /// <summary>
-    /// Whether every client has an entry among the latest models, and its whole share, however rarely it answers. With false, as in
-    /// experiments since <c>reading: 6</c>, a silent client loses its share, and a small sample of clients keeps only its latest updates.
+    /// Whether every client has an entry among the latest models, and its whole weight, however rarely it answers. With false, as in
+    /// experiments since <c>reading: 6</c>, a silent client loses its weight, and a small sample of clients keeps only its latest updates.
     /// </summary>
     public bool KeepsAllShares { get; init; } = true;
 

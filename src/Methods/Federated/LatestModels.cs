@@ -15,8 +15,8 @@ namespace Gossip.Methods.Federated;
 /// </code>
 /// Without a penalty, x = z. β shrinks while some entries are much older than the others, and is 0 while V points against D.
 /// A slow client's entry has less weight and a longer dᵢ, see <see cref="Stretch"/>.
-/// A silent client loses its share, see <see cref="ClientShares"/>. Where few of many clients train at once, the entries are those of the
-/// latest updates, see <see cref="SampledClients"/>. docs/methods/federated.md has the sources, and says what is proven.
+/// A silent client loses its influence, see <see cref="ClientInfluences"/>. Where few of many clients train at once, the entries are
+/// those of the latest updates, see <see cref="SampledClients"/>. docs/methods/federated.md has the sources, and says what is proven.
 /// </summary>
 internal sealed class LatestModels : IDisposable
 {
@@ -26,7 +26,7 @@ internal sealed class LatestModels : IDisposable
     /// <summary>An entry is stretched only if its local round has lasted more than so many mean ones.</summary>
     private const double LongRound = 1.5;
 
-    /// <summary>A stretched entry goes at most this share of the way to its client's optimum, as the default step size does.</summary>
+    /// <summary>A stretched entry goes at most this fraction of the way to its client's optimum, as the default step size does.</summary>
     private const double FarthestWay = 0.5;
 
     /// <summary>An update looks at so many ages at most, on average. More clients therefore do not make it dearer.</summary>
@@ -69,7 +69,7 @@ internal sealed class LatestModels : IDisposable
     {
         (_method, _p, _keepsAllShares) = (method, [.. importance], method.KeepsAllShares);
         (_length, _rowsEach) = (x.Length, VectorsEach(method.Term is not null));
-        Shares = new(_p.Length, (method.Trigger as BufferTrigger)?.Concurrency ?? _p.Length);
+        Influences = new(_p.Length, (method.Trigger as BufferTrigger)?.Concurrency ?? _p.Length);
         int places = method.TablePlaces(_p.Length);
         _sample = places < _p.Length ? new(_p, method.OddsOfDraws(_p), places) : null;
         Allocate(places);
@@ -89,10 +89,10 @@ internal sealed class LatestModels : IDisposable
     public bool BearsPauses { get; set; }
 
     /// <summary>How much of its weight each client has, and how slow it is.</summary>
-    public ClientShares Shares { get; }
+    public ClientInfluences Influences { get; }
 
     /// <summary>The slowest of the slow clients that have an entry of their own; null for none.</summary>
-    public int? Slowest => IsSampled ? null : Shares.Slowest(Enumerable.Range(0, _p.Length).Where(i => _places[i].Weight > 0));
+    public int? Slowest => IsSampled ? null : Influences.Slowest(Enumerable.Range(0, _p.Length).Where(i => _places[i].Weight > 0));
 
     /// <summary>The row of z′. Without a penalty, it is the row of x′.</summary>
     private int HandedZ => _rowsEach - 1;
@@ -112,7 +112,7 @@ internal sealed class LatestModels : IDisposable
     public ReadOnlySpan<double> HandedTo(int client) => Row(_sample is null ? client : _sample.PlaceOf(client) ?? Server, HandedX);
 
     /// <summary>Whether a client's update is long overdue.</summary>
-    public bool IsOverdue(int client) => Shares.IsOverdue(client, _totals.Updates);
+    public bool IsOverdue(int client) => Influences.IsOverdue(client, _totals.Updates);
 
     /// <summary>Whether a client is present, but counts only from its next update on.</summary>
     public bool LacksWeight(int client) => !IsSampled && !_places[client].IsAbsent && _places[client].Weight == 0 && _p[client] > 0;
@@ -123,7 +123,7 @@ internal sealed class LatestModels : IDisposable
     /// <summary>Remembers that a client begins a local round at the server's present model.</summary>
     public void HandOut(int client)
     {
-        Shares.Begin(client, _totals.Updates);
+        Influences.Begin(client, _totals.Updates);
         if ((_sample is null ? client : _sample.Take(client)) is { } place)
             HandTo(place);
     }
@@ -131,7 +131,7 @@ internal sealed class LatestModels : IDisposable
     /// <summary>Notes that a client's local round is over, with or without an update.</summary>
     public void Release(int client)
     {
-        Shares.End(client);
+        Influences.End(client);
         _sample?.Free(client);
     }
 
@@ -141,8 +141,8 @@ internal sealed class LatestModels : IDisposable
         Release(client);
         if (_sample is null && _places[client].IsAbsent)
             return;
-        double usualLength = MakesUpForSlowness ? Shares.MeanLength(client) : 0;
-        Shares.Answer(client, _totals.Updates);
+        double usualLength = MakesUpForSlowness ? Influences.MeanLength(client) : 0;
+        Influences.Answer(client, _totals.Updates);
         if (_sample is null)
             ReplaceOwn(client, δ, stride);
         else
@@ -169,12 +169,12 @@ internal sealed class LatestModels : IDisposable
         x.CopyTo(Row(Server, HandedX));
     }
 
-    /// <summary>Takes a client's share until it answers. A refill no longer waits for it.</summary>
+    /// <summary>Takes a client's influence until it answers. A refill no longer waits for it.</summary>
     public void Silence(int client)
     {
         if (IsSampled || (_keepsAllShares && !IsRefilling))
             return;
-        Shares.Silence(client);
+        Influences.Silence(client);
         Remove(client);
         CountAfterRemovals();
     }
@@ -208,13 +208,13 @@ internal sealed class LatestModels : IDisposable
         _totals.IsRefilling = true;
     }
 
-    /// <summary>Writes the table. Release 0.4.0 began with the totals, so a NaN before them marks a table whose shares may change.</summary>
+    /// <summary>Writes the table. Release 0.4.0 began with the totals, so a NaN before them marks one whose weights may change.</summary>
     public void Save(BinaryWriter to)
     {
         if (!_keepsAllShares)
         {
             to.Write(double.NaN);
-            to.Write(Shares.Bytes);
+            to.Write(Influences.Bytes);
             _sample?.Save(to);
         }
         to.Write(MemoryMarshal.AsBytes(new Span<Totals>(ref _totals)));
@@ -241,7 +241,7 @@ internal sealed class LatestModels : IDisposable
         }
         else
         {
-            from.BaseStream.ReadExactly(Shares.Bytes);
+            from.BaseStream.ReadExactly(Influences.Bytes);
             _sample?.Load(from);
             _totals.Weight = from.ReadDouble();
         }
@@ -275,9 +275,9 @@ internal sealed class LatestModels : IDisposable
     {
         for (int i = 0; i < _p.Length; i++)
         {
-            Shares.Begin(i, _places[i].HandedAt);
+            Influences.Begin(i, _places[i].HandedAt);
             if (_method.Trigger is BufferTrigger buffer && buffer.Concurrency < _p.Length)
-                Shares.End(i);
+                Influences.End(i);
         }
         Span<double> x = Row(Server, HandedX);
         if (_method.Term is not { } term || x.ContainsAnyExcept(0.0))
@@ -322,14 +322,14 @@ internal sealed class LatestModels : IDisposable
         if (MakesUpForSlowness && Row(client, D).ContainsAnyExcept(0.0))
         {
             λ = Stretch(client, δ);
-            Shares[client] = 1;
+            Influences[client] = 1;
         }
-        else if (Shares[client] < 1)
+        else if (Influences[client] < 1)
         {
             double distance = Math.Sqrt(Vectors.SquaredDistance(Z, Row(client, HandedZ)));
-            Shares.Restore(client, _method.ServerRate * Vectors.Norm(δ), _keepsAllShares ? 0 : distance);
+            Influences.Restore(client, _method.ServerRate * Vectors.Norm(δ), _keepsAllShares ? 0 : distance);
         }
-        Reweigh(client, Shares[client] * _p[client] / λ);
+        Reweigh(client, Influences[client] * _p[client] / λ);
         _stretchedWeight += _places[client].Weight * (λ - _stretches[client]);
         _stretches[client] = λ;
         Write(client, from: client, _method.ServerRate, δ, λ * stride);
@@ -341,7 +341,7 @@ internal sealed class LatestModels : IDisposable
     /// </summary>
     private double Stretch(int client, ReadOnlySpan<double> δ)
     {
-        double slowness = 1 / (LongRound * Shares.Speed(client));
+        double slowness = 1 / (LongRound * Influences.Speed(client));
         if (slowness <= 1)
             return 1;
         ReadOnlySpan<double> x = Row(client, HandedX);
@@ -357,19 +357,19 @@ internal sealed class LatestModels : IDisposable
             ofModels += move * move;
             ofDifferences += change * change;
         }
-        // This is the share of the way to its optimum that a local round goes, along the model's last move.
+        // This is the fraction of the way to its optimum that a local round goes, along the model's last move.
         double way = Math.Sqrt(ofDifferences / ofModels);
         return way < FarthestWay ? Math.Min(slowness, FarthestWay / way) : 1;
     }
 
     private void ReplaceOldest(SampledClients sample, int client, ReadOnlySpan<double> δ, double stride, double usualLength)
     {
-        long τ = Shares.Staleness(client, _totals.Updates);
+        long τ = Influences.Staleness(client, _totals.Updates);
         int from = τ <= MostStaleness * _places.Length ? sample.PlaceOf(client) ?? Server : Server;
         if (from == Server)
             HandTo(Server);
-        Shares[client] = sample.Share(client, τ, usualLength);
-        double ω = sample.Weigh(client, τ, Shares[client]);
+        Influences[client] = sample.Influence(client, τ, usualLength);
+        double ω = sample.Weigh(client, τ, Influences[client]);
         Write((int)(_totals.Updates % _places.Length), from, ω * _method.ServerRate, δ, ω * stride);
     }
 
@@ -411,9 +411,9 @@ internal sealed class LatestModels : IDisposable
         {
             // Clients without a weight may be all that answer, and the mean needs an entry.
             bool isNeeded = _places[i].Weight > (1 - 1e-6) * _totals.Weight;
-            if (!IsOverdue(i) || isNeeded || (BearsPauses && Shares.HasAnswered(i)))
+            if (!IsOverdue(i) || isNeeded || (BearsPauses && Influences.HasAnswered(i)))
                 continue;
-            Shares.Silence(i);
+            Influences.Silence(i);
             Reweigh(i, 0);
         }
     }
@@ -446,7 +446,7 @@ internal sealed class LatestModels : IDisposable
     private bool TryEndRefill()
     {
         for (int i = 0; i < _p.Length; i++)
-            if (_places[i] is { IsAbsent: false, Weight: 0 } && _p[i] * Shares[i] > 0)
+            if (_places[i] is { IsAbsent: false, Weight: 0 } && _p[i] * Influences[i] > 0)
                 return false;
         WriteMean(β: 0, Z);
         for (int i = 0; i < _p.Length; i++)
@@ -484,7 +484,7 @@ internal sealed class LatestModels : IDisposable
 
     /// <summary>
     /// The mean of min(aᵢ, 1.5Aλᵢ/sᵢ)/A, where the age aᵢ counts the updates since the model behind yᵢ was handed out.
-    /// An entry with a small share sᵢ or a large λᵢ pulls weakly, and may be older.
+    /// An entry with a small influence sᵢ or a large λᵢ pulls weakly, and may be older.
     /// </summary>
     private double Freshness()
     {
@@ -495,7 +495,7 @@ internal sealed class LatestModels : IDisposable
         double capped = 0;
         for (int i = 0; i < _places.Length; i++)
             if (_places[i].Weight > 0)
-                capped += _places[i].Weight * Math.Min(_totals.Updates - _places[i].BornAt, cap * _stretches[i] / Shares[i]);
+                capped += _places[i].Weight * Math.Min(_totals.Updates - _places[i].BornAt, cap * _stretches[i] / Influences[i]);
         return ages > 0 ? capped / ages : 0;
     }
 
@@ -528,7 +528,7 @@ internal sealed class LatestModels : IDisposable
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
     private struct Place
     {
-        /// <summary>pᵢ times its client's share over λᵢ, or 1 for a sampled client; 0 without an entry.</summary>
+        /// <summary>pᵢ times its client's influence over λᵢ, or 1 for a sampled client; 0 without an entry.</summary>
         public double Weight;
 
         /// <summary>The sum of the step sizes behind its entry.</summary>

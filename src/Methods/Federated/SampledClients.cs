@@ -51,7 +51,7 @@ internal sealed class SampledClients
     public double MostMomentum => 1 - Math.Min(1, Heaviest) / 4;
 
     /// <summary>
-    /// The part of a round of FedAvg that the update with the largest factor makes, over the share of idle clients.
+    /// The part of a round of FedAvg that the update with the largest factor makes, over the fraction of idle clients.
     /// The fewer are idle, the sooner its client is drawn again, at a model that does not yet show that update.
     /// </summary>
     private double Heaviest => _largestFactor / _owners.Length / (1 - (double)_owners.Length / _p.Length);
@@ -95,9 +95,9 @@ internal sealed class SampledClients
     /// The factor of an update: pᵢ times the updates that pass between two of this client's. These are the τ during its local round,
     /// its own, and its wait until it was drawn, which is M − C for equal odds. All factors shrink alike where the largest would overshoot.
     /// </summary>
-    public double Weigh(int client, long τ, double share)
+    public double Weigh(int client, long τ, double influence)
     {
-        double factor = _p[client] * Gap(client, τ) * share;
+        double factor = _p[client] * Gap(client, τ) * influence;
         _largestFactor -= (_largestFactor - _usualLargest) / (Memory * _p.Length);
         _largestFactor = Math.Max(_largestFactor, factor);
         return factor / Math.Max(1, Heaviest);
@@ -107,7 +107,7 @@ internal sealed class SampledClients
     /// How much of its weight a client has whose local round lasts τ updates. A gap is not made up for if it is far longer than both
     /// the mean of all clients, which is M, and the one that the client's <paramref name="usualLength"/> of rounds gives.
     /// </summary>
-    public double Share(int client, long τ, double usualLength)
+    public double Influence(int client, long τ, double usualLength)
     {
         double usualGap = Math.Max(_p.Length, usualLength + WaitOf(client));
         return Math.Min(1, Weighting.MostCompensation * usualGap / Gap(client, τ));

@@ -8,7 +8,9 @@ namespace Gossip.Methods.Federated;
 public abstract record ServerOptions : MethodOptions, IChecked
 {
     /// <summary>What an update counts.</summary>
-    [Key("the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far; the default with measured round times) | identical | normalised (for fedavg: they add up to 1 in each round) | a list of the clients' shares in the result, summing to 1", Name = "aggregation-weights", Also = "weights")]
+    [Key("the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far; the default with"
+        + " measured round times) | identical | normalised (for fedavg: they add up to 1 in each round) | a list of the clients' weights"
+        + " in the result, summing to 1", Name = "aggregation-weights", Also = "weights")]
     public WeightPolicy Weights { get; init; } = new UnbiasedWeights();
 
     /// <summary>η_g; null takes the usual one of the server's rule.</summary>

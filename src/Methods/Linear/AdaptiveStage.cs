@@ -37,13 +37,13 @@ internal sealed record AdaptiveStage
     /// <summary>The rows diverge if |Δg|² is so many times more than the excess loss explains.</summary>
     private const double MostGrowth = 1e3;
 
-    /// <summary>The share of all its gains that a run without values may lose in one stage.</summary>
+    /// <summary>The fraction of all its gains that a run without values may lose in one stage.</summary>
     private const double Doubt = 0.01;
 
     /// <summary>The first excess loss counts as so many times the present loss at most.</summary>
     private const double LossesInFirstExcess = 1e5;
 
-    /// <summary>The first steps are this share of the model's length, or of 1. They only show secants.</summary>
+    /// <summary>The first steps are this fraction of the model's length, or of 1. They only show secants.</summary>
     private const double ProbeStep = 1e-4;
     private const double ProbeLength = 3;
 
@@ -72,10 +72,10 @@ internal sealed record AdaptiveStage
 
     public double End => Start + Length;
 
-    /// <summary>A cautious estimate of the excess loss at its first point, as a share of that at the start of the run.</summary>
+    /// <summary>A cautious estimate of the excess loss at its first point, as a fraction of that at the start of the run.</summary>
     public double Excess => Most == 0 ? 0 : Most / Math.Min(Fallen + Most, MostFirstExcess);
 
-    /// <summary>After a very steep start, a small share of the first excess loss may still be most of the loss.</summary>
+    /// <summary>After a very steep start, a small fraction of the first excess loss may still be most of the loss.</summary>
     private double MostFirstExcess => double.IsNaN(Value) ? double.PositiveInfinity : LossesInFirstExcess * (Math.Abs(Value) + Most);
 
     /// <summary>Whether no secant has told L yet.</summary>

@@ -9,7 +9,7 @@ namespace Gossip.Methods.Proximal;
 [Choice("elastic-net", "lasso and ridge together: keeps or drops correlated features jointly")]
 public sealed record ElasticNet(
     [Key("c in c(ρ|x|₁ + (1 − ρ)|x|²/2); for least squares, twice scikit-learn's alpha", Name = "elastic-net", Least = 0)] double Weight,
-    [Key("ρ, the share of the lasso", Least = 0, Most = 1)] double L1Ratio = 0.5,
+    [Key("ρ, the fraction of the lasso", Least = 0, Most = 1)] double L1Ratio = 0.5,
     [Key(Lasso.OfPositive)] bool Positive = false) : Regulariser, IProximal
 {
     /// <inheritdoc/>

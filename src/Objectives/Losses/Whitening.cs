@@ -15,10 +15,10 @@ internal sealed unsafe class Whitening
     /// <summary>The widest table. Its matrix takes 134 MB.</summary>
     public const int MostColumns = 4096;
 
-    /// <summary>A column of which the earlier ones leave a smaller share has no digits of its own.</summary>
+    /// <summary>A column of which the earlier ones leave a smaller fraction has no digits of its own.</summary>
     private const double Rounding = 1e-12;
 
-    /// <summary>Then this share of the largest diagonal entry is added to all. So the run still finds the shortest of the optima.</summary>
+    /// <summary>Then this fraction of the largest diagonal entry is added to all. The run still finds the shortest of the optima.</summary>
     private const double Ridge = 1e-9;
 
     /// <summary>The rows that are multiplied at once.</summary>
@@ -236,8 +236,7 @@ internal sealed unsafe class Whitening
         for (int first = (Width - 1) / 8 * 8; first >= 0; first -= 8)
         {
             int count = Math.Min(8, Width - first);
-            for (int lane = 0; lane < 8; lane++)
-                eight[lane] = _s.Row(lane < count ? first + lane : Width);
+            PointAtRows(eight, first, Width);
             for (int k = 0; k < outputs; k++)
             {
                 double* rest = room + k * _s.Stride;
@@ -262,8 +261,7 @@ internal sealed unsafe class Whitening
         double** eight = stackalloc double*[8];
         for (int first = 0; first < rows; first += 8)
         {
-            for (int lane = 0; lane < 8; lane++)
-                eight[lane] = _s.Row(first + lane < rows ? first + lane : Width);
+            PointAtRows(eight, first, rows);
             for (int k = 0; k < vectors; k++)
             {
                 Vector512<double> u = EightRows.Dot(eight, from + k * _s.Stride, first + 8);
@@ -271,6 +269,14 @@ internal sealed unsafe class Whitening
             }
         }
         GC.KeepAlive(this);
+    }
+
+    /// <summary>Points at eight rows of S. Those from <paramref name="end"/> on are the matrix's spare row of zeros.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void PointAtRows(double** eight, int first, int end)
+    {
+        for (int lane = 0; lane < 8; lane++)
+            eight[lane] = _s.Row(first + lane < end ? first + lane : Width);
     }
 }
 

@@ -9,7 +9,7 @@ namespace Gossip.Objectives.Problems;
 /// </summary>
 internal static class FlatDirections
 {
-    /// <summary>A column of which the earlier ones leave a smaller share of its curvature has none of its own.</summary>
+    /// <summary>A column of which the earlier ones leave a smaller fraction of its curvature has none of its own.</summary>
     private const double Rounding = 1e-12;
 
     /// <summary>A copy of a padded point without its part along the flat directions; null if there are none.</summary>

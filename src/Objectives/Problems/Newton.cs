@@ -28,7 +28,7 @@ internal sealed class Newton
     /// <summary>The least multiple of L that is added.</summary>
     private const double Damping = 1e-6;
 
-    /// <summary>A diagonal entry below this share of the largest would drown in the trace that is added to the others.</summary>
+    /// <summary>A diagonal entry below this fraction of the largest would drown in the trace that is added to the others.</summary>
     private const double Faint = 1e-9;
 
     private readonly Problem _problem;

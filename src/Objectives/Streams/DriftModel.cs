@@ -79,8 +79,10 @@ public abstract record DriftModel
         public override void Mean(long t, long rounds, Span<double> mean) => mean[0] = t * Count / rounds % 2 == 0 ? Level : -Level;
     }
 
-    [Choice("label-shift", "class shares rise and fall")]
-    private sealed record Labels([Key("the number of periods of each class's share", Also = "par", Above = 0)] double Periods) : DriftModel
+    [Choice("label-shift", "class fractions rise and fall")]
+    private sealed record Labels(
+        [Key("the number of periods of each class's fraction", Also = "par", Above = 0)]
+        double Periods) : DriftModel
     {
         private const double Sharpness = 2;
 

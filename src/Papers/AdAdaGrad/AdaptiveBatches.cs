@@ -14,7 +14,7 @@ public abstract record AdaptiveBatches : Protocol, IChecked
     public BatchTest Test { get; init; }
 
     /// <summary>θ.</summary>
-    [Key("the most noise, as a share of the gradient's length", Above = 0)]
+    [Key("the most noise, as a fraction of the gradient's length", Above = 0)]
     public double Bound { get; init; } = 0.9;
 
     /// <summary>B of the first round.</summary>

@@ -12,7 +12,7 @@ namespace Gossip.Papers;
 public abstract record BilevelOptions : RoundOptions
 {
     /// <summary>The share of a node's rows that validate.</summary>
-    [Key("the share of each node's rows, its last ones, that validate", Above = 0, Most = 0.9)]
+    [Key("the fraction of each node's rows, its last ones, that validate", Above = 0, Most = 0.9)]
     public double Validation { get; init; } = 0.3;
 
     /// <inheritdoc/>

@@ -13,8 +13,8 @@ public sealed record Curriculum(
     [Key("the rows that a local round begins with: easy | anti (hard ones) | random | all")] Ranking Rows = Ranking.Easy,
     [Key("the clients that a run begins with: all | easy | anti (hard ones) | random")] Ranking Clients = Ranking.All,
     [Key("how more come into play: linear | quad | sqrt | step | exp | log")] Pacing Pacing = Pacing.Linear,
-    [Key("the share of the steps or rounds after which all are in play", Name = "a", Above = 0, Most = 1)] double A = 0.8,
-    [Key("the share that is in play at first", Name = "b", Above = 0, Most = 1)] double B = 0.2,
+    [Key("the fraction of the steps or rounds after which all are in play", Name = "a", Above = 0, Most = 1)] double A = 0.8,
+    [Key("the fraction that is in play at first", Name = "b", Above = 0, Most = 1)] double B = 0.2,
     [Key("the rounds over which clients are paced; default 100", Least = 1)] int? Rounds = null) : Protocol
 {
     /// <inheritdoc/>

@@ -14,7 +14,7 @@ namespace Gossip.Papers;
 /// </summary>
 [Choice("funbat", "maps a field from the nodes' readings, with loss: functional-tucker (Fang et al., 2024)")]
 internal sealed record Funbat(
-    [Key("the length of the kernel, as a share of each coordinate's range", Least = 1e-6, Most = 10)] double Length = 0.3
+    [Key("the length of the kernel, as a fraction of each coordinate's range", Least = 1e-6, Most = 10)] double Length = 0.3
 ) : RoundOptions
 {
     /// <inheritdoc/>

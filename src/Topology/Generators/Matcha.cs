@@ -7,7 +7,7 @@ namespace Gossip.Topology.Generators;
 /// The p_j maximise λ₂(Σ p_j L_j) with Σ p_j = CM, and all active edges have the weight α that contracts best in the mean square.
 /// A cycle has 32 rounds; the seed draws in which 32p_j of them, and at least one, a matching is active.
 /// </summary>
-[Choice("matcha", "the matchings of a graph, each active at random; a share of the exchanges (Wang et al., 2019)")]
+[Choice("matcha", "the matchings of a graph, each active at random; a fraction of the exchanges (Wang et al., 2019)")]
 internal sealed class Matcha : GraphGenerator
 {
     private const int Cycle = 32, Steps = 120;

@@ -86,7 +86,8 @@ internal sealed class FederatedMeter : ClusterMeter
     public override Summary Add(Summary summary, Outcome run, CancellationToken stop)
     {
         if (_server?.Standstill is { } why) summary = _server.Silent.IsEmpty ? summary with { SlowdownCauses = [why] } : summary with { Advice = why };
-        foreach ((int client, double share) in _server?.Shares ?? new Dictionary<int, double>()) _state.Server.Latest?.Shares[client] = share;
+        foreach ((int client, double influence) in _server?.Shares ?? new Dictionary<int, double>())
+            _state.Server.Latest?.Influences[client] = influence;
         return _setup.Add(summary, run, _state, _present.Recorder.Score(stop), _present.Problem);
     }
 

@@ -37,7 +37,7 @@ internal static class LatestModelsAdvice
         if (server.Latest is not { } table || run.Reason == StopReason.Error)
             return null;
         int[] silent = [.. Weighted(setup).Where(client => IsSilent(client, server, table))];
-        int? slowest = table.Shares.Slowest(Weighted(setup).Except(silent).Where(client => table.Shares[client] < 1));
+        int? slowest = table.Influences.Slowest(Weighted(setup).Except(silent).Where(client => table.Influences[client] < 1));
         // No other remedy brings the missing data back.
         if (ServerReport.OfSilence(silent) is { } silence)
             return OfSlowness(slowest, table) is { } slowness ? $"{silence}; {slowness}" : silence;
@@ -69,12 +69,12 @@ internal static class LatestModelsAdvice
         return server.Updates[rarest] < FewUpdates ? $"{sent}, too few for the model to settle; raise stop.{count.Key}" : null;
     }
 
-    /// <summary>A client that keeps its share may just have a long round, so only a silence of a quarter of the run counts.</summary>
+    /// <summary>A client that keeps its influence may just have a long round, so only a silence of a quarter of the run counts.</summary>
     private static bool IsSilent(int client, ServerState server, LatestModels table) =>
-        table.Shares[client] == 0 || (table.IsOverdue(client) && table.Shares.Staleness(client, server.Rounds) > server.Rounds / 4);
+        table.Influences[client] == 0 || (table.IsOverdue(client) && table.Influences.Staleness(client, server.Rounds) > server.Rounds / 4);
 
     private static string? OfSlowness(int? client, LatestModels table) =>
-        client is { } slow ? ServerReport.OfSlowness(slow, table.Shares) : null;
+        client is { } slow ? ServerReport.OfSlowness(slow, table.Influences) : null;
 
     private static IEnumerable<int> Weighted(FederatedSetup setup) =>
         Enumerable.Range(0, setup.Nodes).Where(client => setup.Federation.Importance[client] > 0);

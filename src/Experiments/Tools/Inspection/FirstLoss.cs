@@ -112,8 +112,8 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
     private static bool AreFilled(SortedDictionary<double, long> counts, bool isCalledClasses)
     {
         long rarest = counts.Values.Min();
-        double share = rarest / counts.Values.Average();
-        return rarest > 1 && (isCalledClasses ? share >= 0.1 : share >= 0.5 && counts.Count <= FewClasses);
+        double rarity = rarest / counts.Values.Average();
+        return rarest > 1 && (isCalledClasses ? rarity >= 0.1 : rarity >= 0.5 && counts.Count <= FewClasses);
     }
 
     private static bool NamesClasses(string name) =>

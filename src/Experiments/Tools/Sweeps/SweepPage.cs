@@ -132,7 +132,7 @@ internal static class SweepPage
         if (accuracies.Length == 0) return;
         page.Add(
             $"""
-            <section aria-labelledby="accuracy"><h2 id="accuracy">Accuracy over time</h2><p>The share of rows that the common model
+            <section aria-labelledby="accuracy"><h2 id="accuracy">Accuracy over time</h2><p>The fraction of rows that the common model
             classifies correctly: of the test set if there is one, otherwise of the nodes' rows. On a graph, that model is the mean
             of the nodes' models, which no node holds.</p>
             """

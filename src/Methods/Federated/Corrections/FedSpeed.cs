@@ -10,7 +10,7 @@ namespace Gossip.Methods.Federated;
 public sealed record FedSpeed(
     [Key("the weight of the proximal term; default 0.1, more for stale models", Above = 0)] double? Proximal = null,
     [Key("the ascent step to the perturbed gradient", Least = 0)] double Ascent = 0.1,
-    [Key("the share of the perturbed gradient", Least = 0)] double Mix = 1) : Correction
+    [Key("the weight of the perturbed gradient", Least = 0)] double Mix = 1) : Correction
 {
     /// <inheritdoc/>
     public override double? Pull => Proximal;

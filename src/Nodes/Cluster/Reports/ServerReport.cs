@@ -38,10 +38,11 @@ public sealed record ServerReport(ulong Term, long Version, long Rounds, long Up
     public ulong TermNumber => Terms.Number(Term);
 
     /// <summary>A sentence that says what a slow client does to a mean of latest models.</summary>
-    internal static string OfSlowness(int client, ClientShares shares)
+    internal static string OfSlowness(int client, ClientInfluences influences)
     {
-        string effect = shares[client] < 1 ? $"has only {Math.Floor(100 * shares[client])} % of its weight so far" : "holds the model back";
-        return $"client {client} is {Math.Round(shares.Slowness(client))} times slower than the mean, and {effect}";
+        double influence = influences[client];
+        string effect = influence < 1 ? $"has only {Math.Floor(100 * influence)} % of its weight so far" : "holds the model back";
+        return $"client {client} is {Math.Round(influences.Slowness(client))} times slower than the mean, and {effect}";
     }
 
     /// <summary>A sentence that names silent clients; null for none.</summary>

@@ -80,7 +80,7 @@ internal sealed class FederatedNodes : NodeBehaviour
             Server = new(_process.Server.Term, server.SettledVersion, rounds, updates, absent)
             {
                 Silent = [.. server.Silent],
-                Shares = server.State.Latest?.Shares.Partial is { Count: > 0 } partial ? partial : null,
+                Shares = server.State.Latest?.Influences.Partial is { Count: > 0 } partial ? partial : null,
                 Skipped = server.Skipped,
                 Releases = federation.Method.Privacy is null ? 0 : server.State.Releases.ToArray().Max(),
             },

@@ -4,7 +4,7 @@ using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Server;
 
-/// <summary>Finds clients whose process lives, but whose update does not come, and takes their shares in a mean of latest models.</summary>
+/// <summary>Finds clients whose process lives, but whose update does not come, and takes their influence on latest models.</summary>
 internal sealed class SilentClients(ServerState state, Action<string> notice)
 {
     /// <summary>A shorter silence may be a pause of the machine.</summary>
@@ -60,6 +60,6 @@ internal sealed class SilentClients(ServerState state, Action<string> notice)
         if (2 * state.Updates[client] * state.Clients > state.AllUpdates)
             return;
         _hasNamedSlowest = true;
-        notice(ServerReport.OfSlowness(client, Table.Shares));
+        notice(ServerReport.OfSlowness(client, Table.Influences));
     }
 }

@@ -77,7 +77,9 @@ public sealed record Federation
         Method.KeepsLatestModels || Method.Weights is NormalisedWeights ? 1 : UpdatesPerRound.Select((φ, s) => Overlap.Of(Method.Trigger, ExpectedWeights(s), φ)).Max();
 
     /// <summary>q̃ᵢ of what the clients have counted at the servers in the rounds that have ended.</summary>
-    public double[] RealisedSurrogate(FederationState state) => SurrogateOf(state.Servers.Select(s => (IReadOnlyList<double>)[.. s.Weight.Select(w => s.Rounds > 0 ? w / s.Rounds : 0)]), state.Server.Latest?.Shares);
+    public double[] RealisedSurrogate(FederationState state) => SurrogateOf(
+        state.Servers.Select(s => (IReadOnlyList<double>)[.. s.Weight.Select(w => s.Rounds > 0 ? w / s.Rounds : 0)]),
+        state.Server.Latest?.Influences);
 
     /// <summary>Whether the model is the mean of the latest updates of a small sample of the clients.</summary>
     internal bool SamplesLatestModels => Method.TablePlaces(Clients) < Clients;
@@ -147,7 +149,7 @@ public sealed record Federation
         Method.Weights is EstimatedWeights ? [.. ImportanceAt(server).Zip(Floored(UpdatesPerRound[server], AppliedShares), (p, φ) => φ > 0 ? p / φ : 0)] : Weights[server];
 
     /// <summary>Mixing keeps the mean of the models, so what a client counts for it is what it counts at all servers together.</summary>
-    private double[] SurrogateOf(IEnumerable<IReadOnlyList<double>> counts, ClientShares? shares = null)
+    private double[] SurrogateOf(IEnumerable<IReadOnlyList<double>> counts, ClientInfluences? shares = null)
     {
         // with controls, every client goes along the gradient of all
         if (Method.Local.Correction.HasControls) return shares?.Partial.Count > 0 ? Surrogate.Normalised([.. Importance.Select((p, i) => shares[i] > 0 ? p : 0)]) : [.. Importance];

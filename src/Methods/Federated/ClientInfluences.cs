@@ -4,12 +4,12 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>
 /// Says how much of its weight each client has in a mean of <see cref="LatestModels"/>. An old entry ties the model to where it once was,
-/// so a client whose update is overdue falls silent, and loses its share. Its later updates give the share back.
+/// so a client whose update is overdue falls silent, and loses its influence. Its later updates give the influence back.
 /// All times are counts of the server's updates.
 /// </summary>
 /// <param name="clients">M.</param>
 /// <param name="atWork">C, the clients that train at once. A local round of mean length lasts so many updates.</param>
-internal sealed class ClientShares(int clients, int atWork)
+internal sealed class ClientInfluences(int clients, int atWork)
 {
     /// <summary>A client is slow if its local round lasts longer than so many mean ones. A first update is then overdue.</summary>
     private const double Slow = 3;
@@ -17,22 +17,22 @@ internal sealed class ClientShares(int clients, int atWork)
     /// <summary>A later update is overdue after so many of its client's longest rounds.</summary>
     private const int Patience = 10;
 
-    /// <summary>The share is whole again after so many updates at most.</summary>
+    /// <summary>The influence is whole again after so many updates at most.</summary>
     private const double MostUpdatesToReturn = 100;
 
-    /// <summary>An update returns the whole share if it is so many times as long as the way that the model went meanwhile.</summary>
+    /// <summary>An update returns the whole influence if it is so many times as long as the way that the model went meanwhile.</summary>
     private const double Settled = 30;
 
-    private readonly Client[] _clients = [.. Enumerable.Repeat(new Client { Share = 1 }, clients)];
+    private readonly Client[] _clients = [.. Enumerable.Repeat(new Client { Influence = 1 }, clients)];
 
     /// <summary>From 0 for a silent client to 1.</summary>
     public double this[int client]
     {
-        get => _clients[client].Share;
-        set => _clients[client].Share = value;
+        get => _clients[client].Influence;
+        set => _clients[client].Influence = value;
     }
 
-    /// <summary>The shares that are not whole, by client.</summary>
+    /// <summary>The influences that are not whole, by client.</summary>
     public Dictionary<int, double> Partial =>
         Enumerable.Range(0, clients).Where(client => this[client] < 1).ToDictionary(client => client, client => this[client]);
 
@@ -86,17 +86,17 @@ internal sealed class ClientShares(int clients, int atWork)
         (own.Answers, own.Total) = (own.Answers + 1, own.Total + length);
     }
 
-    public void Silence(int client) => _clients[client].Share = 0;
+    public void Silence(int client) => _clients[client].Influence = 0;
 
     /// <summary>
-    /// Raises a share after an update, at least to the client's relative speed, with which its entry holds the model back no more than
-    /// any other. The share rises faster once the model has settled, because an old entry then costs nothing.
+    /// Raises an influence after an update, at least to the client's relative speed, with which its entry holds the model back no more than
+    /// any other. The influence rises faster once the model has settled, because an old entry then costs nothing.
     /// </summary>
     public void Restore(int client, double updateLength, double modelDistance)
     {
         double gain = modelDistance > 0 ? updateLength / (Settled * modelDistance) : 1;
-        double raised = _clients[client].Share + Math.Max(gain, 1 / MostUpdatesToReturn);
-        _clients[client].Share = Math.Min(1, Math.Max(raised, Speed(client)));
+        double raised = _clients[client].Influence + Math.Max(gain, 1 / MostUpdatesToReturn);
+        _clients[client].Influence = Math.Min(1, Math.Max(raised, Speed(client)));
     }
 
     /// <summary>The bytes that checkpoints hold.</summary>
@@ -105,7 +105,7 @@ internal sealed class ClientShares(int clients, int atWork)
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
     private struct Client
     {
-        public double Share;
+        public double Influence;
         public long BeganAt;
 
         /// <summary>The lengths of its last two local rounds, and of its longest; 0 before its first update.</summary>
