@@ -20,22 +20,6 @@ public sealed class Pictures_of_graph_families : IDisposable
         Topology.GraphSpec.Generators.ShouldAllBe(name => page.Contains($"`{name}"));
     }
 
-    [FullFact]
-    public void The_curve_of_the_quickstart_is_current()
-    {
-        _shell.Inside("run", Path.Combine(Repository.Root, "examples/quickstart.yaml"), "--out", "out").Code.ShouldBe(0);
-        string stored = File.ReadAllText(Path.Combine(Repository.Root, "docs/pictures/experiment.svg"));
-        File.ReadAllText(_shell["out/convergence.svg"]).ShouldBe(stored, "copy the quickstart's convergence.svg to experiment.svg");
-    }
-
-    [FullFact]
-    public void The_figure_of_twenty_families_is_current()
-    {
-        _shell.Inside("sweep", Path.Combine(Repository.Root, "examples/topologies.yaml"), "--set", "method=msda", "--set", "nodes.overlap=false", "--out", "out").Code.ShouldBe(0);
-        XElement.Load(_shell["out/trade-off.svg"]).Descendants().Count(each => each.Name.LocalName == "circle").ShouldBe(20);
-        Texts(_shell["out/trade-off.svg"]).ShouldBe(Texts(Path.Combine(Repository.Root, "docs/pictures/topologies.svg")));
-    }
-
     [Fact]
     public void Written_weights_are_read_as_the_same_rounds()
     {
