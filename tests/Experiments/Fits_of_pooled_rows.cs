@@ -279,7 +279,8 @@ public sealed class Fits_of_pooled_rows : IDisposable
     [Theory, InlineData(1e-4, 100, true), InlineData(0.05, 400, false)]
     public void Are_foreseen_to_be_far_only_where_the_run_ends_so(double step, int time, bool isFar)
     {
-        string plain = $"{Sick};problem.reference=null;problem.free-intercept=null;problem.l2=1;stop.time={time}";
+        string plain = $"{Pressure};problem.reference=null;problem.free-intercept=null;problem.l2=0.001";
+        plain += $";problem.columns=[age, dose];problem.split=iid;stop.time={time}";
         Experiment experiment = _bench.Read($"{plain};method={{ name: extra, step-size: {Key.Text(step)} }}".Split(';'));
         List<string> notes = [];
 

@@ -36,11 +36,10 @@ internal static class FarFromOptimum
     {
         if (!Applies(setup) || setup.Experiment.Stop is not { Time: >= LeastTime and var time, Goals: null })
             return null;
-        if (setup.LeastExcessAt(time) is not { } excess)
+        if (setup.PredictExcess(time) is not var (first, least))
             return null;
-        Optimum optimum = setup.Data!.Optimum;
-        double first = setup.Data.Value(new double[optimum.Point.Length]) - optimum.Value;
-        return IsFar(excess, optimum.Value + excess, first) ? $"the run will probably end far from the optimum; {Remedy(setup)}" : null;
+        double loss = setup.Data!.Optimum.Value + least;
+        return IsFar(least, loss, first) ? $"the run will probably end far from the optimum; {Remedy(setup)}" : null;
     }
 
     /// <summary>A sentence if a run has ended far from the optimum; else null.</summary>

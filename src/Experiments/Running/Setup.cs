@@ -201,8 +201,8 @@ public abstract class Setup : IDisposable
     internal virtual TrainedModel? LinearModel(ReadOnlySpan<double> x) =>
         Data?.Scored is { OfRows: { } loss, Features: { } features } ? TrainedModel.Of(loss, features, x[..Dimension]) : null;
 
-    /// <summary>The least excess loss that a run from 0 is predicted to have at a time; null where nothing tells that cheaply.</summary>
-    internal virtual double? LeastExcessAt(double time) => null;
+    /// <summary>The first excess loss, and the least that is predicted for a time; null where nothing tells that cheaply.</summary>
+    internal virtual (double First, double Least)? PredictExcess(double time) => null;
 
     /// <summary>The coefficients of a model x, without intercepts.</summary>
     internal virtual Constraints.Coefficient[] CoefficientsOf(double[] x) => Constraints.Coefficient.Of(Data!, x);

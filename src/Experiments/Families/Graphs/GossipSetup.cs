@@ -189,11 +189,13 @@ public sealed class GossipSetup : Setup
     }
 
     /// <summary>μ/2 times the predicted squared distance. The rate knows no bias, nor the fast first stages of a falling μ.</summary>
-    internal override double? LeastExcessAt(double time)
+    internal override (double First, double Least)? PredictExcess(double time)
     {
-        if (Points is not null || Options.Is(Traits.Biased) || Options is Dadao { FallingMu: true }) return null;
+        if (Options.Is(Traits.Biased) || Options is Dadao { FallingMu: true }) return null;
         if (Forecast is not { Converges: true } forecast) return null;
-        return Problem.Mu / 2 * Problem.Optimum.Point.Sum(x => x * x) * Math.Exp(-forecast.Rates.Rate * time);
+        double[] start = Padding.Copy(Points?[0] ?? new double[Dimension]);
+        double squaredDistance = start.Zip(Problem.Optimum.Point, (x, best) => (x - best) * (x - best)).Sum();
+        return (Problem.Value(start) - Problem.Optimum.Value, Problem.Mu / 2 * squaredDistance * Math.Exp(-forecast.Rates.Rate * time));
     }
 
     /// <summary>The state at time 0.</summary>
