@@ -26,17 +26,17 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   averages | dgd, extra: the step size; default (1 + λ_min(W))/(2L) | finite-differences: η; default 1/(steps·L), less
                             #   with random directions | fzoos: η; default 1/(2·steps·L), and then no step is longer than length | gradient-tracking:
                             #   the step size; default (1 + λ_min(W))²/(8L) | peers: the learning rate of AdamW; default 0.001
-  decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, d-sgd, dgd, peers: the last share of stop.time, in which the step size falls to
+  decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, d-sgd, dgd, peers: the last fraction of stop.time, in which the step size falls to
                             #   zero: 1 for convex losses, 0.25 for networks
-  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, d-sgd, dgd, peers: the first share of stop.time, in which the step size rises from
-                            #   zero
+  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, d-sgd, dgd, peers: the first fraction of stop.time, in which the step size rises
+                            #   from zero
   shape:                    # a2cid2, ad-psgd, allreduce-gd, choco, d-sgd, dgd, peers: the course of the step size over stop.time, instead of decay
                             #   and warm-up
     kind: null              # refined
     norms: null             # refined: the metrics.csv of a run with record.measures: [gradient-norm], or any table with a column gradient_norm
                             #   (required)
     power: null             # refined: weights are the norms to minus this power: 2 for sgd, 1 for adam; default 2
-    smoothing: null         # refined: the width of the running median of the norms, as a share of the run; default 0.1
+    smoothing: null         # refined: the width of the running median of the norms, as a fraction of the run; default 0.1
   memory: null              # ad-psgd: nodes remember their drift and reach the exact optimum, with the same bytes; measured, not proven; default
                             #   false
   kappa: null               # ad-psgd: (memory: true) how fast the memory learns; default 1/(step-size (4 chi2 + 1)), half of the stable limit
@@ -77,18 +77,18 @@ method:                     # the method: on a graph (docs/methods), with a serv
   multi-consensus: null     # adom-plus: use so many gossip steps per round that the graph hardly matters; default false
   as-published: null        # adom-plus: start like the published code (docs/methods/baselines.md); default false | continuized: use the published
                             #   code's time scale (docs/methods/baselines.md); default false
-  combine: null             # async-fedavg: latest-models: an update replaces its client's share of the model, which settles at fedavg's model with
+  combine: null             # async-fedavg: latest-models: an update replaces its client's part of the model, which settles at fedavg's model with
                             #   fedavg's step size, or moves about it if few of many clients train at once | differences (default): updates are added,
                             #   as in the paper
   momentum: null            # async-fedavg: (combine: latest-models) the largest momentum of the server; default 0.9, and 0 with privacy. With 0, the
-                            #   rule is slower, but proven while every client has its share | d-sgd: the momentum of each node's own steps; default 0
+                            #   rule is slower, but proven while every client has its weight | d-sgd: the momentum of each node's own steps; default 0
   max-staleness: null       # async-fedavg, fedbuff: drop an update whose model is more rounds old; default: no limit
   staleness-exponent: null  # async-fedavg, fedbuff: a: an update whose model is t rounds old counts (1 + t)^-a times its weight; default 0
   concurrency: null         # async-fedavg, fedbuff: the most clients that train at once, drawn from the idle ones; default: all
   # for a method with a server:
   aggregation-weights: null # the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far; the default
                             #   with measured round times) | identical | normalised (for fedavg: they add up to 1 in each round) | a list of the
-                            #   clients' shares in the result, summing to 1
+                            #   clients' weights in the result, summing to 1
   server-step-size: null    # the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03;
                             #   for adam less with stale models
   server:                   # how the server applies the aggregated update
@@ -98,7 +98,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   direction per step of momentum; default 0.5
     beta2: null             # adam, yogi: the decay of the squares per round; default 0.99
     every: null             # delayed-nesterov: rounds with updates between two steps of momentum: as many as the slowest client takes; default 4
-    energy: null            # orthogonal: the share of the squares of a layer's earlier inputs that is protected; default 0.95
+    energy: null            # orthogonal: the fraction of the squares of a layer's earlier inputs that is protected; default 0.95
     optimism: null          # sea-omd: the predicted next update: last-gradient (default) | none (the plain step) | average
     averaging: null         # sea-omd: the decay of the average per round; default 0.9
     diameter: null          # sea-omd: the largest distance between models; replaces server-step-size
@@ -113,14 +113,14 @@ method:                     # the method: on a graph (docs/methods), with a serv
     steps: null             # steps per local round; default 1
     epochs: null            # passes over a client's rows per local round, instead of steps: as many steps as its rows have batches
     step-size: null         # the step size; default 1/(2 L steps), less for small batches or stale models (docs/methods/federated.md)
-    decay: null             # the last share of stop.time, in which the step size falls to zero: 1 for convex losses, 0.25 for networks
-    warm-up: null           # the first share of stop.time, in which the step size rises from zero
+    decay: null             # the last fraction of stop.time, in which the step size falls to zero: 1 for convex losses, 0.25 for networks
+    warm-up: null           # the first fraction of stop.time, in which the step size rises from zero
     shape:                  # the course of the step size over stop.time, instead of decay and warm-up
       kind: null            # refined
       norms: null           # refined: the metrics.csv of a run with record.measures: [gradient-norm], or any table with a column gradient_norm
                             #   (required)
       power: null           # refined: weights are the norms to minus this power: 2 for sgd, 1 for adam; default 2
-      smoothing: null       # refined: the width of the running median of the norms, as a share of the run; default 0.1
+      smoothing: null       # refined: the width of the running median of the norms, as a fraction of the run; default 0.1
     optimizer: null         # the local optimizer: adam | adamw | diffgrad | frugal | harpg | igt | m-fac | momentum | program | sgd | sso; default
                             #   sgd
     beta: null              # adam, adamw, diffgrad, frugal: the decay of the gradient average; default 0.9 | m-fac, momentum: the decay of the
@@ -128,7 +128,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
     beta2: null             # adam, adamw, diffgrad, frugal: the decay of the squares' average; default 0.999
     epsilon: null           # adam, adamw, diffgrad, frugal: added to the denominator; default 1E-08
     weight-decay: null      # adamw: each step shrinks the model by this times the step size; default 0.01
-    density: null           # frugal: the share of coordinates with adam's state, rounded to 1/n; default 0.25
+    density: null           # frugal: the fraction of coordinates with adam's state, rounded to 1/n; default 0.25
     gap: null               # frugal: steps until the next block has its turn; default 200
     free: null              # frugal: the factor on the step size of the other coordinates; default 1
     eta: null               # harpg, igt: the weight of a new gradient; with it, the step size is constant. Default: both fall with the steps, as in
@@ -147,11 +147,11 @@ method:                     # the method: on a graph (docs/methods), with a serv
     proximal: null          # fedprox: the weight of the proximal term; default 0.1 | fedspeed: the weight of the proximal term; default 0.1, more for
                             #   stale models
     ascent: null            # fedspeed: the ascent step to the perturbed gradient; default 0.1
-    mix: null               # fedspeed: the share of the perturbed gradient; default 1
+    mix: null               # fedspeed: the weight of the perturbed gradient; default 1
   upper-step-size: null     # bo-rep: η: the step of log l2; default 0.02
   period: null              # bo-rep: the rounds for one step of l2; default 2
   warm-start: null          # bo-rep: the rounds before l2 moves; default 20
-  validation: null          # bo-rep, lv-hba: the share of each node's rows, its last ones, that validate; default 0.3
+  validation: null          # bo-rep, lv-hba: the fraction of each node's rows, its last ones, that validate; default 0.3
   shared: null              # cbo: true: all nodes have the same f, and particles of their own; false: f is the mean of the nodes' objectives, and all
                             #   nodes move the same particles; default false
   particles: null           # cbo: the particles at a node; default 8 if shared, or else 128
@@ -171,13 +171,13 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   default where one is unknown
   sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement) | poisson (each
                             #   client by its own coin)
-  sample: null              # fedavg: the number of clients per round, with sampling; below 1 their share, such as 0.1
+  sample: null              # fedavg: the number of clients per round, with sampling; below 1 their fraction, such as 0.1
   protocol:                 # fedavg: what else the server and its clients do in a round, in one process (docs/methods/papers.md)
     kind: null              # adadagrad | adadagrad-norm | curriculum | diff2
     initial: null           # adadagrad, adadagrad-norm: the sum of squared gradients before the first step
     test: null              # adadagrad, adadagrad-norm: the noise that counts: norm (all) | inner (along the gradient) | orthogonal (across it) |
                             #   augmented (the larger of these two); default norm
-    bound: null             # adadagrad, adadagrad-norm: the most noise, as a share of the gradient's length; default 0.9
+    bound: null             # adadagrad, adadagrad-norm: the most noise, as a fraction of the gradient's length; default 0.9
     first: null             # adadagrad, adadagrad-norm: the rows of each client's first batch; default 2
     largest: null           # adadagrad, adadagrad-norm: the most rows of a batch, drawn with replacement; default: each client ends with its exact
                             #   gradient
@@ -186,8 +186,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
     rows: null              # curriculum: the rows that a local round begins with: easy | anti (hard ones) | random | all; default easy
     clients: null           # curriculum: the clients that a run begins with: all | easy | anti (hard ones) | random; default all
     pacing: null            # curriculum: how more come into play: linear | quad | sqrt | step | exp | log; default linear
-    a: null                 # curriculum: the share of the steps or rounds after which all are in play; default 0.8
-    b: null                 # curriculum: the share that is in play at first; default 0.2
+    a: null                 # curriculum: the fraction of the steps or rounds after which all are in play; default 0.8
+    b: null                 # curriculum: the fraction that is in play at first; default 0.2
     rounds: null            # curriculum: the rounds over which clients are paced; default 100
     every: null             # diff2: the rounds from one whole gradient to the next; 1 is private gradient descent; default 10
     difference-clip: null   # diff2: the largest length of a row's difference of gradients, in lengths of the last step; default 1 with privacy, else
@@ -202,7 +202,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
   radius: null              # finite-differences: h: how far from x values are taken; default 0.0001 | fzoos: how far from x these others lie, at
                             #   most, in each coordinate; default 0.01
   directions: null          # finite-differences: k: random directions of a step, two values each; default: all axes
-  length: null              # funbat: the length of the kernel, as a share of each coordinate's range; default 0.3 | fzoos: ℓ: the length of the
+  length: null              # funbat: the length of the kernel, as a fraction of each coordinate's range; default 0.3 | fzoos: ℓ: the length of the
                             #   kernel; default 1
   queries: null             # fzoos: values taken before each step: one at x, the others around it; default 3
   window: null              # fzoos: how many of its latest queries a node keeps; default 60
@@ -256,9 +256,10 @@ problem:                    # the objective and its data
   split:                    # how the rows of one file are split over the nodes
     kind: null              # iid (default) | sorted (by label) | dirichlet (mixtures of labels) | quantity (sizes) | classes (few labels per node)
     alpha: null             # (kind: dirichlet | kind: quantity) concentration; with smaller values, nodes differ more; default 0.5
-    shares: null            # (kind: quantity) the share of the rows per node, summing to 1; default: random shares
+    shares: null            # (kind: quantity) the fraction of the rows per node, summing to 1; default: random fractions
     classes: null           # (kind: classes) the number of labels per node; default 2
-  test: null                # test rows, held out from training: a file, or a share of the rows, such as 0.2. The run records their loss and accuracy
+  test: null                # test rows, held out from training: a file, or a fraction of the rows, such as 0.2. The run records their loss and
+                            #   accuracy
   scale: 1                  # divide all features by this first, such as 255 for pixels
   standardise: false        # scale features to mean 0 and standard deviation 1, over all nodes
   bias: false               # append a feature that is always 1; the layers of a network have their own
@@ -283,7 +284,7 @@ problem:                    # the objective and its data
     order: null             # (file) file | random (shuffled in every pass); default file
     passes: null            # (file | kind: random-order) passes over the file, unless stop.rounds is set; for random-order, passes over the pool
                             #   within stop.rounds; default 1
-    label-shift-periods: null # (file) periods of rising and falling class shares, by which rows are drawn; default 0
+    label-shift-periods: null # (file) periods of rising and falling class fractions, by which rows are drawn; default 0
     feature-rotation: null  # (file) full rotations of feature pairs, as a drift; default 0
     features: null          # (input) the number of features in x, or their names, [age, income], if lines name them: {"x": {"age": 42}, "y": 1}.
                             #   Without it, sea-omd hashes any names and texts
@@ -306,7 +307,7 @@ problem:                    # the objective and its data
                             #   iid
     amplitude: null         # alternating: the mean's distance from 0 (required)
     corrupted-rounds: null  # corrupt: the number of corrupted rounds (required)
-    periods: null           # label-shift: the number of periods of each class's share (required)
+    periods: null           # label-shift: the number of periods of each class's fraction (required)
     segments: null          # shift: the number of segments (required)
   mu: null                  # strong convexity; default: computed from the data
   l: null                   # smoothness; default: computed from the data
@@ -335,7 +336,7 @@ problem:                    # the objective and its data
   regulariser:              # a penalty on the coefficients, such as { l1: 0.01 }; the intercept stays free (docs/how-to/constraints.md)
     kind: null              # elastic-net | group | l1 | nuclear
     elastic-net: null       # elastic-net: c in c(ρ|x|₁ + (1 − ρ)|x|²/2); for least squares, twice scikit-learn's alpha (required)
-    l1-ratio: null          # elastic-net: ρ, the share of the lasso; default 0.5
+    l1-ratio: null          # elastic-net: ρ, the fraction of the lasso; default 0.5
     positive: null          # elastic-net, l1: allow no coefficient below zero; default false
     group: null             # group: c in c Σ|x_G|₂ (required)
     groups: null            # group: columns that stay or go together, as { size: [radius, area_*] }; any other column with its categories, or gate,
@@ -391,7 +392,7 @@ local:                      # constraints that only some nodes know (docs/how-to
   domain: null              # a set as in problem.domain for each of some nodes, as { 0: nonnegative, London: { equality: budget.csv } }; the solution
                             #   lies in all of them
 
-graph:                      # the communication graph. With online learners, each node is one, with its share of the rows (problem.split)
+graph:                      # the communication graph. With online learners, each node is one, with its part of the rows (problem.split)
   spec: ring:16             # (required, or schedule) a generator, or a graph file such as an edge list of lines `i j [rate] [cost]`, GraphML, GML or
                             #   a matrix (docs/how-to/graphs-and-rates.md): ring:16 path:16 star:16 complete:16 grid:4x4 torus:4x4 hypercube:4
                             #   barbell:16 lollipop:16 tree:15 exponential:16 petersen erdos-renyi:64,p=0.1 geometric:64,r=0.25
@@ -474,7 +475,7 @@ exchange:                   # compressed (docs/methods/compression.md), clipped 
   clip: null                # against liars: the largest difference to a neighbour that a node takes (docs/how-to/lying-nodes.md)
   adaptive-clip: null       # for dgd, instead of clip: true clips to the second largest difference of each round
   secure: null              # true: secure aggregation on a cluster, for fedavg, newton and lbfgs; nobody learns more than the sum of the updates or
-                            #   shares (docs/how-to/privacy.md)
+                            #   summands (docs/how-to/privacy.md)
   range: null               # (secure: true) with secure: the largest size of a number in an update; default 8. Numbers are rounded to 22 bits
 
 privacy:                    # differential privacy; default: none (docs/how-to/privacy.md)
@@ -510,7 +511,7 @@ nodes:                      # simulated nodes; all keys but speed, overlap and a
   gradient-times: null      # the duration of gradients, for methods in rounds; default fixed: exponential | fixed | log-normal
   sigma: null               # log-normal: the standard deviation of ln(time); default 0.5
   downtime:                 # absences, during which a node does nothing
-    fraction: null          # the share of time that each node is away; default 0
+    fraction: null          # the fraction of time that each node is away; default 0
     mean-duration: null     # (fraction) the mean duration of an absence; durations are exponential; default 10
   attack:                   # nodes or clients that lie, to test a defence; results then refer to the others (docs/how-to/lying-nodes.md)
     kind: null              # constant | equivocating | inner-product | label-flip | little-is-enough | sign | silent | slow
@@ -594,9 +595,9 @@ record:                     # the output in addition to the summary
                             #   accuracy-least | accuracy-median | attacked-accuracy | bandit-regret | earlier-accuracy | epsilon | gradient-norm |
                             #   hessian-trace | learned-l2 | loss | node-accuracy-mean | node-accuracy-median | node-accuracy-worst | node-loss-mean |
                             #   node-loss-median | node-loss-worst | r2 | sharpness | stability-edge
-  average-from: null        # averaged_model is the mean of the models after this share of the rounds; default 2/3, or 0.02 with random times or
-                            #   cohorts | the model is the mean of the points that were played after this share of the rounds, which suits independent
-                            #   or shuffled rows; default: the last point
+  average-from: null        # averaged_model is the mean of the models after this fraction of the rounds; default 2/3, or 0.02 with random times or
+                            #   cohorts | the model is the mean of the points that were played after this fraction of the rounds, which suits
+                            #   independent or shuffled rows; default: the last point
   predictions: null         # for rows: write predictions.csv; default true for live streams
   comparators: null         # the comparators of dynamic regret. For rows: the number of parts, each with its best point; default 10 | a file of
                             #   points c1..cd, each for an equal part of the rounds, or round,c1..cd, each from that round on
@@ -605,7 +606,7 @@ record:                     # the output in addition to the summary
   curvature:                # for networks: how 'gossip worth' inverts the curvature afterwards; default: the first that a plug-in adds
                             #   (docs/how-to/worth.md)
     name: null              # ek-fac | identity
-    damping: null           # ek-fac: what is added to the eigenvalues of a layer, as a share of their mean; default 0.1
+    damping: null           # ek-fac: what is added to the eigenvalues of a layer, as a fraction of their mean; default 0.1
     absolute: null          # ek-fac: add the damping as it is instead; default false
 
 checkpoint:                 # checkpoints, to resume an interrupted run
