@@ -88,6 +88,27 @@ public class Sites_with_their_own_tables
             ((double)coefficients.Last().Value!).ShouldBe(1000, 10);
         });
 
+    /// <summary>One site has a word in 70 rows with the target 10. The others have it in 350 rows each, with the target 0.</summary>
+    [FullFact]
+    public Task Weigh_a_sparse_column_alike_however_often_they_have_it() => World.Each(1, async world =>
+        {
+            Study sites = new(world) { Data = "rows.svm" };
+            foreach ((int site, string name) in SiteFolders.Names.Index())
+            {
+                (int every, string row) = site == 0 ? (10, "10 900:1") : (2, "0 900:1");
+                File.WriteAllLines(sites[$"{name}/rows.svm"], Enumerable.Range(0, 700).Select(k => k % every == 0 ? row : "0 1:1"));
+            }
+            sites.Invite(
+                "problem: { stream: { file: tables, loss: least-squares, order: random } }\n"
+                    + "method: { name: sea-omd, schedule: asynchronous }\ngraph: complete:3\nstop: { rounds: 2100 }"
+            );
+
+            await world.ShouldAllEndWell(sites.JoinAll());
+
+            JsonObject coefficients = sites.Json("oslo/out/model.json")["outputs"]![0]!["coefficients"]!.AsObject();
+            ((double)coefficients.Last().Value!).ShouldBe(700.0 / 770, 0.3);
+        });
+
     [Fact]
     public Task Warn_when_their_time_ends_far_from_the_optimum() => World.Each(10, async world =>
         {

@@ -106,6 +106,20 @@ public sealed class An_invitation : IDisposable
         told.ShouldNotContain("mean 50");
     }
 
+    [Theory]
+    [InlineData("own.csv", "age,y\n1,2\n2,5\n", "poisson }, formula: y ~ age", "each feature of the formula")]
+    [InlineData("own.csv", "age,y\n1,2\n2,5\n", "huber }", "the spread of the targets")]
+    [InlineData("own.svm", "2 1:1\n5 900:1\n", "least-squares }", "the sum of squares of each column")]
+    public void Of_the_live_learner_shows_the_sums_that_its_steps_need(string file, string rows, string keys, string line)
+    {
+        string problem = $"problem: {{ stream: {{ file: tables, loss: {keys} }}";
+        File.WriteAllText(_shell["run.yaml"], $"{problem}\nmethod: {{ name: sea-omd, schedule: asynchronous }}\ngraph: ring:3\n");
+        File.WriteAllText(_shell[file], rows);
+        Invite();
+
+        Done(_shell.Inside("join", "run.gossip", "--data", file, "--name", "bern", "--dry-run")).Out.ShouldContain(line);
+    }
+
     [Fact]
     public void That_names_a_program_shows_it_and_needs_consent()
     {

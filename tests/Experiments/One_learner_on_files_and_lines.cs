@@ -156,7 +156,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         RunFirst("rows.csv", "ring:4", "problem.split=sorted").Advice.ShouldBeNull();
     }
 
-    /// <summary>The targets of Huber's loss are in units of 100 deltas, and every fiftieth is absurd. These go to one node.</summary>
+    /// <summary>The targets of Huber's loss are in units of 100 deltas, and one in fifty is absurd. These go to one node.</summary>
     [Theory]
     [InlineData("least-squares", 0.002), InlineData("poisson", 0.002), InlineData("squared-hinge", 0.001), InlineData("huber", 0.5)]
     public void Weighs_the_nodes_of_a_sorted_ring_alike_with_any_loss(string loss, double mostExcess)
@@ -169,6 +169,20 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         _bench.Run($"problem={{ stream: {stream}, bias: true, split: sorted }}", "graph=ring:4");
 
         LossOf(ModelFile.Read(_bench["out/model.json"]), "rows.csv").ShouldBe(pooled, mostExcess);
+    }
+
+    /// <summary>No log-linear model gives these counts. Poisson's fit has the same sums by a and by b.</summary>
+    [Fact]
+    public void Reaches_the_fit_of_counts_that_follow_no_model()
+    {
+        _bench.Write("cells.csv", "a,b,y\n0,0,10\n0,1,10\n1,0,10\n1,1,1000\n");
+        _bench.Write("rows.csv", "a,b,y\n" + string.Concat(Enumerable.Repeat("0,0,10\n0,1,10\n1,0,10\n1,1,1000\n", 200)));
+
+        _bench.Run("problem={ stream: { file: rows.csv, loss: poisson, order: random, passes: 20 }, bias: true }", "graph=ring:4");
+
+        TrainedModel model = ModelFile.Read(_bench["out/model.json"]);
+        IEnumerable<double> counts = model.Predict(ModelRows.Read(_bench["cells.csv"], model).Rows).Select(scores => Math.Exp(scores[0]));
+        counts.ShouldBe([20.0 * 20 / 1030, 20.0 * 1010 / 1030, 20.0 * 1010 / 1030, 1010.0 * 1010 / 1030], 5);
     }
 
     /// <summary>A few of 1,000 words are frequent, and most come once or twice.</summary>
@@ -343,7 +357,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
     {
         Dice dice = new(count);
         IEnumerable<string> rows =
-            from row in Enumerable.Range(0, count)
+            from _ in Enumerable.Range(0, count)
             let a = dice.Normal()
             let city = dice.Between(0, 5)
             let score = a + city - 2.5 + 1.7 * dice.Normal()
@@ -351,7 +365,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
             {
                 "least-squares" => score,
                 "poisson" => Math.Floor(Math.Exp(1 + score / 4)),
-                "huber" => row % 50 == 0 ? 1e5 : 100 * score,
+                "huber" => 100 * score + (dice.Chance(0.02) ? 1e5 : 0),
                 _ => score > 0 ? 1 : 0,
             }
             select string.Join(',', Key.Text(a), "ABCDEF"[city..(city + 1)], Key.Text(y));

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
@@ -41,7 +40,7 @@ internal static class Whitenings
         ISites? sites = hasAll || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is null ? null : options.Sites;
         if (!hasAll && sites is null)
             here = RowsOf(experiment, whole());
-        double[] gram = sites is null ? Whitening.GramOf(here) : Total(sites, here);
+        double[] gram = SiteSums.Total(sites, Topic, () => Whitening.GramOf(here));
         int outputs = here[0].Dimension / here[0].Width;
         double typical = problem.OfRows!.Labels is Labels.Signs or Labels.Classes ? Math.Min(OfClasses, OfAllClasses / outputs) : OfNumbers;
         Whitening whitening = new(gram, typical / nodes, here[0]);
@@ -94,30 +93,5 @@ internal static class Whitenings
         return problem.OfRows is not null && Array.TrueForAll(here, objective => objective is IRowHessians)
             ? [.. here.Cast<IRowHessians>()]
             : throw experiment.Refusal("problem.whiten", "false: only a linear model of a table's rows has columns to whiten");
-    }
-
-    /// <summary>The first node of each process tells the sum of its nodes. Only the total is stored.</summary>
-    private static double[] Total(ISites sites, IRowHessians[] here)
-    {
-        IReadOnlyList<NodeShare<byte[]>> total = sites.Gather<byte[]>(
-            Topic,
-            node => node == sites.Own[0] ? BytesOf(Whitening.GramOf(here)) : [],
-            kept: all => [new("", -1, BytesOf(Sum(all))), .. all.Select(share => share with { Value = [] })]
-        );
-        return Sum(total);
-
-        static byte[] BytesOf(double[] numbers) => [.. MemoryMarshal.AsBytes(numbers.AsSpan())];
-
-        static double[] Sum(IReadOnlyList<NodeShare<byte[]>> shares)
-        {
-            double[] sum = new double[shares.Max(share => share.Value.Length) / sizeof(double)];
-            foreach (NodeShare<byte[]> share in shares)
-            {
-                ReadOnlySpan<double> part = MemoryMarshal.Cast<byte, double>(share.Value);
-                for (int k = 0; k < part.Length; k++)
-                    sum[k] += part[k];
-            }
-            return sum;
-        }
     }
 }

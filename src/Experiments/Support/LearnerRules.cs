@@ -7,6 +7,13 @@ namespace Gossip.Experiments.Support;
 /// <summary>What online learners refuse.</summary>
 internal static class LearnerRules
 {
+    /// <summary>
+    /// Whether learners on a graph need tracked gradients. A constant difference between nodes is no surprise, so optimistic steps stay
+    /// long, and so does the bias of plain averaging. The noise of privacy shortens the steps anyway.
+    /// </summary>
+    public static bool NeedTracking(Experiment experiment) =>
+        experiment is { Method: LearnerOptions { Mixing: null, KeepsStepsWithoutSurprises: true }, Privacy: null };
+
     public static Rule[] All => [.. Rule.At(Moment.Keys, OfKeys()), .. OfPlaces(), .. Rule.At(Moment.Start, OfStreams())];
 
     private static Rule[] OfKeys() =>

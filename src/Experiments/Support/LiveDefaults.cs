@@ -46,6 +46,11 @@ internal static class LiveDefaults
         && experiment.Follows(Editions.LiveLearnerOnFiles)
         && SuitsSharing(method);
 
+    /// <summary>The same for an experiment as its file has it, before its defaults.</summary>
+    public static bool WillLearnFile(Experiment experiment) =>
+        experiment.Method is SeaOmd method
+        && LearnsFile(IsPlain(experiment, method) ? experiment with { Method = method with { Map = Distance.Diagonal } } : experiment);
+
     /// <summary>Whether neighbours are to share only their weights, as that learner can.</summary>
     public static bool SuitsSharing(SeaOmd method) => method is { Mixing: not Sharing.GradientTracking, Deviation: not Deviation.Shared };
 }

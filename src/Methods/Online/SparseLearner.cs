@@ -51,7 +51,7 @@ internal sealed class SparseLearner
     /// <summary>Where step sizes are pooled, every radius for numbers and counts is so many usual residuals.</summary>
     private const double PooledRadius = 4;
 
-    /// <summary>The <see cref="TargetSpread"/> counts as at most so many of a node's usual residuals.</summary>
+    /// <summary>The <see cref="TargetScale"/> counts as at most so many of a node's usual residuals.</summary>
     private const double WidestAgreedUnit = 3;
 
     /// <summary>L for probabilities. Their curvature p(1 − p) is twice as large only at even odds.</summary>
@@ -127,10 +127,10 @@ internal sealed class SparseLearner
     public double[]? MeanSquares { get; init; }
 
     /// <summary>
-    /// A spread of the targets on which all nodes agree; else null. It replaces their own units of residuals, unless these are far smaller.
-    /// Only a loss whose slope is not linear needs it.
+    /// A size of the targets on which all nodes agree; null where the loss needs none. For counts, it stands for the curvature. For
+    /// Huber's loss, it replaces a node's own unit of residuals, unless that is far smaller.
     /// </summary>
-    public double? TargetSpread { get; init; }
+    public double? TargetScale { get; init; }
 
     /// <summary>A factor of all its step sizes.</summary>
     public double Pace { get; set; } = 1;
@@ -341,7 +341,7 @@ internal sealed class SparseLearner
         double target = Math.Max(1, y);
         double curvature =
             target > 2 * predicted ? (target - predicted) / (Math.Log(target) - _scores[output]) : Math.Max(target, predicted);
-        return new(cut / size, Unit: size / Math.Max(IsPooled ? 1 : size, predicted), L: 2 * curvature / size);
+        return new(cut / size, Unit: size / (TargetScale ?? Math.Max(size, predicted)), L: 2 * curvature / size);
     }
 
     /// <summary>Lets a numeric target move its moments, and measures the round in their units. The first target becomes the intercept.</summary>
@@ -361,12 +361,14 @@ internal sealed class SparseLearner
             return default;
 
         ref RunningMoments residuals = ref CountRow(Model.ResidualKey(output)).Moments;
-        BlameRareFeatures(output, residual, residuals);
+        // A node may meet a feature only with its outliers. Pooled steps of rare features are long anyway.
+        if (!IsPooled)
+            BlameRareFeatures(output, residual, residuals);
         // Where most targets are 0, the others have rare large residuals. To cut these would bias the mean.
         if (isUsual)
             residuals.WidenRangeFor(residual);
         double cut = residuals.Add(residual, centres: false);
-        double unit = TargetSpread is { } agreed ? Math.Min(agreed, WidestAgreedUnit * residuals.Spread) : residuals.Spread;
+        double unit = TargetScale is { } agreed ? Math.Min(agreed, WidestAgreedUnit * residuals.Spread) : residuals.Spread;
         double usualSlope = SlopeAt(unit);
         if (usualSlope == 0)
             return default;

@@ -28,8 +28,8 @@ internal sealed record TableMethod : OnlineMethod
     /// <inheritdoc cref="SharedTableLearner.Fading"/>
     public double Fading { get; init; }
 
-    /// <inheritdoc cref="SparseLearner.TargetSpread"/>
-    public double? TargetSpread { get; init; }
+    /// <inheritdoc cref="SparseLearner.TargetScale"/>
+    public double? TargetScale { get; init; }
 
     /// <summary>A learner without rows, which can only take the saved state of another.</summary>
     public override IOnlineLearner Start(int dimension, ReadOnlySpan<double> start = default) => Start(rows: null, start);
@@ -46,7 +46,7 @@ internal sealed record TableMethod : OnlineMethod
         {
             HasFixedUnits = Coding.HasFixedUnits,
             MeanSquares = Coding.MeanSquares,
-            TargetSpread = TargetSpread,
+            TargetScale = TargetScale,
         };
         // A node's mean would miss the steps of its neighbours.
         sparse.Model.IsAveraged &= !IsShared;

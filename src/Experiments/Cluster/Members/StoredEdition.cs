@@ -2,8 +2,8 @@ using Gossip.Core;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
-using Gossip.Methods.Online;
 using Gossip.Objectives;
 using Gossip.Sdp;
 
@@ -59,10 +59,8 @@ internal static class StoredEdition
             (Editions.StartAtMean, StartingPoints.SuitMean(experiment)),
             (Editions.LatestShares, experiment.Profile.KeepsLatestModels),
             (Editions.SlowClients, experiment.Profile.KeepsLatestModels),
-            (
-                Editions.TrackedLearners,
-                experiment is { Method: LearnerOptions { Mixing: null, KeepsStepsWithoutSurprises: true }, Privacy: null }
-            ),
+            (Editions.TrackedLearners, LearnerRules.NeedTracking(experiment)),
+            (Editions.LiveLearnerOnFiles, LiveDefaults.WillLearnFile(experiment)),
             (Editions.NearTimes, experiment.Problem.OfRows is CoxLoss),
             (Editions.RemovedColumns, experiment.Problem.ParsedFormula is not null),
             (Editions.BothDirections, plansByFile),

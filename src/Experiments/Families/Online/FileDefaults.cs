@@ -35,9 +35,8 @@ internal static class FileDefaults
         return experiment with { Method = growing, Choices = [.. experiment.Choices, .. notes] };
     }
 
-    /// <summary>Whether an experiment, as its file has it, gives its rows to the learner of live lines.</summary>
-    public static bool TakesLiveLearner(Experiment experiment) =>
-        LiveDefaults.LearnsFile(experiment with { Method = DefaultOf(experiment) ?? experiment.Method });
+    /// <summary>Whether the steps of that learner on a graph go by the size of the targets.</summary>
+    public static bool NeedsTargetScale(Experiment experiment) => experiment.Problem.Stream?.OfRows is Huber or { Labels: Labels.Counts };
 
     /// <summary>What the user should know of a file that the learner of live lines reads, a sentence each.</summary>
     public static IEnumerable<string> Notes(Experiment experiment)
@@ -66,12 +65,11 @@ internal static class FileDefaults
         // A node that has not seen a target yet would pull its neighbours' intercepts towards 0.
         bool needsMean = isShared && experiment.Problem.Bias && stream.OfRows!.FollowsShifts;
         bool cannotDrift = stream is { Order: "random", LabelShiftPeriods: 0, FeatureRotation: 0 };
-        bool needsSpread = isShared && stream.OfRows is Huber;
         return new()
         {
             Name = method.Name,
             Domain = method.Domain,
-            Coding = TableCodings.Of(table, isShared, isTurned: stream.FeatureRotation > 0, all, start),
+            Coding = TableCodings.Of(table, isShared, isTurned: stream.FeatureRotation > 0, all, all is null ? null : sites, start),
             Loss = table.Loss,
             Labels = stream.OfRows!.Labels,
             Options = method,
@@ -81,7 +79,7 @@ internal static class FileDefaults
                 cannotDrift ? 1
                 : method.Pace == LearnerSchedule.Asynchronous ? LateFading
                 : 0,
-            TargetSpread = needsSpread ? sites?.Max("spread of targets", () => SpreadOfTargets(table)) ?? SpreadOfTargets(table) : null,
+            TargetScale = isShared && NeedsTargetScale(experiment) ? AgreedScale(table, stream.OfRows.Labels, sites) : null,
         };
     }
 
@@ -121,15 +119,23 @@ internal static class FileDefaults
     }
 
     /// <summary>
-    /// The median distance of the targets that differ from their median, or from 0 without an intercept. It is rounded to a power of 2, so
-    /// that it tells other sites nothing of single rows.
+    /// The largest scale of all processes; null where their numbers are constant. Each is rounded to a power of 2, so that it tells
+    /// other sites little of single rows.
     /// </summary>
+    private static double? AgreedScale(TableReader table, Labels labels, ISites? sites)
+    {
+        double scale = labels == Labels.Counts ? Math.Max(1, table.Table.Targets.DefaultIfEmpty().Average()) : SpreadOfTargets(table);
+        double rounded = Math.Pow(2, Math.Round(Math.Log2(scale)));
+        double agreed = sites?.Max("scale of the targets", () => rounded) ?? rounded;
+        return agreed > 0 ? agreed : null;
+    }
+
+    /// <summary>The median distance of the targets that differ from their median, or from 0 without an intercept.</summary>
     private static double SpreadOfTargets(TableReader table)
     {
         double[] targets = table.Table.Targets;
         double centre = table.Features.HasBias ? targets.Median() : 0;
-        double spread = targets.Select(y => Math.Abs(y - centre)).Where(distance => distance > 0).DefaultIfEmpty(1).Median();
-        return Math.Pow(2, Math.Round(Math.Log2(spread)));
+        return targets.Select(y => Math.Abs(y - centre)).Where(distance => distance > 0).DefaultIfEmpty().Median();
     }
 
     private static void RequireSmallNumbers(Table table)

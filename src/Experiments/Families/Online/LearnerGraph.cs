@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Methods.Online;
 using Gossip.Nodes.Online;
 using Gossip.Sdp;
@@ -32,7 +33,7 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
         TimeVaryingGraph schedule = isOnClocks
             ? Networks.Rate(experiment, files, double.PositiveInfinity, optimal)
             : new([RatedGraph.Uniform(files[0].Graph, files[0].Graph.Edges.Length)], double.PositiveInfinity) { Rounds = files[0].Rounds };
-        bool needsTracking = NeedsTracking(experiment, method);
+        bool needsTracking = LearnerRules.NeedTracking(experiment) && experiment.Follows(Editions.TrackedLearners);
         // Tracking would add up the errors of compressed messages.
         bool tracks = needsTracking && experiment.Messages is null;
         NetworkMixing mixing = method.Mixing switch
@@ -51,13 +52,4 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
         ];
         return new(schedule, mixing, isOnClocks, optimal?.Plans ?? [], notes);
     }
-
-    /// <summary>
-    /// A constant difference between nodes is no surprise, so optimistic steps stay long, and so does the bias of plain averaging.
-    /// The noise of privacy shortens the steps anyway.
-    /// </summary>
-    private static bool NeedsTracking(Experiment experiment, LearnerOptions method) =>
-        method is { Mixing: null, KeepsStepsWithoutSurprises: true }
-        && experiment.Privacy is null
-        && experiment.Follows(Editions.TrackedLearners);
 }

@@ -5,6 +5,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Formulas;
@@ -187,8 +188,14 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         }
         foreach (string line in Rows is null ? [] : Sums(Rows, isMasked))
             yield return $"  {line}";
-        if (Rows is not null && (experiment.Problem is { Formula: not null, Standardise: true } || FitParts.StandardisesTerms(experiment)))
+        bool isLive = LiveDefaults.WillLearnFile(experiment);
+        bool measuresTerms = experiment.Problem.Formula is not null && (experiment.Problem.Standardise || isLive);
+        if (Rows is not null && (measuresTerms || FitParts.StandardisesTerms(experiment)))
             yield return "  the mean and the sum of squared deviations of each feature of the formula";
+        if (isLive && Columns?.Shape is not null)
+            yield return "  the sum of squares of each column, and its mean or the count of its entries";
+        if (isLive && FileDefaults.NeedsTargetScale(experiment))
+            yield return "  the mean or the spread of the targets, rounded to a power of 2";
         if (Whitenings.IsAsked(experiment))
             yield return "  the mean of the product of every two features";
         if (IsExample)

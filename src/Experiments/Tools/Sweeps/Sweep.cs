@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
-using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using YamlDotNet.RepresentationModel;
 
@@ -144,7 +144,7 @@ public sealed class Sweep
         if (baseline.Count > 0) read.Pair = PairOf(read.Axes, pair, baseline);
         read.Experiments = SweepCheck.Of(read);
         // The live learner has no regret unless it is asked for, and all cells need one measure.
-        if (read.Experiments.Any(e => e is { Record.ComparedWith: null } && FileDefaults.TakesLiveLearner(e)))
+        if (read.Experiments.Any(e => e is { Record.ComparedWith: null } && LiveDefaults.WillLearnFile(e)))
             read.Measure ??= Column.Of("loss");
         read.Seeds = seeds ?? SeedsFrom(read.Experiments.First(e => e is not null)!.Seed, count);
         return read;
