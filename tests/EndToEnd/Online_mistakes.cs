@@ -64,7 +64,8 @@ public sealed class Online_mistakes : IDisposable
     [InlineData(Toy + "sea-omd\nstart: short.csv", "short.csv, line 1: found 3 numbers, expected 5, the dimension of the problem")]
     [InlineData("method: sea-omd\nproblem: { stream: { kind: shift } }", "problem.stream.segments: found nothing, expected the number of segments")]
     [InlineData("method: sea-omd\nproblem: { stream: { kind: drft } }", "problem.stream.kind: found 'drft', expected one of … (did you mean 'drift'?)")]
-    [InlineData("method: sea-omd\nproblem: { stream: { kind: label-shift } }", "problem.stream.periods: found nothing, expected the number of periods of each class's share")]
+    [InlineData("method: sea-omd\nproblem: { stream: { kind: label-shift } }",
+        "problem.stream.periods: found nothing, expected the number of periods of each class's fraction")]
     [InlineData("method: sea-omd\nproblem: { stream: { kind: label-shift, periods: 1, loss: experts } }", "problem.stream.loss: found 'experts', expected quadratic or linear: others have no label-shift")]
     [InlineData("method: sea-omd\nproblem: { stream: { kind: random-order, batch: 2 } }", "problem.stream.batch does not apply with kind: random-order")]
     [InlineData("method: sea-omd\nproblem: { stream: { kind: random-order, passes: 9 } }\nstop: { rounds: 8 }", "problem.stream.passes: found 9, expected at most 8, the number of rounds")]
