@@ -132,6 +132,9 @@ internal sealed class SparseLearner
     /// </summary>
     public double? TargetScale { get; init; }
 
+    /// <summary>Whether pooled step sizes stay ready for a drift. Otherwise they keep falling, as does the noise of clocks.</summary>
+    public bool ExpectsDrift { get; init; } = true;
+
     /// <summary>A factor of all its step sizes.</summary>
     public double Pace { get; set; } = 1;
 
@@ -476,7 +479,8 @@ internal sealed class SparseLearner
     private double PooledDeviation(int key)
     {
         double meanSquare = key == LiveModel.Intercept ? 1 : MeanSquares![(key - Model.NumberKey(0)) % Model.Slots];
-        return UsualSquare * Math.Min(meanSquare * (_rows - 1), Memory);
+        double sum = meanSquare * (_rows - 1);
+        return UsualSquare * (ExpectsDrift ? Math.Min(sum, Memory) : sum);
     }
 
     /// <summary>Takes both steps of one weight, with its step size shrunk by a factor.</summary>

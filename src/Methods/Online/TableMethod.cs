@@ -31,6 +31,9 @@ internal sealed record TableMethod : OnlineMethod
     /// <inheritdoc cref="SparseLearner.TargetScale"/>
     public double? TargetScale { get; init; }
 
+    /// <inheritdoc cref="SparseLearner.ExpectsDrift"/>
+    public bool ExpectsDrift { get; init; }
+
     /// <summary>A learner without rows, which can only take the saved state of another.</summary>
     public override IOnlineLearner Start(int dimension, ReadOnlySpan<double> start = default) => Start(rows: null, start);
 
@@ -47,6 +50,7 @@ internal sealed record TableMethod : OnlineMethod
             HasFixedUnits = Coding.HasFixedUnits,
             MeanSquares = Coding.MeanSquares,
             TargetScale = TargetScale,
+            ExpectsDrift = ExpectsDrift,
         };
         // A node's mean would miss the steps of its neighbours.
         sparse.Model.IsAveraged &= !IsShared;

@@ -75,6 +75,7 @@ internal static class FileDefaults
             Options = method,
             StartsAtMean = needsMean || StartingPoints.AreAtMean(experiment),
             IsShared = isShared,
+            ExpectsDrift = !cannotDrift,
             Fading =
                 cannotDrift ? 1
                 : method.Pace == LearnerSchedule.Asynchronous ? LateFading
