@@ -46,7 +46,7 @@ public static class ConvergencePlot
         IAxis y = IAxis.Covering(error.Values, [.. bound.Values, .. expected.Values.Where(double.IsFinite)]);
         Curve[] parts =
         [
-            new("consensus", "consensus", FromFirstMove(points.Of("consensus_distance"))),
+            new("consensus", "consensus", WithoutRestarts(FromFirstMove(points.Of("consensus_distance")))),
             new("suboptimality", "suboptimality", FromFirstMove(points.Of("suboptimality"))),
         ];
         bool isWallsOwn = time.Zip(wall).Any(pair => pair.First != pair.Second && !double.IsNaN(pair.Second));
@@ -57,6 +57,15 @@ public static class ConvergencePlot
                 : new("Error against time", Time, time, [error, expected, bound], y),
             new("Consensus and suboptimality", Time, time, parts, IAxis.Covering(parts.SelectMany(p => p.Values), [])),
         ];
+    }
+
+    /// <summary>Leaves out single points at which all nodes have just taken one model. Their rounding would squash the axis.</summary>
+    private static double[] WithoutRestarts(double[] distances)
+    {
+        const double Dip = 1e-12;
+        return [.. distances.Select((distance, k) => k > 0 && distance < Dip * LeastBeside(k) ? double.NaN : distance)];
+
+        double LeastBeside(int k) => k + 1 < distances.Length ? Math.Min(distances[k - 1], distances[k + 1]) : distances[k - 1];
     }
 
     /// <summary>A column of measurements.</summary>
