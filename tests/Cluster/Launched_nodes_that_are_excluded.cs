@@ -23,6 +23,7 @@ public sealed class Launched_nodes_that_are_excluded
             method: {{method}}
             stop: { test-loss: 1e-6, time: 20000 }
             runtime: { kind: cluster, time: real, processes: 1 }
+            cluster: { min-time-scale: 0.005 }
             """;
         Task? order = null;
         ClusterLaunch launch = new()
