@@ -48,6 +48,12 @@ public sealed class A_job(TestCluster cluster)
         user.Run(Readme.Commands["Your experiment and data"].Replace("replicas=3", "replicas=4"));
         user.Until(() => user.Logs("study-gossip-0").Any(log => log.Contains("8 of 8 nodes")) && HasCheckpoints(user));
 
+        // So early, the model has further to go than it has come, and the others may pause. They must train on after 50 more units.
+        Lose(pod: 2);
+        AwaitReturn(pod: 2);
+        long early = Gradients();
+        user.Until(() => Gradients() > early + Lab.Nodes * 50);
+
         // No pod can be made while this quota stands.
         user.Run("kubectl create quota none --hard=pods=0");
         Lose(pod: 1);
@@ -58,11 +64,8 @@ public sealed class A_job(TestCluster cluster)
         user.Logs("study-gossip-1").ShouldHaveSingleItem();
         user.Run("kubectl delete quota none");
         AwaitReturn(pod: 1);
-        foreach (int pod in (int[])[2, 3])
-        {
-            Lose(pod);
-            AwaitReturn(pod);
-        }
+        Lose(pod: 3);
+        AwaitReturn(pod: 3);
 
         user.End("study-gossip").ShouldBe("Complete");
         user.Follow("Fetch the model");
