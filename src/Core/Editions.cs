@@ -9,7 +9,7 @@ namespace Gossip.Core;
 internal static class Editions
 {
     /// <summary>The edition of new runs.</summary>
-    public const int Latest = 7;
+    public const int Latest = 8;
 
     // Tables of data
 
