@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
 
 namespace Gossip.EndToEnd.Tests;
 
@@ -63,7 +64,7 @@ public sealed class Files_as_people_save_them : IDisposable
     {
         Run(Sites + Server + "clients: { weights: [0.75, 0.25] }");
         Coefficient().ShouldBe(0.75 * 2 + 0.25 * 10, 1e-5);
-        _shell.Write("o/experiment.yaml", _shell.Read("o/experiment.yaml").Replace("reading: 7\n", ""));
+        _shell.Write("o/experiment.yaml", _shell.Read("o/experiment.yaml").Replace($"reading: {ReadingRules.Current}\n", ""));
         _shell.Inside("run", "o/experiment.yaml", "--out", "o").Code.ShouldBe(0);
         Coefficient().ShouldBe(0.75 * 10 + 0.25 * 2, 1e-5);
         _shell.Read("o/experiment.yaml").ShouldContain("reading: 1\n");
@@ -104,9 +105,9 @@ public sealed class Files_as_people_save_them : IDisposable
         _shell.Write("t.csv", "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k},{k * k}\n")));
         _shell.Write("e.yaml", Sites + "method: newton\ngraph: complete:2\n");
 
-        _shell.Inside("new", "t.csv").Out.ShouldContain("reading: 7");
+        _shell.Inside("new", "t.csv").Out.ShouldContain($"reading: {ReadingRules.Current}");
         _shell.Inside("invite", "e.yaml", "--seeds", "127.0.0.1:4053", "--out", "e.gossip").Code.ShouldBe(0);
-        _shell.Read("e.gossip").ShouldContain("reading: 7");
+        _shell.Read("e.gossip").ShouldContain($"reading: {ReadingRules.Current}");
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Gossip.Experiments.Settings;
 
 namespace Gossip.EndToEnd.Tests;
 
@@ -40,7 +41,7 @@ public sealed class Bold_upgrade_steps : IDisposable
         Job("--set", "stop.error=0.002");
 
         Number("far-target/out/summary.json", "r2").ShouldBe(0.90, 0.02);
-        _shell.Read("far-target/out/experiment.yaml").ShouldContain("reading: 7");
+        _shell.Read("far-target/out/experiment.yaml").ShouldContain($"reading: {ReadingRules.Current}");
     }
 
     [FullFact]
@@ -52,7 +53,7 @@ public sealed class Bold_upgrade_steps : IDisposable
         _shell.Read("launched/experiment.yaml").ShouldContain("reading: 5");
 
         Launch("--set", "problem.l2=0.01").ShouldContain("trains anew");
-        _shell.Read("launched/experiment.yaml").ShouldContain("reading: 7");
+        _shell.Read("launched/experiment.yaml").ShouldContain($"reading: {ReadingRules.Current}");
 
         string Launch(params string[] options)
         {
@@ -72,7 +73,7 @@ public sealed class Bold_upgrade_steps : IDisposable
             Finished refused = Shell.Wait(latest);
 
             refused.Code.ShouldBe(2, refused.Error);
-            refused.Error.ShouldContain("reading: found '7', expected '5'");
+            refused.Error.ShouldContain($"reading: found '{ReadingRules.Current}', expected '5'");
 
             using Process mended = Member("2", "0", "third", "--set", "reading=5");
             Said(Shell.Wait(mended));

@@ -17,9 +17,10 @@ public sealed class What_releases_stored : IDisposable
 
     public static TheoryData<string, string> FinishedRuns =>
         Runs(name =>
-            !name.Contains('-') && name is not ("live" or "cluster" or "sweep" or "service" or "finished" or "program" or "stalled")
+            !name.Contains('-')
+                && name is not ("live" or "cluster" or "launched" or "sweep" or "service" or "finished" or "program" or "stalled")
             || name is "online-squares" or "private-clients" or "newton-poisson" or "sparse-lbfgs"
-            || name is "intercept-server" or "intercept-learner"
+            || name is "intercept-server" or "intercept-learner" or "no-constants" or "d-sgd" or "whitened-server"
         );
 
     public static TheoryData<string, string> InterruptedRuns =>
