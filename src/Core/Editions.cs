@@ -391,6 +391,16 @@ internal static class Editions
         "counts a slow one fully from its second update on, and draws small samples by weight"
     );
 
+    public static readonly EditionRule CoordinatesOfGoal = new(
+        8,
+        "`stop.excess-loss` beside coordinates of unlike scales, and in a perfect fit",
+        "judges the gradient by its length alone",
+        "tests each of its coordinates"
+    )
+    {
+        IsCorrection = true,
+    };
+
     public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");
 
     public static readonly EditionRule StaleAdvice = new(

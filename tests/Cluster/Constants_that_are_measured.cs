@@ -202,7 +202,7 @@ public sealed class Constants_that_are_measured
         };
     }
 
-    private sealed class Unknown(TimeVaryingGraph schedule) : Methods.IGossipFacts
+    internal sealed class Unknown(TimeVaryingGraph schedule) : Methods.IGossipFacts
     {
         public double Mu => throw new NotSupportedException();
 

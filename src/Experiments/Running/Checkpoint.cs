@@ -17,7 +17,7 @@ namespace Gossip.Experiments.Running;
 internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, int Rows, double Origin, double Seconds)
 {
     private const string Mark = "gossip checkpoint ";
-    private const int Version = 4;
+    private const int Version = 5;
 
     /// <summary>The run's identity; null in checkpoints of versions 1 and 2.</summary>
     public RunIdentity? Identity { get; init; }

@@ -47,6 +47,9 @@ internal sealed record Outcome
     /// <summary>Who was missing at the end; empty where nobody was.</summary>
     public string Missing { get; init; } = "";
 
+    /// <summary>Of adaptive constants: the coordinate that was furthest from its optimum; null for other runs.</summary>
+    public Methods.Linear.CoordinateLag? Lag { get; init; }
+
     /// <summary>Who was away for how long; empty where nobody was.</summary>
     public string Away { get; init; } = "";
 

@@ -50,6 +50,9 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>The model that the run reports and saves at this moment, length d. With a penalty or a set, its zeros and bounds are exact.</summary>
     public virtual double[] Result => Model;
 
+    /// <inheritdoc cref="Outcome.Lag"/>
+    public virtual Methods.Linear.CoordinateLag? Lag => null;
+
     /// <summary>The rows of all nodes at this moment, to start another run from; null where the run cannot start from another.</summary>
     public virtual double[][]? Rows() => null;
 

@@ -171,6 +171,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         Points = Points,
         Seconds = Seconds,
         EventsPerSecond = EventsPerSecond,
+        Lag = run.Lag,
     };
 
     /// <summary>Goes on from the checkpoint in a folder, after the measurements made by then.</summary>

@@ -68,6 +68,7 @@ internal static class Summaries
         summary = run.Witness.Add(summary, run, stop) with { RateGain = GainOf(setup.Plans) };
         summary = StaleUpdates.AddTo(summary, experiment, run);
         string? advice = summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop) ?? Worse(setup, run);
+        advice = SlowestCoordinate.AddTo(advice, setup, run);
         return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = advice };
     }
 

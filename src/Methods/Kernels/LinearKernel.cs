@@ -19,8 +19,8 @@ public sealed unsafe class LinearKernel
     private readonly KernelCompiler _compiler;
     private readonly LinearKernel[] _stages;
 
-    /// <summary>The last answer of <see cref="For"/>, which the nodes of a process share.</summary>
-    private volatile Adapted? _adapted;
+    /// <summary>The last two answers of <see cref="For"/>, which the nodes of a process share. They may be a stage apart.</summary>
+    private readonly List<Adapted> _adapted = [];
 
     /// <summary>A method for vectors of length <paramref name="dimension"/>. Each function is compiled at its first use.</summary>
     public LinearKernel(LinearMethod method, int dimension)
@@ -93,11 +93,15 @@ public sealed unsafe class LinearKernel
     /// <summary>The kernel with the constants of a stage, where the method has an <see cref="Adaptation"/>.</summary>
     internal LinearKernel For(AdaptiveStage stage)
     {
-        if (_adapted is { } last && last.Mu == stage.Mu && last.L == stage.L) return last.Kernel;
-        LinearMethod method = Method.Adaptation!.MethodOf(stage.Mu, stage.L);
-        LinearKernel kernel = new(method with { Adaptation = Method.Adaptation, Compression = Method.Compression }, Dimension);
-        _adapted = new(stage.Mu, stage.L, kernel);
-        return kernel;
+        lock (_adapted)
+        {
+            if (_adapted.Find(last => last.Mu == stage.Mu && last.L == stage.L) is { } known) return known.Kernel;
+            LinearMethod method = Method.Adaptation!.MethodOf(stage.Mu, stage.L);
+            LinearKernel kernel = new(method with { Adaptation = Method.Adaptation, Compression = Method.Compression }, Dimension);
+            if (_adapted.Count == 2) _adapted.RemoveAt(0);
+            _adapted.Add(new(stage.Mu, stage.L, kernel));
+            return kernel;
+        }
     }
 
     /// <summary>When a stage ends; never after the last.</summary>

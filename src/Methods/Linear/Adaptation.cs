@@ -9,12 +9,8 @@ namespace Gossip.Methods.Linear;
 /// <param name="MethodOf">The method for a μ and an L.</param>
 internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
 {
-    /// <summary>The numbers of <see cref="Tally"/>.</summary>
-    public const int TallyLength = 3;
-
-    /// <summary>The L/μ that the excess loss is estimated with where μ is unknown, without and with whitening.</summary>
-    private const double HiddenCondition = 1e7,
-        WhitenedCondition = 1e3;
+    /// <summary>The numbers of a <see cref="Tally"/> before its vectors.</summary>
+    private const int TallyHead = 3;
 
     /// <summary>The objective's own μ; 0 where it has none.</summary>
     public double Mu { get; init; }
@@ -28,11 +24,11 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     /// <summary>The relative error of a gradient, with that of its sum over the rows.</summary>
     public double Rounding => IsSingle ? 1e-6 : 1e-13;
 
-    /// <summary>The least curvature to reckon with beside an L. A flat direction shows only when the steep ones have converged.</summary>
-    public double FlattestBeside(double l) =>
-        Whitening is { IsWhole: true } ? l / WhitenedCondition
-        : Whitening is null && Mu > 1e-14 * l ? Mu
-        : l / HiddenCondition;
+    /// <summary>Whether <see cref="ExcessLoss"/> counts each coordinate of the gradient, and not only its length.</summary>
+    public bool TestsCoordinates { get; init; } = true;
+
+    /// <summary>The vectors in a <see cref="Tally"/>.</summary>
+    public int TallyVectors => Whitening is null ? 1 : 2;
 
     /// <summary>The loss of a node; NaN where its code has none. A device computes its own.</summary>
     public static double ValueOf(IObjective objective, ReadOnlySpan<double> x)
@@ -43,13 +39,41 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
         return WeightedRows.Split(objective).Weight * rows.Device.Score(x).Loss + penalty;
     }
 
-    /// <summary>What a node adds to a sum beside its preconditioned gradient: its loss, and the gradient's length.</summary>
-    public double[] Tally(double value, ReadOnlyMemory<double> gradient) =>
-        [double.IsFinite(value) ? value : 0, double.IsFinite(value) ? 0 : 1, PooledPoint.LengthOf(Turned(gradient))];
+    /// <summary>The length of a <see cref="Tally"/> for a model of so many numbers.</summary>
+    public int TallyLength(int dimension) => TallyHead + TallyVectors * dimension;
+
+    /// <summary>
+    /// What a node adds to a sum beside its preconditioned gradient: its loss, the gradient's length, the scale of each coordinate, and
+    /// with whitening the plain gradient.
+    /// </summary>
+    /// <param name="value">The node's loss.</param>
+    /// <param name="gradient">Its preconditioned gradient.</param>
+    /// <param name="plain">Its gradient before that, of length d.</param>
+    /// <param name="scales">The <see cref="PooledPoint.Scales"/> at the first point of the stage; empty where they are not known.</param>
+    public double[] Tally(double value, ReadOnlyMemory<double> gradient, ReadOnlySpan<double> plain, ReadOnlySpan<double> scales)
+    {
+        double[] tally = LongVectors.New(TallyLength(plain.Length));
+        tally[0] = double.IsFinite(value) ? value : 0;
+        tally[1] = double.IsFinite(value) ? 0 : 1;
+        tally[2] = PooledPoint.LengthOf(Turned(gradient));
+        for (int c = 0; c < plain.Length; c++)
+            tally[TallyHead + c] = Math.Max(Math.Abs(plain[c]), scales.IsEmpty ? 0 : scales[c]);
+        if (Whitening is not null)
+            plain.CopyTo(tally.AsSpan(TallyHead + plain.Length));
+        return tally;
+    }
 
     /// <summary>The sums at a point, from the means of the nodes' preconditioned gradients and of their <see cref="Tally"/>.</summary>
-    public PooledPoint Pooled(ReadOnlyMemory<double> x, ReadOnlyMemory<double> gradient, ReadOnlySpan<double> tally) =>
-        new(Turned(x), Turned(gradient), tally[1] > 0 ? double.NaN : tally[0], tally[2], this);
+    public PooledPoint Pooled(ReadOnlyMemory<double> x, ReadOnlyMemory<double> gradient, ReadOnlyMemory<double> tally)
+    {
+        ReadOnlySpan<double> head = tally.Span[..TallyHead];
+        int dimension = (tally.Length - TallyHead) / TallyVectors;
+        return new(Turned(x), Turned(gradient), head[1] > 0 ? double.NaN : head[0], head[2], this)
+        {
+            Scales = tally.Slice(TallyHead, dimension),
+            PlainGradient = Whitening is null ? gradient : tally[(TallyHead + dimension)..],
+        };
+    }
 
     /// <summary>The first point of a stage, of which only the loss is remembered.</summary>
     public PooledPoint Remembered(ReadOnlyMemory<double> x, AdaptiveStage stage) => new(Turned(x), default, stage.Value, 0, this);

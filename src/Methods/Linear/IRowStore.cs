@@ -53,6 +53,9 @@ internal interface IRowStore : IDisposable
     /// </summary>
     Secant Differentiate(long draw, Pooling pooling, Whitening? whitening, bool mayOverflow);
 
+    /// <summary>Copies that gradient as it was before its preconditioning.</summary>
+    void ReadPlainGradient(Span<double> to);
+
     /// <summary>rows ← G·F·rows + g ⊗ gradient, as a step that is <paramref name="weight"/> times as long, and the proximal step of a term.</summary>
     void Step(Lapse lapse, double time, double weight, IProximal? term);
 

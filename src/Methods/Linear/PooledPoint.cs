@@ -21,6 +21,12 @@ internal sealed record PooledPoint(
     Adaptation Adaptation
 )
 {
+    /// <summary>The mean of the nodes' gradients in the model's own coordinates.</summary>
+    public ReadOnlyMemory<double> PlainGradient { get; init; }
+
+    /// <summary>For each of these coordinates, the size of the nodes' largest gradients at the first points of all stages.</summary>
+    public ReadOnlyMemory<double> Scales { get; init; }
+
     public bool IsFinite => double.IsFinite(Spread);
 
     /// <summary>|v|.</summary>

@@ -20,6 +20,9 @@ internal sealed class SecantMeter(int dimension, Whitening? whitening)
     /// <summary>All that it remembers.</summary>
     public double[][] Memory => [_x, _g, _h];
 
+    /// <summary>The last gradient before its preconditioning, of length d.</summary>
+    public ReadOnlySpan<double> PlainGradient => _g.AsSpan(0, dimension);
+
     /// <summary>
     /// Computes a gradient. Where the point <paramref name="mayOverflow"/>, a failure of the user's code gives NaN instead of ending the
     /// run, unless the code now fails at the last point too.

@@ -130,6 +130,8 @@ internal sealed class TensorRows : IRowStore
         return secant;
     }
 
+    public void ReadPlainGradient(Span<double> to) => Download(() => _last!.select(0, 1), to);
+
     public void Step(Lapse lapse, double time, double weight, IProximal? term)
     {
         LinearMethod method = term is null ? lapse.Kernel.Method : throw new NotSupportedException("a device takes no proximal step");

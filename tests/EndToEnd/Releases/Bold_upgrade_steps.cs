@@ -35,6 +35,20 @@ public sealed class Bold_upgrade_steps : IDisposable
         static double Intercept(string json) => (double)JsonNode.Parse(json)!["outputs"]![0]!["intercept"]!;
     }
 
+    /// <summary>Release 0.6.0 has reported this job's goal after fitting the time alone. The dose explains the target.</summary>
+    [FullFact]
+    public void Train_again_takes_back_a_goal_that_a_time_stamp_has_faked()
+    {
+        string[] job = ["node", "time-stamp/run.yaml", "--nodes", "0-2", "--port", "0", "--out", "time-stamp/out"];
+
+        Said(_shell.Gossip(job)).ShouldContain("reading: 7 judges the gradient by its length alone, which gives wrong results");
+        Number("time-stamp/out/summary.json", "r2").ShouldBeLessThan(0.1);
+
+        Said(_shell.Gossip([.. job, "--set", "reading=8"])).ShouldMatch("the column 'dose' holds the run back.*problem.whiten: true");
+        Said(_shell.Gossip([.. job, "--set", "reading=8", "--set", "problem.whiten=true"])).ShouldContain("reached stop.excess-loss");
+        Number("time-stamp/out/summary.json", "r2").ShouldBeGreaterThan(0.99);
+    }
+
     [FullFact]
     public void A_job_that_trains_anew_for_another_reason_gets_the_latest_edition()
     {

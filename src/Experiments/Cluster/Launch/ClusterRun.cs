@@ -137,6 +137,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             BytesSent = (_ending?.Counts ?? _counters).BytesSent,
             Why = _why,
             Missing = Missing(),
+            Lag = reports.Select(report => report.Lag).FirstOrDefault(lag => lag is not null),
             Busiest = Outside.MeasuredLinks.Of(reports)?.Busiest,
             Laggards = supervisor.FirstEnd is null ? [.. StragglerDetector.Of(reports)] : [],
             Warnings = notes,

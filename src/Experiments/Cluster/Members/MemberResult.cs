@@ -37,6 +37,9 @@ internal sealed record MemberResult(
     /// <inheritdoc cref="Outcome.Away"/>
     public string Away { get; init; } = "";
 
+    /// <inheritdoc cref="Outcome.Lag"/>
+    public Methods.Linear.CoordinateLag? Lag { get; init; }
+
     public byte[] ToBytes() => AgreedResult.Pack(this, new Tally { Vector = Model }.ToBytes());
 
     public static MemberResult Parse(byte[] bytes) =>

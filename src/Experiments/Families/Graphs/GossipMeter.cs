@@ -65,7 +65,7 @@ internal sealed class GossipMeter : ClusterMeter
         Recorder recorder = _last = Of([.. members.Union(count.Away).Order()]);
         ModelOf estimate = (k, x) => nodes[k].Rows.CopyTo(x);
         Row point = recorder.Measure(nodes.Length, estimate, counters.Time, default, ("gradients", counters.Gradients), ("exchanges", counters.Communications), ("bytes", counters.BytesSent));
-        if (nodes.Max(node => node.ExcessLoss) is { } excess) point = point.With(Columns.ExcessLoss, excess);
+        if (_setup.Experiment.IsAdaptive) point = point.With(Columns.ExcessLoss, nodes.Max(node => node.ExcessLoss ?? 1));
         if (members.Count < _setup.Nodes || _hasOtherRates) point = point.With("bound", double.NaN);
         double[] errors = recorder.NodeDistances(nodes.Length, estimate);
         for (int k = 0; k < nodes.Length; k++) _nodeErrors[nodes[k].Node] = errors[k];

@@ -40,6 +40,8 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override string Digest => State.Digest();
 
+    public override Methods.Linear.CoordinateLag? Lag => (runtime as VirtualRuntime)?.Stage?.Lag;
+
     public override double[] Model => setup.MeanOf(State);
 
     public override double[] Result => setup.Reported(Model);

@@ -319,7 +319,10 @@ public sealed class GossipSetup : Setup
         bool isSingle = experiment.Problem.IsSingle || experiment.Cluster.Float32 || experiment.Messages is not null;
         double mu = curvature.Mu > 0 ? curvature.Mu : 0;
         if (method.Adaptation is { } adaptation)
+        {
+            adaptation = adaptation with { TestsCoordinates = experiment.Follows(Editions.CoordinatesOfGoal) };
             method = method with { Adaptation = adaptation with { Mu = mu, Whitening = curvature.Whitening, IsSingle = isSingle } };
+        }
         facts.RecordStep(options is Methods.Linear.GossipSgd sgd ? sgd.Damping : 1);
         // A cold start leaves DADAO's other rows at 0, and these would pull x back there.
         if (method.Rest is not null && (experiment.Start.IsModel || StartingPoints.AreAtMean(experiment))) method = method with { ColdStart = method.WarmStart };

@@ -123,7 +123,13 @@ public sealed class LiveHost : ProcessHost
     {
         IEnumerable<NodeReport> nodes = (await Ask(detail, _definition.Dimension).ConfigureAwait(false)).SelectMany(answer => answer.Nodes);
         MembershipView? epoch = _epoch;
-        NodeReport[] members = [.. nodes.Where(node => epoch?.Has(node.Node) != false)];
+        NodeReport[] members =
+        [
+            .. from node in nodes
+            where epoch?.Has(node.Node) != false
+            // a node that has yet to hear of the epoch has the model of another one
+            select node.Epoch == epoch?.Id ? node : node with { IsStarting = true, ExcessLoss = null },
+        ];
         IEnumerable<int> coming = OwnNodes
             .Where(node => epoch?.Has(node) != true && Register[node] is not (Presence.Away or Presence.Excluded));
         return Reported(epoch?.Id ?? 0, epoch?.Members.Length ?? 0, members) with
@@ -132,6 +138,9 @@ public sealed class LiveHost : ProcessHost
             IsStarting = members.Any(node => node.IsStarting) || coming.Any(),
             Underweighted = [.. Pacer.Underweighted],
             Away = (epoch?.Away ?? []).ToDictionary(node => node, Attendance.Since),
+            Lacking = epoch?.Lacking,
+            HasLostPull = Options.Absence.Mode == AbsenceMode.TrainOn && Array.Exists(_nodes, node => node.IsTicking && !node.KeepsPull),
+            Lag = Array.Find(_nodes, node => node.IsMember)?.Stage?.Lag,
             IsBehindGradient = Pacer.IsBehindGradient,
             Epochs = Interlocked.Read(ref _epochs),
             Dimension = _definition.Dimension,

@@ -39,6 +39,9 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
 
     private bool IsAtRest => around.Watch?.IsAtRest == true;
 
+    /// <summary>While nodes are away, the estimate is out of date, or refers to the others alone.</summary>
+    private double? ExcessLoss => node.HasStarted && node.Epoch.Away.IsEmpty ? node.Stage?.Excess : null;
+
     private WaitKind OwnWait =>
         !_clock.IsRunning || node.State == NodeState.Waiting ? WaitKind.Pause
         : _gradients.IsComputing && (node.IsStarting ? !node.AskedPoint.IsEmpty : _gradients.Due <= node.Time) ? WaitKind.Gradient
@@ -100,6 +103,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
                 Head = _saved,
                 Weight = node.Weight,
                 Stage = node.Stage,
+                Scales = node.Scales,
                 Share = _savedShare is null ? null : node.SaveShare(_savedShare),
             };
         }
@@ -121,7 +125,8 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
             Busy = _gradients.Busy.At(_now),
             IsStarting = !node.HasStarted,
             TimeWithAll = node.TimeWithAll,
-            ExcessLoss = node.HasStarted ? node.Stage?.Excess : null,
+            Epoch = node.Epoch.Id,
+            ExcessLoss = ExcessLoss,
             GradientsInAbsences = node.InAbsences.Gradients,
             ExchangesInAbsences = node.InAbsences.Exchanges,
         };
@@ -197,7 +202,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
         // Like a simulation, it measures the rows of the last event, which lie in the node's set.
         NodeSnapshot own = new(node.Gradients, node.Exchanges, node.InAbsences, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray())
         {
-            ExcessLoss = node.Stage?.Excess,
+            ExcessLoss = ExcessLoss,
         };
         around.Snapshots!.Add(node.Time, node.Epoch.Id, node.Id, own);
         _nextSnapshot = around.Snapshots.After(node.Time);

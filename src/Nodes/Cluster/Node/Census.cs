@@ -99,8 +99,9 @@ internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
 }
 
 /// <summary>
-/// What the members of an era bring, and whose model goes on. It is the first mean of every era. Parts of a cluster may have gone on apart,
-/// and the one with the heaviest <see cref="Lineage"/> gives the model: it has trained on, with the most nodes.
+/// What the members of an era bring, and whose model goes on. It follows every change of members or rates, and has numbers of every node.
+/// Parts of a cluster may have gone on apart, and the one with the heaviest <see cref="Lineage"/> gives the model: it has trained on,
+/// with the most nodes.
 /// </summary>
 internal sealed class Census
 {
@@ -114,6 +115,13 @@ internal sealed class Census
     {
         int nodes = epoch.Incarnations.Length;
         int length = CensusEntry.LengthFor(epoch.Kernel.Method);
+        if (mean.Mean.IsEmpty)
+        {
+            // At the start of a run, nobody brings anything.
+            _entries = [];
+            Current = [];
+            return;
+        }
         double[] totals = new double[length * nodes];
         for (int k = 0; k < Math.Min(totals.Length, mean.Mean.Length); k++)
             totals[k] = mean.Mean[k] * mean.Vectors;
@@ -144,6 +152,7 @@ internal sealed class Census
     /// <summary>The mean of their <see cref="DriftWatch.Radius"/>.</summary>
     public double Radius => Current.Select(node => _entries[node].Radius).DefaultIfEmpty().Average();
 
+    /// <summary>The entry of a node, where somebody has learned.</summary>
     public CensusEntry this[int node] => _entries[node];
 
     /// <summary>The largest of a number among the members whose model goes on; 0 where there are none.</summary>

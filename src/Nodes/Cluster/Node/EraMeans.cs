@@ -18,6 +18,9 @@ internal enum EraMean
     PresentGradient,
     SavedGradient,
 
+    /// <summary>The steepest secant of a stage.</summary>
+    Secant,
+
     /// <summary>Which of the two points is better.</summary>
     Vote,
 
@@ -94,6 +97,13 @@ internal sealed class EraMeans
             return true;
         }
         return false;
+    }
+
+    /// <summary>Asks for all subtotals that are missing, since they may have come before the node's era began.</summary>
+    public void AskChildren()
+    {
+        foreach (TreeMean mean in _means.Values)
+            mean.AskChildren();
     }
 
     /// <inheritdoc cref="TreeMean.Release"/>

@@ -145,6 +145,8 @@ internal sealed unsafe class HostRows : IRowStore
         return _secants.Take(x, gradient);
     }
 
+    public void ReadPlainGradient(Span<double> to) => _secants!.PlainGradient.CopyTo(to);
+
     public void Step(Lapse lapse, double time, double weight, IProximal? term)
     {
         Settle();

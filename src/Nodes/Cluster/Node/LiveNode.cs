@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
@@ -18,9 +17,12 @@ namespace Gossip.Nodes.Live;
 /// at an exchange for its neighbour. The earliest event of the cluster can always happen, so nothing deadlocks.
 /// </para>
 /// <para>
-/// Whenever members or rates change, an era begins, which ends all waiting. Its <see cref="Census"/> gives it a logical time, says whose
-/// model goes on, and so decides among <see cref="KeptRows"/>, a <see cref="Restart"/> and a <see cref="SharedModel"/>. Eras are counted,
-/// and the higher count wins among nodes of one epoch, since some may have seen more changes.
+/// Whenever members or rates change, an era begins, which ends all waiting. Its <see cref="Census"/> gives it a logical time, and says
+/// whose model goes on. Eras are counted, and the higher count wins among nodes of one epoch, since some may have seen more changes.
+/// </para>
+/// <para>
+/// The end of a stage begins an era too, but needs no census, since all members have begun that stage together. Such eras have the even
+/// counts. A node that cannot take part in one answers with the next count, and so with a census.
 /// </para>
 /// </summary>
 /// <param name="id">The node's number.</param>
@@ -42,21 +44,15 @@ internal sealed class LiveNode(
     private readonly NodeLinks _links = new(id, post, firstRoundTrip);
     private readonly LiveStages? _stages = alone.Kernel.Method.Adaptation is null ? null : new();
     private EraMeans? _means;
+
+    /// <summary>The census of the era, during its start; null after a stage.</summary>
     private Census? _census;
     private IEraStart? _start;
-    private Lineage _lineage = new(Lineage.OfCheckpoints, Weight: 0);
-    private GrowthWatch _growth = new();
     private PoissonSource? _ticks;
     private double _checkedAt;
 
-    /// <summary>Whether its model has been trained, here or by the nodes that it has it from.</summary>
-    private bool _hasLearned;
-
-    /// <summary>The estimate and the share of its checkpoint, until a start has considered them.</summary>
-    private (double[] Estimate, SavedShare? Share) _checkpoint = ([], null);
-
-    /// <summary>Its estimate when the last of the largest sets of members lost one, for a restart with the same members.</summary>
-    private (ImmutableArray<int> Members, double[] Estimate) _beforeLoss = ([], []);
+    /// <summary>When it heard, during the start of a stage, that others have ended that stage already; null if it has not.</summary>
+    private double? _overtakenAt;
 
     /// <summary>Whether no own gradient has moved the rows since the start of the era.</summary>
     private bool _isAtRest;
@@ -90,7 +86,7 @@ internal sealed class LiveNode(
     public NodeState State { get; private set; }
 
     /// <inheritdoc cref="Lineage.Weight"/>
-    public double Weight => _lineage.Weight;
+    public double Weight => Model.Lineage.Weight;
 
     /// <summary>The present stage, where the constants are measured. Other threads may read it.</summary>
     public AdaptiveStage? Stage => _stages?.Stage;
@@ -138,10 +134,10 @@ internal sealed class LiveNode(
     public bool IsMember => State != NodeState.Apart;
 
     /// <summary>Whether absences have made its rows grow.</summary>
-    public bool HasGrown => _growth.HasGrown;
+    public bool HasGrown => Model.Growth.HasGrown;
 
     /// <summary>Whether it has only the start of the run, and may yet get a trained model from the others.</summary>
-    public bool IsNewcomer => SharesModel && !HasDualRows && !_hasLearned && !IsTicking;
+    public bool IsNewcomer => SharesModel && !HasDualRows && !Model.HasLearned && !IsTicking;
 
     /// <summary>Whether the members have yet to agree on the start of the present era.</summary>
     public bool IsStarting => State is NodeState.Counting or NodeState.Starting;
@@ -157,17 +153,26 @@ internal sealed class LiveNode(
     /// <summary>The point at which the start of the era asks for a gradient; empty where it asks for none.</summary>
     public ReadOnlySpan<double> AskedPoint => _start is IRestart restart ? restart.AskedPoint : [];
 
-    private DriftWatch Drift => field ??= new(Rows);
+    /// <inheritdoc cref="LiveStages.Scales"/>
+    public double[] Scales => _stages?.Scales ?? [];
 
-    private bool HasDualRows => Rows.Method.Rest is not null;
+    public bool HasDualRows => Rows.Method.Rest is not null;
 
-    /// <summary>Whether its rows keep the pull of nodes that are away.</summary>
-    private bool KeepsPull => !Epoch.Away.IsEmpty && _lineage.Objective is not null;
+    /// <summary>Whether its rows keep the pull of nodes that are away. Other threads may read it.</summary>
+    public bool KeepsPull => !Epoch.Away.IsEmpty && Model.Lineage.Objective is not null;
+
+    public IProximal? PooledTerm => Term is null ? null : Epoch.Pooling.Scaled(Term);
+
+    private ModelHistory Model => field ??= new(this, _stages);
+
+    /// <summary>The next era with a census.</summary>
+    private ulong NextCensus => Era + (IsStageEnd(Era + 1) ? 2UL : 1);
+
+    /// <summary>The era that the end of the present stage begins.</summary>
+    private ulong NextStageEnd => Era + (IsStageEnd(Era + 1) ? 1UL : 2);
 
     /// <summary>The epoch's method, with the constants of the stage.</summary>
     private LinearKernel Kernel => Stage is { } stage ? Epoch.Kernel.For(stage) : Epoch.Kernel;
-
-    private IProximal? PooledTerm => Term is null ? null : Epoch.Pooling.Scaled(Term);
 
     private LiveExchange Exchange => field ??= new(Rows, new(Id, Rows.Method.Distrust, Screen, Dimension), SendsSingle);
 
@@ -187,23 +192,13 @@ internal sealed class LiveNode(
     public void Resume(NodeCheckpoint saved)
     {
         Gradients = EarlierGradients = saved.Gradients;
-        _hasLearned = true;
-        _lineage = new(Lineage.OfCheckpoints, saved.Weight);
-        if (HasDualRows)
-            _checkpoint = (LongVectors.Copy(saved.X.AsSpan(0, Dimension)), saved.Share);
-        _stages?.Join(saved.Stage, isOwn: false);
+        Model.Resume(saved);
         Rows.Rebase(Kernel, Time);
         Rows.Reset(saved.X);
     }
 
     /// <summary>The share for its next checkpoint, in a buffer of length d; null where it has none that the members could use.</summary>
-    public SavedShare? SaveShare(double[] buffer)
-    {
-        if (_lineage.Objective is not { } shared)
-            return _checkpoint.Share;
-        Rows.ReadShare(buffer);
-        return new(shared, Time, buffer);
-    }
+    public SavedShare? SaveShare(double[] buffer) => Model.SaveShare(buffer);
 
     /// <summary>A copy of the estimate x now, length d.</summary>
     public double[] Estimate() => Rows.EstimateAt(Time);
@@ -256,7 +251,7 @@ internal sealed class LiveNode(
             return;
         if (HasDualRows && IsStarting)
         {
-            ((IRestart)_start!).GiveGradient(Screened(Rows[WorkVector.Gradient]));
+            ((IRestart)_start!).GiveGradient(Model.Screened(Rows[WorkVector.Gradient]));
             FollowStart();
             return;
         }
@@ -267,15 +262,17 @@ internal sealed class LiveNode(
         }
         _isAtRest = false;
         Rows.Step(Time, weight, PooledTerm);
-        _hasLearned |= HasStarted;
+        Model.HasLearned |= HasStarted;
         Memory?.Settle();
         Applied?.Invoke(this, null);
         if (!HasDualRows || !IsTicking)
             return;
-        Drift.Follow();
+        Model.Drift.Follow();
         // The census of a new era tells all members.
-        if (Drift.HasDrifted || (_stages?.IsDue(Time) == true && !KeepsPull))
-            BeginEra(Epoch, Era + 1);
+        if (Model.Drift.HasDrifted)
+            BeginEra(Epoch, NextCensus);
+        else if (_stages?.IsDue(Time) == true && !KeepsPull)
+            BeginEra(Epoch, NextStageEnd);
     }
 
     /// <summary>To be called several times a second. Adds to the model's weight, and asks again for what has not come in time.</summary>
@@ -283,9 +280,12 @@ internal sealed class LiveNode(
     {
         // A node that nobody hears still counts all members, for as long as it hears them. But its exchange never ends.
         bool isUnanswered = Exchange.Link is not null && now > Exchange.BegunAt + Cluster.Churn.AbsencePolicy.Silence;
-        if (_hasLearned && HasStarted && !isUnanswered && now < _checkedAt + Asleep)
-            _lineage = _lineage with { Weight = _lineage.Weight + Epoch.Members.Length * (now - _checkedAt) };
+        if (Model.HasLearned && HasStarted && !isUnanswered && now < _checkedAt + Asleep)
+            Model.AddWeight(now - _checkedAt);
         _checkedAt = now;
+        // The others no longer answer in this era, so a message that is lost stays lost.
+        if (now > _overtakenAt + Cluster.Churn.AbsencePolicy.Silence)
+            BeginEra(Epoch, NextStageEnd + 1);
         if (IsStarting && _means!.Resend(now))
             foreach (Link link in _links.Unrated)
                 link.SendRate();
@@ -299,7 +299,7 @@ internal sealed class LiveNode(
         if (!IsMember || header.To != Id)
             return;
         if (header.Epoch == Epoch.Id && header.Era > Era)
-            BeginEra(Epoch, header.Era);
+            FollowInto(header.Era, now);
         bool isOfThisEra = header.Epoch == Epoch.Id && header.Era == Era;
         Link? link = _links.Find(header.From);
         switch (header.Kind)
@@ -327,14 +327,13 @@ internal sealed class LiveNode(
     {
         if (!Epoch.Members.All(epoch.Has))
             Leave();
-        BeginEra(epoch, Era + 1);
+        BeginEra(epoch, NextCensus);
     }
 
     /// <summary>The present members part. The node keeps its rows, and does nothing until its next epoch.</summary>
     public void Leave()
     {
-        if (HasDualRows && HasStarted && _hasLearned && Epoch.Members.Length >= _beforeLoss.Members.Length)
-            _beforeLoss = (Epoch.Members, Estimate());
+        Model.Part();
         EndEra();
     }
 
@@ -347,7 +346,7 @@ internal sealed class LiveNode(
         EndEra();
         SkipTo(time);
         if (wasMember)
-            BeginEra(Epoch, Era + 1);
+            BeginEra(Epoch, NextCensus);
     }
 
     public void Dispose()
@@ -378,9 +377,24 @@ internal sealed class LiveNode(
         if (!IsTicking)
             return;
         if (KeepsPull)
-            Drift.Trip();
-        _hasLearned = true;
-        BeginEra(Epoch, Era + 1);
+            Model.Drift.Trip();
+        Model.HasLearned = true;
+        BeginEra(Epoch, KeepsPull ? NextCensus : NextStageEnd);
+    }
+
+    private bool IsStageEnd(ulong era) => _stages is not null && era % 2 == 0;
+
+    /// <summary>Another node of the epoch has begun a later era.</summary>
+    private void FollowInto(ulong era, double now)
+    {
+        bool endsOwnStage = IsStageEnd(era) && era == NextStageEnd;
+        // On a large graph, a short stage may end before its last sum has reached all nodes.
+        if (endsOwnStage && State == NodeState.Starting)
+            _overtakenAt ??= now;
+        else if (!IsStageEnd(era) || (endsOwnStage && IsTicking && !KeepsPull))
+            BeginEra(Epoch, era);
+        else
+            BeginEra(Epoch, era + 1);
     }
 
     private void FinishExchange(double now)
@@ -393,8 +407,8 @@ internal sealed class LiveNode(
         Exchanges++;
         if (!Epoch.Away.IsEmpty)
             InAbsences = InAbsences with { Exchanges = InAbsences.Exchanges + 1 };
-        _hasLearned = true;
-        _growth.Add(link.Disagreement);
+        Model.HasLearned = true;
+        Model.Growth.Add(link.Disagreement);
         Applied?.Invoke(this, link);
     }
 
@@ -404,7 +418,7 @@ internal sealed class LiveNode(
         bool mayFollow = next switch
         {
             NodeState.Counting => State == NodeState.Apart,
-            NodeState.Starting => State == NodeState.Counting,
+            NodeState.Starting => State == (IsStageEnd(Era) ? NodeState.Apart : NodeState.Counting),
             NodeState.Ticking => State == NodeState.Starting,
             NodeState.Waiting => State is NodeState.Starting or NodeState.Ticking && !Epoch.Away.IsEmpty,
             _ => true,
@@ -419,25 +433,26 @@ internal sealed class LiveNode(
         if (HasDualRows && Rows.Time < Time)
             Rows.MessageAt(Time, SendsSingle).Dispose();
         (_means, _census, _start, _ticks) = (null, null, null, null);
+        _overtakenAt = null;
         Exchange.Abandon();
         Screen?.Forget();
     }
 
     private void SkipTo(double time)
     {
-        if (_lineage.Objective is null)
+        if (Model.Lineage.Objective is null)
             Rows.Rebase(Kernel, time);
         else
             Rows.Skip(Kernel, time);
         Time = time;
     }
 
-    /// <summary>Gives the node's part of the census. A method without dual rows only keeps its estimate.</summary>
+    /// <summary>Gives the node's part of the first means. A method without dual rows only keeps its estimate.</summary>
     private void BeginEra(MembershipView epoch, ulong era)
     {
         EndEra();
         // Under other constants, only the estimate and the share keep their meaning.
-        bool isAnew = HasDualRows ? _lineage.Objective is not null && epoch.IsSafe != Epoch.IsSafe : _hasLearned;
+        bool isAnew = HasDualRows ? Model.Lineage.Objective is not null && epoch.IsSafe != Epoch.IsSafe : Model.HasLearned;
         (double[] x, double[] share) = (isAnew ? Estimate() : [], isAnew && HasDualRows ? Rows.Share() : []);
         (Epoch, Era) = (epoch, era);
         Rows.Rebase(Kernel, Time);
@@ -449,55 +464,34 @@ internal sealed class LiveNode(
         _links.BeginEra(Epoch, Era, Rows);
         if (!epoch.Has(Id))
             return;
-        Become(NodeState.Counting);
         _means = new(Id, epoch, HeaderOf(EdgeMessageKind.Subtotal, Id), post, firstRoundTrip);
-        CensusEntry entry = OwnEntry();
-        _means[EraMean.Census]
-            .Give(entry is { HasLearned: false, Share: ShareSource.None } ? [] : entry.Placed(Id, epoch.Incarnations.Length));
-        // The question also tells a child of this era.
-        _means[EraMean.Census].AskChildren();
+        if (IsStageEnd(era))
+        {
+            Become(NodeState.Starting);
+            _start = Model.BeginStageEnd(_means);
+        }
+        else
+        {
+            Become(NodeState.Counting);
+            _means[EraMean.Census].Give(Model.PlacedEntry());
+            // The question also tells a child of this era.
+            _means.AskChildren();
+        }
         FollowStart();
     }
-
-    private CensusEntry OwnEntry()
-    {
-        bool hasRows = _lineage.Objective == Epoch.Objective && MayKeepRows();
-        bool hasSavedShare = _checkpoint.Share?.Objective == Epoch.Objective;
-        return new(_hasLearned, _lineage.Name, _lineage.Weight)
-        {
-            Share =
-                hasRows ? ShareSource.Rows
-                : hasSavedShare ? ShareSource.Checkpoint
-                : ShareSource.None,
-            SavedAt = _checkpoint.Share?.Time ?? 0,
-            Peak = _growth.Peak,
-            Radius = hasRows ? Drift.Radius() : 0,
-            HasDrifted = hasRows && Drift.HasDrifted,
-            TimeWithAll = TimeWithAll,
-            Stage = _stages?.Entry(Epoch) ?? [],
-        };
-    }
-
-    /// <summary>Lies and clipping do not keep the sum of the shares, and broken rows would spoil those of all nodes that return.</summary>
-    private bool MayKeepRows() =>
-        Rows.Method.Distrust is null
-        && Enumerable
-            .Range(0, Rows.Method.Rows.Length)
-            .Select(Rows.Store.Length)
-            .All(length => double.IsFinite(length) && Screen?.IsForbidden(length) != true);
 
     /// <summary>Takes what the members have agreed on so far: first the census and the time, then the rows of the start.</summary>
     private void FollowStart()
     {
-        if (!IsStarting || !_means![EraMean.Census].IsKnown)
+        if (!IsStarting || (State == NodeState.Counting && !_means![EraMean.Census].IsKnown))
             return;
         if (State == NodeState.Counting)
         {
             Become(NodeState.Starting);
-            _census = new(Epoch, _means[EraMean.Census]);
-            _stages?.Join(LiveStages.StageOf(_census), isOwn: _census.Current.Contains(Id));
+            _census = new(Epoch, _means![EraMean.Census]);
+            _stages?.Join(_census, isOwn: _census.Current.Contains(Id));
             SkipTo(_means.Time);
-            _start = BeginStart(_census);
+            _start = Model.BeginStart(_means, _census);
         }
         if (_start is KeptRows kept && !kept.Advance() && kept.HasFailed)
         {
@@ -508,20 +502,17 @@ internal sealed class LiveNode(
                 Become(NodeState.Waiting);
                 return;
             }
-            _start = BeginRestart(_census!);
+            _start = Model.BeginRestart(_means!, _census!);
         }
         if (_start is IRestart restart)
             TakeModel(restart.PresentMean);
         if (_start?.Advance() == false || _links.Unrated.Any())
             return;
-        EraTime = Time;
-        FinishStart(_census!);
-        StartClocks();
-        _means.Release();
-        Become(HasDualRows && Drift.HasDrifted ? NodeState.Waiting : NodeState.Ticking);
-        // Exports and checkpoints get the model before the absence. The restart after it compares the two.
-        if (State == NodeState.Waiting && Drift.Undo() is { } drifted)
-            _beforeLoss = ([.. Epoch.Members.Concat(Epoch.Away).Order()], drifted);
+        FinishStart();
+        if (_overtakenAt is null)
+            return;
+        FollowInto(NextStageEnd, _checkedAt);
+        _means!.AskChildren();
     }
 
     /// <summary>
@@ -529,69 +520,31 @@ internal sealed class LiveNode(
     /// </summary>
     private void TakeModel(ReadOnlySpan<double> mean)
     {
-        if (!mean.IsEmpty && !_census!.Current.Contains(Id))
+        if (!mean.IsEmpty && _census?.Current.Contains(Id) == false)
             Rows.MoveTo(mean);
     }
 
-    /// <summary>Null where every node goes on with its own model.</summary>
-    private IEraStart? BeginStart(Census census)
+    /// <summary>Puts the agreed rows in place, and starts the clocks.</summary>
+    private void FinishStart()
     {
-        if (!HasDualRows)
+        double skipped = Epoch.Away.IsEmpty ? _means!.Time - Time : 0;
+        TimeWithAll = _census?.Largest(entry => entry.TimeWithAll) ?? TimeWithAll + skipped;
+        Time = EraTime = _means!.Time;
+        AgreedStart agreed = Model.Finish(_start, _census);
+        if (HasDualRows)
         {
-            bool areAlike = census.Current.IsEmpty || census.Current.Count == Epoch.Members.Length;
-            return SharesModel && !areAlike ? new SharedModel(_means!, Rows, census.Current.Contains(Id)) : null;
+            _isAtRest |= _start is IRestart && Model.HasLearned;
+            // A code is exact to a share of what it carries, so it must carry no more than the change of the message.
+            foreach (Link link in _links.All)
+                link.Coded?.Reset(1, agreed.Message);
         }
-        // A model that has drifted is compared with the one before the loss, which needs the gradients of all nodes.
-        // The end of a stage keeps the momentum, so a method with stages keeps its rows only for an absence.
-        if (!census.HasRows || ((census.HasDrifted || _stages is not null) && Epoch.Away.IsEmpty))
-            return BeginRestart(census);
-        return new KeptRows(Id, Lineage.NameOf(Epoch, Era), Epoch, _means!, census, Rows, _lineage, _checkpoint.Share?.Numbers ?? []);
+        (_start, _census) = (null, null);
+        StartClocks();
+        _means.Release();
+        Become(HasDualRows && Model.Drift.HasDrifted ? NodeState.Waiting : NodeState.Ticking);
+        if (State == NodeState.Waiting)
+            Model.UndoDrift();
     }
-
-    /// <summary>The rows stay as they are until the end, in case another era comes first.</summary>
-    private IRestart BeginRestart(Census census)
-    {
-        // The first stage needs the sums at the mean of the starting points.
-        bool isCurrent = census.Current.Contains(Id) || (_stages is not null && census.Current.IsEmpty);
-        double[] x = isCurrent ? Estimate() : [];
-        IRestart restart = _stages is null
-            ? new Restart(_means!, Rows, PooledTerm) { GoesByLoss = census.HasDrifted }
-            : new StageEnd(_means!, Rows, Epoch, census, _stages);
-        if (!isCurrent)
-            restart.Begin([], Screened(_checkpoint.Estimate), SecondPoint.Checkpoint);
-        else if (_beforeLoss.Members.SequenceEqual(Epoch.Members))
-            restart.Begin(Screened(x), Screened(_beforeLoss.Estimate), SecondPoint.BeforeLoss);
-        else
-            restart.Begin(Screened(x), [], SecondPoint.Checkpoint);
-        return restart;
-    }
-
-    private void FinishStart(Census census)
-    {
-        IEraStart? start = _start;
-        AgreedStart agreed = start?.Finish() ?? AgreedStart.Plain;
-        _start = null;
-        _checkpoint = ([], null);
-        _hasLearned |= start is not null && !census.Current.IsEmpty;
-        TimeWithAll = census.Largest(entry => entry.TimeWithAll);
-        // After a restart without some nodes, their pull is lost, so their return needs another.
-        bool hasAllShares = HasDualRows && (start is KeptRows || Epoch.Away.IsEmpty);
-        _lineage = new(Lineage.NameOf(Epoch, Era), census.Weight) { Objective = hasAllShares ? Epoch.Objective : null, Kept = agreed.Kept };
-        if (!HasDualRows)
-            return;
-        Drift.Begin(Epoch.Objective, hasAllShares ? Epoch.Away : [], census.Radius, census.HasDrifted);
-        if (start is IRestart)
-            _growth = new();
-        else if (census.Current.Count < Epoch.Members.Length + Epoch.Away.Length)
-            _growth.Arm(census.Largest(entry => entry.Peak));
-        _isAtRest |= start is IRestart && _hasLearned;
-        // A code is exact to a share of what it carries, so it must carry no more than the change of the message.
-        foreach (Link link in _links.All)
-            link.Coded?.Reset(1, agreed.Message);
-    }
-
-    /// <summary>An own vector for a sum, or none if the screen forbids its length: a broken objective would else move all nodes.</summary>
-    private double[] Screened(double[] vector) => Screen?.IsForbidden(Clipping.Length(vector)) == true ? [] : vector;
 
     private EdgeHeader HeaderOf(EdgeMessageKind kind, int to) => new(kind, Id, to, Epoch.Id, Era, 0, Time, 0);
 }

@@ -210,6 +210,14 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
         }
     }
 
+    /// <summary>What the node adds to a sum beside that gradient, see <see cref="Adaptation.Tally"/>.</summary>
+    public double[] Tally(double[] gradient, double[] scales)
+    {
+        using MessageBuffer plain = MessagePool.Shared.Rent(Dimension, isSingle: false);
+        Store.ReadPlainGradient(plain.Doubles);
+        return Method.Adaptation!.Tally(Value, gradient, plain.Doubles, scales);
+    }
+
     /// <summary>Applies that gradient, with a step that is <paramref name="weight"/> times as long, and the proximal step of a term.</summary>
     public void Step(double time, double weight, IProximal? term) => Store.Step(Advance(time), time, weight, term);
 

@@ -45,7 +45,11 @@ internal sealed class MembershipView
     public bool IsSafe { get; init; }
 
     /// <summary>A hash of the nodes whose objectives count: the members, and those that are away. Rows are kept while it stays the same.</summary>
-    public ulong Objective => Members.Concat(Away).Order().Aggregate(CounterStream.Golden, (hash, node) => CounterStream.Mix(hash + (ulong)node));
+    public ulong Objective =>
+        field != 0 ? field : field = Counted.Aggregate(CounterStream.Golden, (hash, node) => CounterStream.Mix(hash + (ulong)node));
+
+    /// <summary>The nodes whose objectives do not count, in order: they are given up or excluded, or have never come.</summary>
+    public int[] Lacking => field ??= [.. Enumerable.Range(0, Incarnations.Length).Except(Counted)];
 
     /// <summary>A spanning tree along the admitted edges, by places in <see cref="Members"/>.</summary>
     public MemberTree Tree => field ??= MemberTree.Along([.. Members.Select(node => (int[])[node])], Admitted);
@@ -73,6 +77,8 @@ internal sealed class MembershipView
 
     /// <summary>The edges that measured costs have not left out. The others may be dead.</summary>
     public Graph Admitted { get => field ?? Rated.Graph; init; }
+
+    private IEnumerable<int> Counted => Members.Concat(Away).Order();
 
     /// <summary>Whether a node takes part.</summary>
     public bool Has(int node) => Incarnations[node] != 0;

@@ -8,11 +8,12 @@ namespace Gossip.Nodes.Live;
 
 /// <summary>
 /// What a node's next life starts from: its estimate x, length d, for a new life begins an era, and behind it what its objective
-/// remembers. Version 4 adds the model's weight, the node's share, and any stage. On disk a <see cref="ChecksummedFile"/> per node.
+/// remembers. Version 4 adds the model's weight, the node's share, and any stage. Version 5 has the stage by named values, and its scales.
+/// On disk a <see cref="ChecksummedFile"/> per node.
 /// </summary>
 internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, long Gradients, double[] X)
 {
-    private const string Mark = "gossip node 4", EarlierMark = "gossip node 3";
+    private const string Mark = "gossip node 5", UnnamedMark = "gossip node 4", EarlierMark = "gossip node 3";
 
     /// <summary>Numbers that are read or written at once: the bytes of a whole model may not fit into one span.</summary>
     private const int Part = 1 << 16;
@@ -29,6 +30,9 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     /// <summary>The stage, where the constants are measured.</summary>
     public AdaptiveStage? Stage { get; init; }
 
+    /// <summary>The <see cref="PooledPoint.Scales"/> at its first point; empty where they are not known.</summary>
+    public double[] Scales { get; init; } = [];
+
     /// <summary>The newest whole checkpoint of a node in a folder, of so many numbers; null where there is none. One of another experiment is an <see cref="InputException"/>.</summary>
     public static NodeCheckpoint? Find(string folder, int node, int numbers, ReadOnlySpan<byte> digest)
     {
@@ -41,7 +45,7 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         }
         using BinaryReader from = ChecksummedFile.Open(path);
         string mark = from.ReadString();
-        if (mark is not (Mark or EarlierMark)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
+        if (!IsKnown(mark)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
         if (!EarlierDigests.Match(from.ReadBytes(digest.Length), digest))
             throw InputException.At(path, "a checkpoint of another experiment", "one of this experiment; restore it, or remove the checkpoint to reset the node");
         (int id, uint incarnation, double time, long gradients, int count) =
@@ -51,16 +55,23 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         NodeCheckpoint found = new(id, incarnation, time, gradients, Read(from, count));
         if (mark == EarlierMark) return found;
         found = found with { Weight = from.ReadDouble() };
-        if (from.ReadBoolean()) found = found with { Stage = AdaptiveStage.Of(Read(from, AdaptiveStage.Numbers)) };
-        int shared = from.ReadInt32();
-        if (shared < 0 || shared > count) throw InputException.At(path, $"a share of {shared} numbers", $"at most {count}");
+        if (mark == Mark) found = found with { Stage = StageNumbers.Read(from), Scales = ReadCounted("scales") };
+        else if (from.ReadBoolean()) found = found with { Stage = StageNumbers.ReadUnnamed(from) };
+        int shared = ReadCount("a share");
         return shared == 0 ? found : found with { Share = new(from.ReadUInt64(), from.ReadDouble(), Read(from, shared)) };
+
+        double[] ReadCounted(string what) => Read(from, ReadCount(what));
+
+        int ReadCount(string what) =>
+            from.ReadInt32() is var length && length >= 0 && length <= count
+                ? length
+                : throw InputException.At(path, $"{what} of {length} numbers", $"at most {count}");
     }
 
     /// <summary>How far the node in a file has come: later checkpoints have larger stamps. Zero for a file of another experiment or version.</summary>
     public static (uint Incarnation, long Gradients) StampOf(BinaryReader from, ReadOnlySpan<byte> digest)
     {
-        if (from.ReadString() is not (Mark or EarlierMark) || !EarlierDigests.Match(from.ReadBytes(digest.Length), digest)) return default;
+        if (!IsKnown(from.ReadString()) || !EarlierDigests.Match(from.ReadBytes(digest.Length), digest)) return default;
         (_, uint incarnation, _, long gradients) = (from.ReadInt32(), from.ReadUInt32(), from.ReadDouble(), from.ReadInt64());
         return (incarnation, gradients);
     }
@@ -90,8 +101,9 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
             }
             Write(to, X);
             to.Write(Weight);
-            to.Write(Stage is not null);
-            Write(to, Stage?.ToArray() ?? []);
+            StageNumbers.Write(to, Stage);
+            to.Write(Scales.Length);
+            Write(to, Scales);
             to.Write(Share?.Numbers.Length ?? 0);
             if (Share is null) return;
             to.Write(Share.Objective);
@@ -99,6 +111,8 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
             Write(to, Share.Numbers);
         });
     }
+
+    private static bool IsKnown(string mark) => mark is Mark or UnnamedMark or EarlierMark;
 
     private static double[] Read(BinaryReader from, int count)
     {

@@ -6,7 +6,7 @@ internal enum NodeState
     /// <summary>It has no epoch in which it takes part.</summary>
     Apart,
 
-    /// <summary>The members take their census.</summary>
+    /// <summary>The members take their census. The end of a stage needs none.</summary>
     Counting,
 
     /// <summary>The members agree on their rows, and on the rates of their edges.</summary>

@@ -47,6 +47,12 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     /// <summary>Their rank.</summary>
     public int Rank => (int)_total![OfRank];
 
+    /// <summary>The largest number that a node has given by <see cref="GiveToMaximum"/>.</summary>
+    public double Maximum => _total![OfRank];
+
+    /// <summary>Gives a number of 0 or more in the place of a vector. It travels as a rank, of which the highest wins.</summary>
+    public void GiveToMaximum(double number) => Take([number, 1]);
+
     /// <summary>Gives this node's vector, with a rank above 0. An empty vector, or one that is not finite, counts as none.</summary>
     public void Give(ReadOnlySpan<double> vector, int rank = 1) => Give(vector, [], rank);
 
@@ -54,9 +60,7 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     public void Give(ReadOnlySpan<double> vector, ReadOnlySpan<double> rest, int rank = 1)
     {
         bool counts = !vector.IsEmpty && IsFinite(vector) && IsFinite(rest);
-        _own = counts ? LongVectors.Joined([rank, 1], vector, rest) : [0, 0];
-        HasOwn = true;
-        AddUp();
+        Take(counts ? LongVectors.Joined([rank, 1], vector, rest) : [0, 0]);
     }
 
     /// <summary>Takes a message. An empty one is the parent's question for the subtotal.</summary>
@@ -102,9 +106,10 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     /// The node's vector minus the mean, where all vectors have one rank. It is computed from what crosses each edge of the tree, which both
     /// ends know alike. So the deviations of all nodes sum to zero, however the wire rounds.
     /// </summary>
-    public double[] Deviation()
+    /// <param name="length">How many of its first numbers are wanted; null for all.</param>
+    public double[] Deviation(int? length = null)
     {
-        double[] deviation = LongVectors.New(Mean.Length);
+        double[] deviation = LongVectors.New(length ?? Mean.Length);
         if (parent is not null)
             AddExcess(+1, _subtotal!, deviation);
         foreach (double[] subtotal in _below.Values)
@@ -128,6 +133,13 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
         ReadOnlySpan<double> mean = Mean;
         for (int c = 0; c < Math.Min(to.Length, subtotal.Length - Head); c++)
             to[c] += sign * (subtotal[Head + c] - subtotal[Count] * mean[c]);
+    }
+
+    private void Take(double[] own)
+    {
+        _own = own;
+        HasOwn = true;
+        AddUp();
     }
 
     private void AddUp()

@@ -39,6 +39,9 @@ public sealed record NodeReport(
     /// </summary>
     internal bool IsStarting { get; init; }
 
+    /// <summary>Of a node on a graph: the epoch that it is in, which may be behind that of its process.</summary>
+    internal ulong Epoch { get; init; }
+
     /// <inheritdoc cref="LiveNode.TimeWithAll"/>
     internal double TimeWithAll { get; init; }
 

@@ -98,6 +98,18 @@ public sealed record ProcessReport(
     [JsonInclude]
     internal IReadOnlyDictionary<int, long> Away { get; set; } = new Dictionary<int, long>();
 
+    /// <summary>The nodes whose rows do not count in its epoch, in order; null without an epoch, and with a single server.</summary>
+    [JsonInclude]
+    internal int[]? Lacking { get; set; }
+
+    /// <summary>Whether its nodes train on without the pull of those that are away, and so towards another optimum.</summary>
+    internal bool HasLostPull { get; init; }
+
+    /// <summary>The <see cref="Methods.Linear.AdaptiveStage.Lag"/> of its nodes; null where they have no stage.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal Methods.Linear.CoordinateLag? Lag { get; set; }
+
     /// <summary>The clocks of its nodes on a graph; null for other processes.</summary>
     [JsonInclude]
     internal ClockReading? Reading { get; set; }

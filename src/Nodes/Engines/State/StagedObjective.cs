@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
@@ -26,7 +27,7 @@ internal sealed class StagedObjective(IObjective plain, Adaptation adaptation) :
 
     public double L => plain.L;
 
-    public int MemoryLength => 1 + AdaptiveStage.Numbers + _secants.Memory.Sum(vector => vector.Length);
+    public int MemoryLength => 1 + StageNumbers.Count + _secants.Memory.Sum(vector => vector.Length);
 
     /// <summary>The objective that a runtime takes the gradients of a method from.</summary>
     public static IObjective Of(IObjective objective, LinearMethod method) =>
@@ -48,15 +49,18 @@ internal sealed class StagedObjective(IObjective plain, Adaptation adaptation) :
             gradient.Clear();
     }
 
-    /// <summary>The preconditioned gradient at a common point, padded. The next secant begins there.</summary>
+    /// <summary>
+    /// The preconditioned gradient at a common point, padded, and the <see cref="Adaptation.Tally"/> there. The next secant begins there.
+    /// </summary>
     /// <param name="x">The point, padded.</param>
     /// <param name="mayOverflow">Whether the point has yet to be accepted.</param>
-    public double[] GradientAt(double[] x, bool mayOverflow)
+    /// <param name="scales">The scales of the coordinates so far.</param>
+    public (double[] Gradient, double[] Tally) MeasureAt(double[] x, bool mayOverflow, double[] scales)
     {
         double[] gradient = LongVectors.New(x.Length);
         _secants.Differentiate(plain, x, 0, gradient, mayOverflow);
         _secants.Take(x, gradient);
-        return gradient;
+        return (gradient, adaptation.Tally(Adaptation.ValueOf(plain, x), gradient, _secants.PlainGradient, scales));
     }
 
     public void Begin(AdaptiveStage stage)
@@ -65,11 +69,28 @@ internal sealed class StagedObjective(IObjective plain, Adaptation adaptation) :
         Steepest = 0;
     }
 
+    /// <summary>Writes all that it remembers but the stage, which the nodes have in common.</summary>
+    public void Save(BinaryWriter to)
+    {
+        to.Write(Steepest);
+        foreach (double[] vector in _secants.Memory)
+            to.Write(MemoryMarshal.AsBytes(vector.AsSpan()));
+    }
+
+    /// <summary>Reads that again. <paramref name="stageOf"/> gives the stage, which earlier checkpoints have after the secant.</summary>
+    public void Load(BinaryReader from, Func<BinaryReader, AdaptiveStage?> stageOf)
+    {
+        Steepest = from.ReadDouble();
+        Stage = stageOf(from);
+        foreach (double[] vector in _secants.Memory)
+            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(vector.AsSpan()));
+    }
+
     public void Save(Span<double> memory)
     {
         memory[0] = Steepest;
-        (Stage?.ToArray() ?? new double[AdaptiveStage.Numbers]).CopyTo(memory[1..]);
-        memory = memory[(1 + AdaptiveStage.Numbers)..];
+        StageNumbers.ToArray(Stage).CopyTo(memory[1..]);
+        memory = memory[(1 + StageNumbers.Count)..];
         foreach (double[] vector in _secants.Memory)
         {
             vector.CopyTo(memory);
@@ -80,8 +101,8 @@ internal sealed class StagedObjective(IObjective plain, Adaptation adaptation) :
     public void Load(ReadOnlySpan<double> memory)
     {
         Steepest = memory[0];
-        Stage = AdaptiveStage.Of(memory[1..]) is { L: > 0 } stage ? stage : null;
-        memory = memory[(1 + AdaptiveStage.Numbers)..];
+        Stage = StageNumbers.Of(memory[1..]);
+        memory = memory[(1 + StageNumbers.Count)..];
         foreach (double[] vector in _secants.Memory)
         {
             memory[..vector.Length].CopyTo(vector);

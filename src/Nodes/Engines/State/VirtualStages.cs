@@ -6,15 +6,23 @@ using Gossip.Objectives;
 
 namespace Gossip.Nodes.Engines.State;
 
-/// <summary>Ends the stages of a run in virtual time. It adds in the order of the nodes, so all runtimes get the same bits.</summary>
+/// <summary>
+/// Takes the sums of each <see cref="StageEnd"/> in virtual time. It adds in the order of the nodes, so all runtimes get the same bits.
+/// </summary>
 /// <param name="objectives">The nodes' objectives, each a <see cref="StagedObjective"/>.</param>
 /// <param name="adaptation">The method's adaptation.</param>
 internal sealed class VirtualStages(IReadOnlyList<IObjective> objectives, Adaptation adaptation)
 {
+    /// <summary>Begins what is saved since checkpoint 5. Earlier ones begin with a count, which is never negative.</summary>
+    private const long NamedLayout = -5;
+
     private readonly StagedObjective[] _nodes = [.. objectives.Cast<StagedObjective>()];
 
     /// <summary>The first point of the present stage, padded.</summary>
     private double[] _anchor = new double[Padding.Of(objectives[0].Dimension)];
+
+    /// <summary>The <see cref="PooledPoint.Scales"/> there.</summary>
+    private double[] _scales = new double[objectives[0].Dimension];
 
     /// <summary>The present stage; null before the first.</summary>
     public AdaptiveStage? Stage => _nodes[0].Stage;
@@ -41,46 +49,52 @@ internal sealed class VirtualStages(IReadOnlyList<IObjective> objectives, Adapta
     public void Advance(NodeStates state, double time)
     {
         (double[] x, double[] momentum) = Means(state, time);
-        Sums at = SumAt(x, mayOverflow: Stage is not null);
-        AdaptiveStage next;
-        if (Stage is { } stage)
+        StageEnd end = new(adaptation, Stage)
         {
-            Sums? start = stage.IsClearlyAbove(at.Pooled) ? null : SumAt(_anchor, mayOverflow: false);
-            PooledPoint first = start?.Pooled ?? adaptation.Remembered(_anchor, stage);
-            (next, bool isUndone) = stage.Next(first, at.Pooled, adaptation.Turned(momentum), Steepest, time);
-            at = isUndone ? start! : at;
-        }
-        else
-        {
-            next = AdaptiveStage.First(at.Pooled, time);
-        }
-        _anchor = at.X;
+            Mean = x,
+            Momentum = momentum,
+            Secant = Steepest,
+            Fallback = _anchor,
+        };
+        Dictionary<StagePoint, double[][]> deviations = [];
+        while (end.Awaited is { } point)
+            deviations[point] = Sum(end, point == StagePoint.Mean ? x : _anchor);
+        (AdaptiveStage next, StagePoint first, _scales) = end.Decide(time);
+        if (first == StagePoint.Mean)
+            _anchor = x;
         foreach (StagedObjective node in _nodes)
             node.Begin(next);
         state.Kernel = state.Kernel.For(next);
-        Restart(state, at, next.HasMomentum ? momentum : new double[x.Length], time);
+        Restart(state, deviations[first], next.HasMomentum ? momentum : new double[x.Length], time);
     }
 
     public void Save(BinaryWriter to)
     {
+        to.Write(NamedLayout);
+        StageNumbers.Write(to, Stage);
+        to.Write(MemoryMarshal.AsBytes(_scales.AsSpan()));
         to.Write(Gradients);
         to.Write(VectorsSent);
         to.Write(MemoryMarshal.AsBytes(_anchor.AsSpan()));
         foreach (StagedObjective node in _nodes)
-            to.Write(MemoryMarshal.AsBytes(node.Beside([]).AsSpan()));
+            node.Save(to);
     }
 
     public void Load(BinaryReader from, NodeStates state)
     {
-        Gradients = from.ReadInt64();
+        Func<BinaryReader, AdaptiveStage?> stageOf = StageNumbers.ReadUnnamed;
+        long first = from.ReadInt64();
+        if (first == NamedLayout)
+        {
+            AdaptiveStage? common = StageNumbers.Read(from);
+            stageOf = _ => common;
+            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_scales.AsSpan()));
+        }
+        Gradients = first == NamedLayout ? from.ReadInt64() : first;
         VectorsSent = from.ReadInt64();
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_anchor.AsSpan()));
-        double[] memory = new double[_nodes[0].MemoryLength];
         foreach (StagedObjective node in _nodes)
-        {
-            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(memory.AsSpan()));
-            node.Load(memory);
-        }
+            node.Load(from, stageOf);
         if (Stage is { } stage)
             state.Kernel = state.Kernel.For(stage);
     }
@@ -101,44 +115,46 @@ internal sealed class VirtualStages(IReadOnlyList<IObjective> objectives, Adapta
         return (Padding.Copy(now.Mean()), momentum);
     }
 
-    private Sums SumAt(double[] x, bool mayOverflow)
+    /// <summary>Gives the end of a stage its sums at a point. Returns how far each node's gradient there is from the mean.</summary>
+    private double[][] Sum(StageEnd end, double[] x)
     {
-        double[][] gradients = Array.ConvertAll(_nodes, node => node.GradientAt(x, mayOverflow));
+        double[][] gradients = new double[_nodes.Length][];
         double[] mean = new double[x.Length];
-        double[] tally = new double[Padding.Of(Adaptation.TallyLength)];
-        foreach ((StagedObjective node, double[] gradient) in _nodes.Zip(gradients))
+        int length = adaptation.TallyLength(_scales.Length);
+        double[] tallies = new double[Padding.Of(length)];
+        foreach ((int i, StagedObjective node) in _nodes.Index())
         {
-            Vectors.Add(1.0 / _nodes.Length, gradient, mean);
-            Vectors.Add(1.0 / _nodes.Length, Padding.Copy(adaptation.Tally(Adaptation.ValueOf(node.Plain, x), gradient)), tally);
+            (gradients[i], double[] tally) = node.MeasureAt(x, end.MayOverflow, _scales);
+            Vectors.Add(1.0 / _nodes.Length, gradients[i], mean);
+            Vectors.Add(1.0 / _nodes.Length, Padding.Copy(tally), tallies);
         }
         foreach (double[] gradient in gradients)
             Vectors.Add(-1, mean, gradient);
         Gradients += _nodes.Length;
-        VectorsSent += 2L * (_nodes.Length - 1);
-        return new(x, adaptation.Pooled(x, mean, tally), gradients);
+        VectorsSent += 2L * (_nodes.Length - 1) * (1 + (adaptation.TestsCoordinates ? adaptation.TallyVectors : 0));
+        end.Take(mean, tallies.AsMemory(0, length));
+        return gradients;
     }
 
-    private static void Restart(NodeStates state, Sums at, double[] momentum, double time)
+    /// <summary>Puts all nodes at the first point of the stage.</summary>
+    private void Restart(NodeStates state, double[][] deviations, double[] momentum, double time)
     {
         LinearMethod method = state.Kernel.Method;
         RestState rest = method.Rest!;
         int d = state.Dimension;
-        double[] message = rest.MessageAt(method, at.X, momentum);
+        double[] message = rest.MessageAt(method, _anchor, momentum);
         for (int i = 0; i < state.Nodes; i++)
         {
             double[] numbers = new double[state.NumbersOf(i)];
             for (int r = 0; r < state.RowCount; r++)
             for (int c = 0; c < d; c++)
-                numbers[r * d + c] = rest.Point[r] * at.X[c] + rest.Deviation[r] * at.Deviations[i][c] + rest.Push[r] * momentum[c];
+                numbers[r * d + c] = rest.Point[r] * _anchor[c] + rest.Deviation[r] * deviations[i][c] + rest.Push[r] * momentum[c];
             // The references of compressed exchanges follow the rows.
             for (int first = state.RowCount * d; first < numbers.Length; first += message.Length)
                 message.CopyTo(numbers, first);
             state.Put(i, numbers, time, state.GradientsOf(i));
             if (state.Started is { } started)
-                at.X.CopyTo(started.PointOf(i));
+                _anchor.CopyTo(started.PointOf(i));
         }
     }
-
-    /// <summary>A common point, its sums, and how far each node's gradient there is from the mean.</summary>
-    private sealed record Sums(double[] X, PooledPoint Pooled, double[][] Deviations);
 }

@@ -1,0 +1,59 @@
+using Gossip.Core;
+using Gossip.Experiments.Measures;
+using Gossip.Methods.Linear;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>Names the coordinate that keeps a run with adaptive constants from <c>stop.excess-loss</c>.</summary>
+internal static class SlowestCoordinate
+{
+    /// <summary>Gradients of coordinates that differ by this factor make the condition number a million.</summary>
+    private const double UnlikeScales = 1e3;
+
+    /// <summary>The advice of a run, with that coordinate if the goal was missed, or an earlier edition claims it falsely.</summary>
+    public static string? AddTo(string? advice, Setup setup, Outcome run)
+    {
+        Experiment experiment = setup.Experiment;
+        if (GoalOf(experiment) is not { } goal)
+            return advice;
+        string? own =
+            run.Last[Columns.ExcessLoss] <= goal ? Doubt(run.Lag, goal, setup)
+            : run is { Reason: StopReason.Time or StopReason.Stalled, Lag: { Fraction: > 0 } lag } ? Describe(lag, setup)
+            : null;
+        return advice is null || own is null ? advice ?? own : $"{advice}; {own}";
+    }
+
+    /// <summary>Null where a goal that is reported can be believed. A result that release 0.6.0 has stored knows no coordinate.</summary>
+    private static string? Doubt(CoordinateLag? lag, double goal, Setup setup)
+    {
+        string warning = Editions.CoordinatesOfGoal.Warning(setup.Experiment.Reading);
+        if (warning == "")
+            return null;
+        if (lag is not null)
+            return lag.Fraction * lag.Fraction > goal ? $"{Describe(lag, setup)}{warning}" : null;
+        bool isScaled = setup.Experiment.Problem is { Whiten: true } or { Standardise: true };
+        return isScaled ? null : $"the goal may not be reached if the coordinates differ much in scale{warning}";
+    }
+
+    private static double? GoalOf(Experiment experiment) =>
+        experiment.Stop.Goals?.TryGetValue(Columns.ExcessLoss, out double goal) == true ? goal : null;
+
+    private static string Describe(CoordinateLag lag, Setup setup)
+    {
+        string slowest =
+            $"{NameOf(lag.Slowest, setup)} holds the run back, "
+            + $"since its pooled gradient is still {NumberFormat.Number(lag.Fraction)} of the nodes' own";
+        if (lag.RelativeScale * UnlikeScales > 1 || setup.Experiment.Problem.Whiten == true)
+            return slowest;
+        string cure = setup.Features is null ? "give the coordinates similar scales" : "set problem.whiten: true";
+        return $"{slowest}, and {NameOf(lag.Steepest, setup)} has {NumberFormat.Number(1 / lag.RelativeScale)} times its scale: {cure}";
+    }
+
+    /// <summary>A linear model has a coefficient for each column and output. Other coordinates count from 0.</summary>
+    private static string NameOf(int coordinate, Setup setup)
+    {
+        if (setup.Features is not { } features)
+            return $"coordinate {coordinate}";
+        return features.All.ElementAtOrDefault(coordinate % features.Width).Name is { } name ? $"the column '{name}'" : "the intercept";
+    }
+}

@@ -1,0 +1,188 @@
+using Gossip.Cluster.Tests.Simulated;
+using Gossip.Core;
+using Gossip.Experiments;
+using Gossip.Experiments.Running;
+using Gossip.Methods.Linear;
+using Gossip.Nodes;
+using Gossip.Nodes.Virtual;
+using Gossip.Objectives;
+using Gossip.Topology;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>DADAO's <c>stop.excess-loss</c> on coordinates whose scales lie between 1e-9 and 1e9, with offsets.</summary>
+public sealed class A_goal_that_is_reported : IDisposable
+{
+    private const int Sites = 4;
+    private const double Goal = 1e-9;
+
+    /// <summary>The goal is an estimate, which may miss by some factor.</summary>
+    private const double Tolerated = 10 * Goal;
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("gossip-goal-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public void Has_been_reached_on_a_table()
+    {
+        List<(Summary Run, bool IsWhitened, string What)> missed = [];
+        foreach (ulong seed in World.Seeds(300))
+        {
+            Random random = new((int)CounterStream.Mix(seed));
+            DrawnRows rows = new(random, Sites, decades: random.Next(3) == 0 ? 1 : 9);
+            double l2 = random.Next(2) * Math.Pow(10, -8 * random.NextDouble());
+            bool isWhitened = random.Next(2) == 0;
+            rows.Write(Path.Combine(_folder, "rows"));
+
+            Summary run = Run(
+                $"data: rows, loss: {(rows.IsLogistic ? "logistic" : "least-squares")}, l2: {Key.Text(l2)}, bias: true, "
+                    + $"free-intercept: true, whiten: {(isWhitened ? "true" : "false")}"
+            );
+
+            double left = rows.FractionLeft(DrawnRows.ModelIn(Path.Combine(_folder, "out")), rows.Sites, [l2, l2, l2]);
+            string what = $"GOSSIP_SEED={seed}: {rows}, l2 {l2}, whitened {isWhitened}";
+            if (run.StopReason == StopReason.Goal)
+                left.ShouldBeLessThan(Tolerated, what);
+            else
+                missed.Add((run, isWhitened, what));
+        }
+
+        missed.ShouldNotBeEmpty();
+        foreach ((Summary run, bool isWhitened, string what) in missed)
+        {
+            isWhitened.ShouldBeFalse(what);
+            run.Advice.ShouldNotBeNull(what).ShouldContain("holds the run back", customMessage: what);
+        }
+    }
+
+    [Fact]
+    public void Has_been_reached_on_own_objectives()
+    {
+        List<bool> claims = [];
+        foreach (ulong seed in World.Seeds(300))
+        {
+            Random random = new((int)CounterStream.Mix(seed));
+            DrawnRows rows = new(random, Sites, decades: random.Next(3) == 0 ? 0.3 : 9);
+            TimeVaryingGraph ring = TimeVaryingGraph.Constant(UniformRates.Smallest(GraphSpec.Parse($"ring:{Sites}", seed)));
+            RunDefinition definition = new()
+            {
+                Method = new Dadao { Constants = DadaoConstantSet.Adaptive }.Build(new Constants_that_are_measured.Unknown(ring)),
+                Objectives = [.. rows.Sites.Select(site => new OwnLoss(rows, site))],
+                Schedule = ring,
+                Seed = seed,
+            };
+            using NodeStates state = NodeStates.Start(definition.Method, definition.Objectives);
+            using SequentialRuntime run = new(definition, state);
+
+            do run.Advance(run.Time + 1);
+            while (run.Stage!.Excess > Goal && run.Time < 600);
+
+            claims.Add(run.Stage.Excess <= Goal);
+            if (claims[^1])
+                rows.FractionLeft(state.Mean(), rows.Sites, [0, 0, 0]).ShouldBeLessThan(Tolerated, $"GOSSIP_SEED={seed}: {rows}");
+        }
+        claims.Distinct().Count().ShouldBe(2);
+    }
+
+    [Fact]
+    public void Is_wrong_beside_a_time_stamp_in_edition_7_which_warns()
+    {
+        Random random = new(1);
+        IEnumerable<string> lines = Enumerable
+            .Range(0, 120)
+            .Select(_ => (Time: 1.7e9 + random.Next(30_000_000), Dose: random.Next(10)))
+            .Select(row => FormattableString.Invariant($"{row.Time},{row.Dose},{row.Dose + random.Next(2)}"));
+        File.WriteAllLines(Path.Combine(_folder, "rows.csv"), lines.Prepend("time,dose,y"));
+        const string Problem = "data: rows.csv, loss: least-squares, l2: 0.01";
+
+        Summary earlier = Run(Problem, "reading: 7");
+        Summary now = Run(Problem);
+
+        earlier.StopReason.ShouldBe(StopReason.Goal);
+        earlier.Advice!.ShouldMatch("the column 'dose' holds the run back.*reading: 7 .* gives wrong results");
+        now.StopReason.ShouldBe(StopReason.Time);
+        now.Advice!.ShouldMatch("the column 'dose' holds the run back.*the column 'time' has .* times its scale: set problem.whiten: true");
+        Run($"{Problem}, whiten: true").StopReason.ShouldBe(StopReason.Goal);
+    }
+
+    [Theory]
+    [InlineData("logistic", "float64", 1e-9)]
+    [InlineData("least-squares", "float64", 1e-9)]
+    [InlineData("least-squares", "float32", 1e-6)]
+    public void Is_reached_by_a_perfect_fit(string loss, string type, double goal)
+    {
+        Random random = new(2);
+        IEnumerable<(int A, int B)> points = Enumerable.Range(0, 120).Select(_ => (random.Next(5), random.Next(5)));
+        IEnumerable<string> lines = points.Select(p => $"{p.A},{p.B},{(loss == "logistic" ? (p.A > p.B ? 1 : 0) : 300 * p.A - 70 * p.B)}");
+        File.WriteAllLines(Path.Combine(_folder, "rows.csv"), lines.Prepend("a,b,y"));
+
+        Summary run = Run(
+            $"data: rows.csv, loss: {loss}, bias: true, standardise: true, whiten: true, dtype: {type}",
+            goal: goal,
+            time: 3000
+        );
+
+        // The least loss is 0, and the first is ln 2 or the variance of the target.
+        run.StopReason.ShouldBe(StopReason.Goal, run.Outcome);
+        run.Loss!.Value.ShouldBeLessThan(goal * (loss == "logistic" ? Math.Log(2) : 1e5));
+    }
+
+    private Summary Run(string problem, string further = "", double goal = Goal, double time = 600)
+    {
+        string text = FormattableString.Invariant(
+            $$"""
+            problem: { {{problem}} }
+            graph: ring:{{Sites}}
+            method: { name: dadao, constants: adaptive }
+            stop: { excess-loss: {{goal}}, time: {{time}} }
+            record: { optimum: never, every: 10 }
+            {{further}}
+            """
+        );
+        Experiment experiment = Experiment.Parse(text, Path.Combine(_folder, "run.yaml"));
+        string folder = Path.Combine(_folder, "out");
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+        return Runner.Run(experiment, new() { Folder = folder }).Summary;
+    }
+
+    /// <summary>The loss of a site's rows, from code that states neither μ nor L.</summary>
+    private sealed class OwnLoss(DrawnRows all, int site) : IObjective
+    {
+        private readonly double[][] _rows = all.Of(site);
+
+        public int Dimension => DrawnRows.Columns + 1;
+
+        public double Mu => 0;
+
+        public double L => double.PositiveInfinity;
+
+        public double Value(ReadOnlySpan<double> x)
+        {
+            double sum = 0;
+            foreach (double[] row in _rows)
+                sum += all.Loss(ScoreOf(row, x), row[^1]).Value;
+            return sum / _rows.Length;
+        }
+
+        public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+        {
+            gradient.Clear();
+            foreach (double[] row in _rows)
+            {
+                double slope = all.Loss(ScoreOf(row, x), row[^1]).Slope / _rows.Length;
+                for (int c = 0; c < Dimension; c++)
+                    gradient[c] += slope * (c < DrawnRows.Columns ? row[c] : 1);
+            }
+        }
+
+        private static double ScoreOf(double[] row, ReadOnlySpan<double> x)
+        {
+            double t = x[DrawnRows.Columns];
+            for (int c = 0; c < DrawnRows.Columns; c++)
+                t += row[c] * x[c];
+            return t;
+        }
+    }
+}
