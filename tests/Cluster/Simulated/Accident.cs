@@ -27,10 +27,15 @@ public enum Mishap
 /// <summary>Something that happens to a process of a <see cref="Fleet"/>, and is undone after so many seconds; +∞ for never.</summary>
 internal sealed record Accident(Mishap Kind, int Victim, double Seconds)
 {
-    public void Strike(World world, Fleet fleet)
+    public void Strike(World world, Fleet fleet) => Strike(world, fleet.All, () => fleet.Hang(fleet.NodesOf(Victim).First(), Seconds));
+
+    /// <param name="world">The world.</param>
+    /// <param name="all">The processes. One that starts again takes its earlier place.</param>
+    /// <param name="hang">Makes a gradient of the victim hang.</param>
+    public void Strike(World world, Process[] all, Action hang)
     {
-        Process process = fleet.All[Victim];
-        string next = fleet.All[(Victim + 1) % fleet.All.Length].Name;
+        Process process = all[Victim];
+        string next = all[(Victim + 1) % all.Length].Name;
         world.Note(process.Name, $"({Kind} for {Seconds:0.#} s)");
         switch (Kind)
         {
@@ -43,7 +48,7 @@ internal sealed record Accident(Mishap Kind, int Victim, double Seconds)
                 process.Stop(Seconds);
                 break;
             case Mishap.Hang:
-                fleet.Hang(fleet.NodesOf(Victim).First(), Seconds);
+                hang();
                 break;
             default:
                 Func<string, string, bool> before = world.Connects;
@@ -55,7 +60,7 @@ internal sealed record Accident(Mishap Kind, int Victim, double Seconds)
         void StartAgain()
         {
             process.Kill();
-            fleet.StartAgain(Victim);
+            all[Victim] = all[Victim].StartAgain();
         }
 
         bool IsCut(string from, string to) =>

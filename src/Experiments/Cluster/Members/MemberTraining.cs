@@ -4,6 +4,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
+using Gossip.Methods.Linear;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Reports;
@@ -102,6 +103,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <summary>Whether the clocks have stopped for good, so that the start of an era may never end.</summary>
     private bool IsHalted => _state.Pulse.IsStopping || _state.Pulse.IsBudgetSpent;
 
+    /// <summary>Whether the model of the last pulse may become the result.</summary>
+    private bool MayEnd => _state.Ends && (_state.Pulse.IsSettled || IsHalted);
+
     /// <summary>
     /// Whether a server's clock has come to the end of the run. Nodes on a graph stop there by themselves, and can still start an era.
     /// </summary>
@@ -126,7 +130,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         (double measuredAt, double measurements) = await Recall(round);
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
-        _state = new(round, ends, agenda, await _meter.Origin(round)) { MeasuredAt = measuredAt, Measurements = measurements };
+        _state = new(round, ends, agenda, await _meter.Origin(round), new(quorum, ends))
+        {
+            MeasuredAt = measuredAt,
+            Measurements = measurements,
+        };
         _hasStalled = false;
         StopReason reason = await new RunFollower(Experiment, _model.Problem).Follow(this);
         return (await Result(reason, _state.Last!, quorum)).ToBytes();
@@ -135,9 +143,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     public async IAsyncEnumerable<MemberReading> MeasureDue()
     {
         await TakePulse();
-        if (_state.Pulse.IsStarting && !IsHalted)
+        // The start is the same model whoever is away, so it can be measured, though it cannot be the result.
+        bool mayMeasure = !_state.Pulse.IsStarting && (_state.Pulse.IsSettled || _state.Measurements == 0);
+        if (!mayMeasure && !IsHalted)
             yield break;
-        StopReason? reason = _state.Ends ? ByCounts(AbsentWork.Without(Counted()), _state.Pulse) : null;
+        StopReason? reason = MayEnd ? ByCounts(AbsentWork.Without(Counted()), _state.Pulse) : null;
         if (reason is not null)
             Pause(AtEnd);
         else if (_state.Measurements > 0 && Time < NextMeasurement())
@@ -158,7 +168,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     public async Task<StopReason?> Record(MemberReading reading, StopReason? verdict)
     {
         _hasStalled = verdict == StopReason.Stalled && reading.ByCounts is null;
-        StopReason? end = _state.Ends && !_hasStalled ? verdict : null;
+        StopReason? end = MayEnd && !_hasStalled ? verdict : null;
         if (!_state.Ends && verdict is not null && Experiment.Profile.Local is not null)
             StopDiverged(reading);
         if (end is not null && reading.ByCounts is null)
@@ -245,7 +255,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         long now = Wall.GetTimestamp();
         double seconds = _seconds + Wall.GetElapsedTime(_pulsedAt!.Value, now).TotalSeconds;
         double measuring = Math.Min(_measuring.Last, _measuring.Before);
-        Pulse pulse = await Pulse.Take(_state.Round, _model, report, own.Since(_reported), seconds, measuring, _hasStalled);
+        Pulse pulse = await Pulse.Take(_state.Round, _model, report, _state.Roll, own.Since(_reported), seconds, measuring, _hasStalled);
         _reported = own;
         _counts = _counts.Plus(pulse.Counts);
         _seconds = pulse.Seconds;
@@ -266,9 +276,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // The collector would not use the memory of the last measurement's vectors again soon enough.
         LongVectors.Release(_model.Dimension);
         ProcessReport report = await Report(Detail.Estimates, _state.Round);
-        // An era may have begun since the pulse.
+        // An era or an epoch may have begun since the pulse.
+        bool hasOtherRows = _state.Ends && report.Lacking is not null && report.Epoch != _state.Report.Epoch;
         if (!IsHalted)
-            report = report with { Nodes = [.. report.Nodes.Where(node => !node.IsStarting)] };
+            report = report with { Nodes = [.. report.Nodes.Where(node => !node.IsStarting && !hasOtherRows)] };
+        _state.Averaged = report with { Nodes = [.. report.Nodes.Select(node => node with { Rows = [] })] };
         return await _meter.Average(_state.Round, report, _state.Pulse.Term);
     }
 
@@ -394,8 +406,12 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             cells[name] = value;
         foreach (MemberPrivacy node in spent)
             cells["epsilon"] = Math.Max(cells.GetValueOrDefault("epsilon"), node.Epsilon);
-        return new(reason, cells, [.. quorum.Names], [.. quorum.Missing.Union(report.Excluded.Select(quorum.NameOf))])
+        int[] lacking = await _state.Roll.Agree(round, report, _state.Averaged, IsHalted);
+        CoordinateLag[] ownLag = report.Lag is { } lag ? [lag] : [];
+        CoordinateLag[] lags = Experiment.IsAdaptive ? await round.Union(ownLag) : [];
+        return new(reason, cells, [.. quorum.Names], [.. quorum.Missing.Union(lacking.Select(quorum.NameOf))])
         {
+            Lag = lags.FirstOrDefault(),
             Privacy = [.. spent.OrderBy(node => node.Node)],
             Underweighted = slow,
             Away = RealTimeNotes.OfAbsences(away, report.Excluded, quorum.NameOf),
@@ -407,13 +423,16 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     }
 
     /// <summary>The training with the members of one round.</summary>
-    private sealed record RoundState(SumRound Round, bool Ends, MemberAgenda Agenda, double[]? Origin)
+    private sealed record RoundState(SumRound Round, bool Ends, MemberAgenda Agenda, double[]? Origin, MemberRoll Roll)
     {
         /// <summary>The last pulse; null before the first.</summary>
         public Pulse Pulse { get; set; } = null!;
 
         /// <summary>The own nodes at the last pulse.</summary>
         public ProcessReport Report { get; set; } = null!;
+
+        /// <summary>The own nodes in the last mean of the models, without their vectors.</summary>
+        public ProcessReport Averaged { get; set; } = null!;
 
         public double MeasuredAt { get; set; }
 

@@ -14,7 +14,7 @@ namespace Gossip.Experiments.Cluster.Members;
 internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 {
     /// <summary>About the bytes that a pulse sends along one edge of the tree.</summary>
-    public const int Bytes = 2 * (SumLane.Overhead + 188);
+    public const int Bytes = 2 * (SumLane.Overhead + 212);
 
     public ClockReading Reading => new(Maxima["clock"], Maxima["with all"]);
 
@@ -45,6 +45,9 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
     /// <summary>Whether some node may still have an old model, so that the mean of the models is not the run's.</summary>
     public bool IsStarting => Maxima["starting"] > 0;
 
+    /// <summary>Whether the <see cref="MemberRoll"/> suits the nodes of all members, and is the same at all.</summary>
+    public bool IsSettled => Maxima["unsettled"] == 0 && Maxima["roll"] == -Maxima["minus roll"];
+
     public bool HasStalled => Maxima["stalled"] > 0;
 
     /// <summary>The estimate of the nodes' stage, where the constants are adaptive.</summary>
@@ -55,6 +58,7 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
         SumRound round,
         MemberModel model,
         ProcessReport report,
+        MemberRoll roll,
         RunCounts counts,
         double seconds,
         double measuringSeconds,
@@ -80,6 +84,9 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
         own.Add("spent", report.Paused == Ledger.Spent ? 1 : 0);
         own.Add("stopping", report.IsStopping ? 1 : 0);
         own.Add("starting", report.IsStarting ? 1 : 0);
+        own.Add("unsettled", roll.Suits(report) ? 0 : 1);
+        own.Add("roll", roll.HashOf(report));
+        own.Add("minus roll", -roll.HashOf(report));
         own.Add("stalled", hasStalled ? 1 : 0);
         if (model.Experiment.IsAdaptive)
             own.Add("excess", report.Nodes.Select(node => node.ExcessLoss ?? 1).DefaultIfEmpty(-1).Max());

@@ -1,8 +1,13 @@
+using System.Collections.Immutable;
+using Akka.Cluster;
+
 namespace Gossip.Nodes.Cluster.Churn;
 
 /// <summary>
-/// A process's one answer to who is present, away or given up. It holds the records that the processes spread among each other, and for
-/// each missing node the one timer of its wait. Timers are local, since the clocks of machines may differ. For several threads.
+/// A process's one answer to who is present, away or given up. Its nodes, its member and its server ask here, and a launcher gets the
+/// answer in the reports. Akka.Cluster only feeds it with the processes that can be reached. It holds the records that the processes spread
+/// among each other, and for each missing node the one timer of its wait. Timers are local, since the clocks of machines may differ.
+/// For several threads.
 /// </summary>
 /// <param name="now">Seconds since some moment.</param>
 internal sealed class AbsenceRegister(Func<double> now)
@@ -10,10 +15,43 @@ internal sealed class AbsenceRegister(Func<double> now)
     private readonly Lock _gate = new();
     private readonly Dictionary<int, double> _missedAt = [];
     private IReadOnlyList<int> _excluded = [];
+    private ImmutableHashSet<Member> _unreachable = [];
+
+    /// <summary>The processes that are up and can be reached. One of them may still have a node that is away.</summary>
+    public IReadOnlyList<Member> Reached { get; private set; } = [];
 
     public Absences Records { get; private set; } = Absences.None;
 
     public Presence this[int node] => _excluded.Contains(node) ? Presence.Excluded : Records[node]?.State ?? Presence.Present;
+
+    /// <summary>Whether a process can be reached; false for none.</summary>
+    public bool Reaches(Member? process) => process is not null && !_unreachable.Contains(process);
+
+    /// <summary>Whether a life of a node takes part. The life 0 stands for none.</summary>
+    public bool TakesPart(int node, uint life) =>
+        life != 0 && (Records[node] is not { } record || (record.State, record.Life) == (Presence.Present, life));
+
+    /// <summary>
+    /// Who takes part, and who is away although its rows still count. The rows of all other nodes do not count.
+    /// </summary>
+    /// <param name="lives">The incarnation of the process that has each node; 0 where none has it.</param>
+    /// <returns>The same with 0 for each node that takes no part, and the nodes that are away.</returns>
+    public (ImmutableArray<uint> Incarnations, ImmutableArray<int> Away) Roll(uint[] lives)
+    {
+        ImmutableArray<uint> present =
+        [
+            .. lives.Select((life, node) => this[node] != Presence.Excluded && TakesPart(node, life) ? life : 0),
+        ];
+        IEnumerable<int> missing = Enumerable.Range(0, lives.Length).Where(node => present[node] == 0);
+        return (present, [.. missing.Where(node => this[node] is Presence.Away or Presence.Present)]);
+    }
+
+    /// <summary>Takes what Akka.Cluster knows of the processes.</summary>
+    public void Feed(ClusterEvent.CurrentClusterState state)
+    {
+        _unreachable = state.Unreachable;
+        Reached = [.. state.Members.Where(process => process.Status == MemberStatus.Up && Reaches(process))];
+    }
 
     /// <summary>Writes a record that follows all known ones on its node.</summary>
     public void Write(int node, Absence record)

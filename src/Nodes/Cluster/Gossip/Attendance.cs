@@ -39,28 +39,27 @@ internal sealed class Attendance(LiveHost host)
 
     /// <summary>To be called several times a second. Returns each node's incarnation, 0 where it takes no part, and the nodes that are away.</summary>
     /// <param name="owners">The member that has each node; null for none.</param>
-    /// <param name="unreachable">The members that cannot be reached.</param>
-    public (ImmutableArray<uint> Incarnations, ImmutableArray<int> Away) Follow(Member?[] owners, ImmutableHashSet<Member> unreachable)
+    public (ImmutableArray<uint> Incarnations, ImmutableArray<int> Away) Follow(Member?[] owners)
     {
         uint[] lives = [.. owners.Select(owner => owner is null ? 0 : MemberRoles.Of(owner)!.Incarnation)];
         int[] nodes = [.. Enumerable.Range(0, lives.Length).Where(IsOfRun)];
         foreach (int node in nodes)
         {
             FollowLife(node, lives[node]);
-            FollowWait(node, owners[node], unreachable);
+            FollowWait(node, owners[node]);
         }
         if (Policy.HasSuspicion && host.Epoch is { } epoch)
             Suspect(epoch, owners, lives);
-        bool areAllNeeded = 2 * nodes.Count(node => TakesPart(node, lives[node])) <= nodes.Length;
+        bool areAllNeeded = 2 * nodes.Count(node => Register.TakesPart(node, lives[node])) <= nodes.Length;
         foreach (int node in host.OwnNodes.Where(IsOfRun))
             BringBack(node, lives[node], areAllNeeded);
         foreach (int node in Records.Nodes.Where(IsOfRun))
             Tell(node, why: "");
 
-        ImmutableArray<uint> present = [.. lives.Select((life, node) => IsOfRun(node) && TakesPart(node, life) ? life : 0)];
+        (ImmutableArray<uint> present, ImmutableArray<int> away) = Register.Roll(lives);
         foreach (int node in nodes.Where(node => present[node] != 0))
             _lives[node] = present[node];
-        return (present, [.. nodes.Where(node => present[node] == 0 && Register[node] is Presence.Away or Presence.Present)]);
+        return (present, away);
     }
 
     /// <summary>Who is away and since when, a sentence each.</summary>
@@ -74,15 +73,12 @@ internal sealed class Attendance(LiveHost host)
 
     private bool IsOfRun(int node) => node < _lives.Length && Register[node] != Presence.Excluded;
 
-    private bool TakesPart(int node, uint life) =>
-        life != 0 && (Records[node] is not { } record || (record.State, record.Life) == (Presence.Present, life));
-
     /// <summary>
     /// A node is away when its life has ended. One without any life gets a record, which tells it at its arrival that the run has begun.
     /// </summary>
     private void FollowLife(int node, uint life)
     {
-        if (life != _lives[node] && TakesPart(node, _lives[node]))
+        if (life != _lives[node] && Register.TakesPart(node, _lives[node]))
             Write(node, Presence.Away, _lives[node]);
         if (life == 0 && Records[node] is null)
             Write(node, Presence.NeverCame, life);
@@ -100,9 +96,9 @@ internal sealed class Attendance(LiveHost host)
     /// <summary>
     /// A node is given up when the wait for it is over and its process is expelled, or when the launcher knows that it is lost.
     /// </summary>
-    private void FollowWait(int node, Member? owner, ImmutableHashSet<Member> unreachable)
+    private void FollowWait(int node, Member? owner)
     {
-        if (owner is not null && !unreachable.Contains(owner))
+        if (Register.Reaches(owner))
             Register.See(node);
         else if (Register[node] != Presence.NeverCame)
             Register.Miss(node);
@@ -115,7 +111,7 @@ internal sealed class Attendance(LiveHost host)
 
     private void Suspect(MembershipView epoch, Member?[] owners, uint[] lives)
     {
-        int[] present = [.. epoch.Members.Where(node => epoch.Incarnations[node] == lives[node] && TakesPart(node, lives[node]))];
+        int[] present = [.. epoch.Members.Where(node => epoch.Incarnations[node] == lives[node] && Register.TakesPart(node, lives[node]))];
         IEnumerable<int> neighbours = host
             .OwnNodes.SelectMany(node => epoch.Admitted.NeighboursOf(node).ToArray())
             .Select(neighbour => neighbour.Node)
@@ -127,7 +123,8 @@ internal sealed class Attendance(LiveHost host)
             // The last node has nobody to hold back.
             string? why =
                 suspects.TryGetValue(LaneOf(node), out bool isClosed) ? (isClosed ? "its connection is closed" : "its process is silent")
-                : host.Pacer.IsHung(node) && present.Any(other => other != node && TakesPart(other, lives[other])) ? "its gradient hangs"
+                : host.Pacer.IsHung(node) && present.Any(other => other != node && Register.TakesPart(other, lives[other]))
+                    ? "its gradient hangs"
                 : null;
             if (why is null)
                 continue;
@@ -142,7 +139,7 @@ internal sealed class Attendance(LiveHost host)
     private void BringBack(int node, uint life, bool isNeeded)
     {
         BackOff backOff = _backOffs[node];
-        if (life == 0 || TakesPart(node, life) || Records[node] is not { } record)
+        if (life == 0 || Register.TakesPart(node, life) || Records[node] is not { } record)
             return;
         if (!backOff.IsAway)
             backOff.SetAside(Now, isOwnFault: record.Life == life && !IsAccusedByOutsider(record.By));

@@ -33,7 +33,7 @@ internal sealed class GossipListener : MembershipListener
 
     protected override void Consider(Member?[] owners)
     {
-        (ImmutableArray<uint> incarnations, ImmutableArray<int> away) = _host.Attendance.Follow(owners, Cluster.State.Unreachable);
+        (ImmutableArray<uint> incarnations, ImmutableArray<int> away) = _host.Attendance.Follow(owners);
         _host.StopIfWaiting();
         CostTable table = _costs?.Table ?? CostTable.None;
         string rates = _host.Orders.Rates;

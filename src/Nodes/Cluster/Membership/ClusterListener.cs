@@ -19,6 +19,7 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
     public void Beat()
     {
         _entrance.Beat();
+        host.Register.Feed(cluster.State);
         FollowMembers();
     }
 

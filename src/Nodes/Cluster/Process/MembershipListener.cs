@@ -68,22 +68,23 @@ internal abstract class MembershipListener : ClusterListener
 
     private void SharePace()
     {
-        UniqueAddress[] others = [.. Cluster.State.Members.Except(Cluster.State.Unreachable).Where(m => m.Status == MemberStatus.Up).Select(m => m.UniqueAddress).Except([Cluster.SelfUniqueAddress])];
+        UniqueAddress[] others = [.. _host.Register.Reached.Select(m => m.UniqueAddress).Except([Cluster.SelfUniqueAddress])];
         _host.Pacer.Paces.See(others, (to, line) => NodeLine.Send(Cluster, to, line));
     }
 
     private void Look()
     {
         if (Cluster.SelfMember.Status != MemberStatus.Up) return;
+        _host.Register.Feed(Cluster.State);
         SharePace();
         Member?[] owners = Owners();
         // where all are there nobody else is to be waited for
-        bool isWhole = Cluster.State.Unreachable.IsEmpty && !owners.Contains(null);
+        bool isWhole = Cluster.State.Members.All(_host.Register.Reaches) && !owners.Contains(null);
         if (!isWhole && !HasBegun && _host.Platform.GetElapsedTime(_changedAt) < Calm) return;
         if (_host.PausedBecause?.Length == 0) _host.Standing = "it has joined and waits for the start";
         ClusterEvent.CurrentClusterState state = Cluster.State;
         foreach (Member member in state.Members) _host.Remember(member.Address);
-        int members = state.Members.Count, reachable = members - state.Unreachable.Count;
+        int members = state.Members.Count, reachable = state.Members.Count(_host.Register.Reaches);
         if (!_host.Options.Absence.HasSuspicion && 2 * reachable <= members && members > 1)
         {
             _host.Pause($"paused: only {reachable} of {members} processes are reachable, not a majority");
@@ -152,7 +153,8 @@ internal abstract class MembershipListener : ClusterListener
     {
         Member? rival = null;
         foreach (int node in _host.OwnNodes)
-            if (owners[node] is { } owner && owner.UniqueAddress != Cluster.SelfUniqueAddress && !Cluster.State.Unreachable.Contains(owner)) rival = owner;
+            if (owners[node] is { } owner && owner.UniqueAddress != Cluster.SelfUniqueAddress && _host.Register.Reaches(owner))
+                rival = owner;
         return rival;
     }
 }

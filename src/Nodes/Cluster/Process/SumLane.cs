@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
@@ -9,8 +10,8 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
-/// <see cref="MemberSums"/> in real time: its members are those of Akka.Cluster, and its packets take the lane of the vectors. Everything
-/// that touches the sums runs on one scheduler, one task after another.
+/// <see cref="MemberSums"/> in real time: its members are the processes that the register can reach, and its packets take the lane of the
+/// vectors. Everything that touches the sums runs on one scheduler, one task after another.
 /// </summary>
 internal sealed class SumLane : IDisposable
 {
@@ -28,6 +29,7 @@ internal sealed class SumLane : IDisposable
     private readonly Transport _wire;
     private readonly Action<string> _notice;
     private readonly Func<Member, MemberRoles?> _rolesOf;
+    private readonly AbsenceRegister _register;
     private readonly ITimer _timer;
     private int _unconnected;
 
@@ -37,6 +39,7 @@ internal sealed class SumLane : IDisposable
     public SumLane(ClusterHost host, long attempt)
     {
         _turns = new(_scheduler);
+        _register = host.Register;
         (_wire, _notice, _rolesOf) = (host.Wire, host.Notice, host.AdmittedRolesOf);
         Sums = new(new(host.Name, 0, [.. host.OwnNodes]), attempt, Send);
         _wire.Listen(ControlChannel.Sums, Take);
@@ -76,7 +79,10 @@ internal sealed class SumLane : IDisposable
             return;
         Member[] present =
         [
-            .. MemberRoles.Present(cluster).Where(member => MemberOf(member) is not null).DistinctBy(member => MemberOf(member)!.Name),
+            .. _register
+                .Reached.Order(MemberRoles.ByAge)
+                .Where(member => MemberOf(member) is not null)
+                .DistinctBy(member => MemberOf(member)!.Name),
         ];
         bool isAmong = present.Any(member => member.UniqueAddress == cluster.SelfUniqueAddress);
         foreach (Member member in present)

@@ -25,7 +25,7 @@ internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<
 
     protected override void Consider(Member?[] owners)
     {
-        IEnumerable<Member?> reached = owners.Select(owner => owner is null || Cluster.State.Unreachable.Contains(owner) ? null : owner);
+        IEnumerable<Member?> reached = owners.Select(owner => _host.Register.Reaches(owner) ? owner : null);
         _host.TimeAway.Take([.. reached.Select(owner => owner is null ? 0 : MemberRoles.Of(owner)!.Incarnation)]);
         Tell();
     }
@@ -35,7 +35,7 @@ internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<
     /// <summary>The server is held where most clients are, and nowhere else.</summary>
     protected override string? Lacks(Member?[] owners)
     {
-        int there = owners.Count(owner => owner is not null && !Cluster.State.Unreachable.Contains(owner));
+        int there = owners.Count(_host.Register.Reaches);
         return 2 * there > owners.Length ? null : string.Create(CultureInfo.InvariantCulture, $"only {there} of {owners.Length} clients are present");
     }
 
@@ -46,7 +46,7 @@ internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<
             .Where(m => m.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting && _host.RolesOf(m) is { Nodes.IsEmpty: false } roles && (m.Status != MemberStatus.Up || owners[roles.Nodes[0]] == m))
             .Order(MemberRoles.ByAge)];
         MemberList roll = new([.. members.Select(m => _host.RolesOf(m)! is var roles
-            ? new MemberEntry(roles.Nodes[0], roles.Incarnation, roles.Nodes, !Cluster.State.Unreachable.Contains(m), m.Status != MemberStatus.Up)
+            ? new MemberEntry(roles.Nodes[0], roles.Incarnation, roles.Nodes, _host.Register.Reaches(m), m.Status != MemberStatus.Up)
             : null!)]) { Excluded = _host.Orders.Excluded };
         string text = string.Join(';', roll.Members.Select(m => $"{m.Seat},{m.Incarnation},{m.IsReachable},{m.IsLeaving}").Append($"{roll.Excluded.Count}"));
         if (text == _told) return;

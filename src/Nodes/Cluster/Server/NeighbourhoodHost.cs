@@ -100,6 +100,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
             Time = nodes.Select(node => node.Time).DefaultIfEmpty().Min(),
             Unit = Math.Max(Clock.Unit, MeasuredUnit),
             Epochs = members.Number,
+            Lacking = members.Id == 0 ? null : members.Lacking,
             Dimension = Federation.Dimension,
             RowNames = ["x"],
         };
@@ -142,10 +143,17 @@ internal sealed class NeighbourhoodHost : ProcessHost
         if (id == _members.Id)
             return;
         Tell(Array.ConvertAll(lives, life => life != 0));
-        _members = new(id, lives.Count(life => life != 0), _members.Number + 1);
+        _members = new(id, lives.Count(life => life != 0), _members.Number + 1)
+        {
+            Lacking = [.. Enumerable.Range(0, AllNodes).Where(node => lives[node] == 0)],
+        };
         Notice(NoticeKind.Membership, FormattableString.Invariant($"membership: {_members.Nodes} of {AllNodes} nodes"));
     }
 
     /// <summary>Who takes part: a hash of the members' lives, 0 for none; how many nodes they have; and how many memberships there have been.</summary>
-    private sealed record Membership(ulong Id, int Nodes, long Number);
+    private sealed record Membership(ulong Id, int Nodes, long Number)
+    {
+        /// <summary>The nodes that take no part.</summary>
+        public int[] Lacking { get; init; } = [];
+    }
 }
