@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Builds and runs the tests; names those that it has skipped, and why, and ends with "N passed, N failed, N skipped".
+# After a failure, its last lines name the failed tests, and a folder below TestResults that keeps what all tests said.
 #   ./test.sh                 the quick tests, which tests/quick-tests chooses, without analyzers
 #   ./test.sh --full          as in CI: analyzers, all tests, and every row of long tables instead of a third
 #   ./test.sh --long          from an empty package cache, with new seeds and everything that finds rare faults
@@ -96,6 +97,21 @@ list_processes_of_part() {
     $1 == part { print $2 "." FNR (NF > 2 ? filters("-method") : rest[$2]) }' tests/long-parts tests/long-parts
 }
 
+# Prints "duration name" for each test with an outcome, which is a pattern.
+tests_with() {
+  grep -ho '<UnitTestResult [^>]*' "$results"/*.trx | grep " outcome=\"$1\"" |
+    sed -E 's/.* testName="([^"]*)".* duration="([^"]*)".*/\2 \1/; s/\\&quot;/"/g'
+}
+
+keep_failures() {
+  local kept
+  mkdir -p TestResults
+  kept=$(mktemp -d "TestResults/$(date +%F-%H%M)-XXX")
+  find "$results" -maxdepth 1 \( -name '*.trx' -o -name '*.txt' \) -exec cp {} "$kept" \;
+  echo "failed, with the results in $kept:"
+  { tests_with Failed | cut -d' ' -f2- | sort; find "$results" -maxdepth 1 -name '*.crash' -exec cat {} +; } | sed 's/^/  /' | cut -c1-200
+}
+
 if [ $# -gt 0 ]; then
   printf '%s\n' $projects | xargs -P 4 -I{} bash -c 'run "$@"' run {} "$@"
 elif [ "$suite" = quick ]; then
@@ -112,7 +128,7 @@ fi
 
 awk -f tests/skips.awk "$results"/*.trx
 echo "slowest:"
-grep -ho '<UnitTestResult [^>]*' "$results"/*.trx | sed -E 's/.* testName="([^"]*)".* duration="([^"]*)".*/\2 \1/; s/\\&quot;/"/g' | sort -r | head | cut -c4-160
+tests_with '[A-Za-z]*' | sort -r | head | cut -c4-160
 count() { grep -ho "<Counters [^>]*" "$results"/*.trx | grep -o " $1=\"[0-9]*\"" | tr -dc '0-9\n' | awk '{ s += $1 } END { print s + 0 }'; }
 passed=$(count passed); failed=$(count failed); broken=$((failed + $(ls "$results" | grep -c 'crash$')))
 echo "in all: $SECONDS s; the tests took $(tail -qn1 "$results"/*.cpu | cpu_seconds)"
@@ -120,5 +136,6 @@ if [ "$suite" = quick ] && [ $# -eq 0 ]; then
   echo "These were the quick tests. ./test.sh --full adds the analyzers, the benchmarks' build and all other tests, such as those of"
   echo "real processes under faults, networks, Python, the manual, earlier releases and Kubernetes, with every row of long tables."
 fi
+[ "$broken" -eq 0 ] || keep_failures
 echo "$passed passed, $broken failed, $(($(count total) - passed - failed)) skipped"
 [ "$broken" -eq 0 ]

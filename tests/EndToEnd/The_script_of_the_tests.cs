@@ -70,6 +70,22 @@ public sealed class The_script_of_the_tests : IDisposable
     }
 
     [Fact]
+    public void Names_what_has_failed_in_its_last_lines_and_keeps_the_results_only_then()
+    {
+        Run("");
+        Directory.Exists(_shell["TestResults"]).ShouldBeFalse();
+        string failing = Project.Replace("NotExecuted", "Failed").Replace("failed=\"0\"", "failed=\"1\"");
+        _shell.Write("tests/Core/bin/Release/net10.0/Gossip.Core.Tests", failing);
+
+        string[] last = Run("", code: 1).Split('\n')[^5..];
+
+        string kept = Path.GetRelativePath(_shell.Folder, Directory.GetDirectories(_shell["TestResults"]).ShouldHaveSingleItem());
+        last[..3].ShouldBe([$"failed, with the results in {kept}:", "  Gossip.Core.Tests.Drawings.Open", "  Nodes ended with code 1"]);
+        last[3..].ShouldBe(["10 passed, 2 failed, 9 skipped", "code 1"]);
+        _shell.Read($"{kept}/Core.trx").ShouldContain("outcome=\"Failed\"");
+    }
+
+    [Fact]
     public void Runs_the_listed_tests_and_tells_their_cost_and_what_is_left()
     {
         string said = Run("");
