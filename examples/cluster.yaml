@@ -9,7 +9,7 @@ problem:
   standardise: true
 clients: { weights: samples }
 graph: exponential:8
-method: { name: dadao, constants: adaptive }
+method: { name: dadao, constants: auto }
 runtime: { kind: cluster, processes: 4 }
 cluster: { min-time-scale: 0.005 }              # seconds; a unit of time is one expected gradient per node
 stop: { error: 1.0e-10, time: 5000 }

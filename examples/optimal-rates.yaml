@@ -12,5 +12,5 @@ problem:
 clients: { weights: samples }
 graph: barbell:16
 edge-rates: optimal                              # plan.json in the output folder holds them with their proof
-method: { name: dadao, constants: adaptive }
+method: { name: dadao, constants: auto }
 stop: { error: 1.0e-8, time: 5000 }

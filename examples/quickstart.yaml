@@ -12,6 +12,6 @@ problem:
   bias: true
 clients: { weights: samples }             # every row counts alike
 graph: barbell:16                         # two groups of eight, joined by one link
-method: { name: dadao, constants: adaptive }
+method: { name: dadao, constants: auto }
 stop: { error: 1.0e-8, time: 5000 }
 record: { every: 1 }

@@ -168,7 +168,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
   falling-mu: null          # dadao: true: begin with a large mu that falls in stages, so that early results are good too; default false
   constants: null           # dadao: paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a
                             #   third of the steps, with a predicted rate | adaptive: measures mu and L as it runs, usually fastest, without a proof;
-                            #   default where one is unknown
+                            #   default where one is unknown | auto: adaptive where the other keys allow it, or else the fixed ones that train best
   sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement) | poisson (each
                             #   client by its own coin)
   sample: null              # fedavg: the number of clients per round, with sampling; below 1 their fraction, such as 0.1

@@ -401,6 +401,13 @@ internal static class Editions
         IsCorrection = true,
     };
 
+    public static readonly EditionRule DiagonalWhitening = new(
+        8,
+        "`whiten` on a sparse table, or on more than 4,096 columns",
+        "takes the whole Gram matrix up to 4,096 columns, and nothing beyond",
+        "scales and centres each column"
+    );
+
     public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");
 
     public static readonly EditionRule StaleAdvice = new(

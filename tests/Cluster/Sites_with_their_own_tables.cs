@@ -61,6 +61,33 @@ public class Sites_with_their_own_tables
             File.ReadAllText(sites["bern/out/report.html"]).ShouldContain("bern, graz, oslo");
         });
 
+    /// <summary>Each site has a Unix time of another month, so only the pooled sums centre it.</summary>
+    [FullFact]
+    public Task Scale_sparse_columns_by_their_pooled_sums() => World.Each(1, async world =>
+        {
+            Study sites = new(world) { Data = "rows.svm" };
+            Directory.CreateDirectory(sites["sparse"]);
+            foreach ((int month, string name) in SiteFolders.Names.Index())
+            {
+                IEnumerable<string> rows =
+                    from k in Enumerable.Range(0, 100)
+                    select $"{month + k % 3 + k % 5} 1:{1_700_000_000 + 2_600_000 * month + 20_000 * k} {898 + k % 3}:1\n";
+                File.WriteAllText(sites[$"{name}/rows.svm"], string.Concat(rows));
+                File.WriteAllText(sites[$"sparse/{name}.svm"], string.Concat(rows));
+            }
+            sites.Invite(
+                "problem: { data: sparse, loss: least-squares, l2: 0.01, bias: true, free-intercept: true, whiten: true }\n"
+                    + "method: { name: dadao, constants: auto }\ngraph: complete:3\nstop: { excess-loss: 1.0e-9, time: 2000 }"
+            );
+            sites.Run("run run.yaml --set method=newton --out whole");
+
+            await world.ShouldAllEndWell(sites.JoinAll());
+
+            JsonNode summary = sites.Json("graz/out/summary.json");
+            ((string?)summary["constants"], (string?)summary["stop_reason"]).ShouldBe(("adaptive", "goal"));
+            ((double)summary["loss"]!).ShouldBe((double)sites.Json("whole/summary.json")["loss"]!, 1e-7);
+        });
+
     /// <summary>One feature is a million times as large as the other. The last index of a sparse file sets its width.</summary>
     [FullTheory]
     [InlineData("rows.csv", "a,b,y\n", "{0},{1},{2}\n", ", formula: y ~ a + b")]

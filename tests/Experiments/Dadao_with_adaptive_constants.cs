@@ -232,33 +232,23 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
     }
 
     [Fact]
-    public void A_sparse_table_is_whitened_like_its_dense_twin_unless_it_is_too_wide()
+    public void A_narrow_file_of_sparse_rows_is_whitened_like_its_dense_twin()
     {
         Random random = new(2);
         double[][] rows = [.. Enumerable.Range(0, 90).Select(_ => Row(random.Next(2) * random.NextDouble(), random.NextDouble()))];
         _bench.Write("dense.csv", rows);
         IEnumerable<string> lines = rows.Select(row => FormattableString.Invariant($"{row[2]} 1:{row[0]} 2:{row[1]}"));
         _bench.Write("sparse.svm", string.Join('\n', lines));
-        _bench.Write("wide.svm", string.Join('\n', lines) + " 5000:1");
-        List<string> notes = [];
 
         Summary dense = RunOn("dense.csv", "stop={ time: 20 }");
         Summary sparse = RunOn("sparse.svm", "stop={ time: 20 }");
-        RunOn("wide.svm", "stop={ time: 1 }");
 
         sparse.Loss!.Value.ShouldBe(dense.Loss!.Value, 1e-8);
-        notes
-            .Where(note => note.Contains("whiten", StringComparison.Ordinal))
-            .ShouldHaveSingleItem()
-            .ShouldContain("no effect on 5000 columns; the widest table has 4096");
 
         static double[] Row(double a, double b) => [a, 100 * a + b, a + b * b];
 
-        Summary RunOn(string file, string stop)
-        {
-            Experiment experiment = _bench.Read($"problem={{ loss: least-squares, data: {file}, l2: 0.01, whiten: true }}", stop);
-            return Runner.Run(experiment, new() { Folder = _bench["out"], Notice = notes.Add }).Summary;
-        }
+        Summary RunOn(string file, string stop) =>
+            _bench.Run($"problem={{ loss: least-squares, data: {file}, l2: 0.01, whiten: true }}", stop);
     }
 
     [Theory]

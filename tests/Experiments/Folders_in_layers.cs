@@ -113,6 +113,7 @@ public partial class Folders_in_layers
         "NodeSetup: FamilyList",
         // Advice names a method of another family.
         "FarFromOptimum: FamilyList",
+        "GossipFacts: FamilyList",
         "MemberDescription: FamilyList",
         // The experiment lists the keys of the features, and the summary lists their results.
         "Experiment: AuditOptions LocalSettings PrivacySettings",

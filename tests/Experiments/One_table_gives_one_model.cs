@@ -83,7 +83,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         bool learns = FirstMethod.Find(method) is LearnerOptions;
         string[] changes = [learns ? "stop.rounds=300" : "stop.time=20", .. isFree ? [] : (string[])["problem.free-intercept=false"]];
-        // The first steps of adaptive constants know nothing of the units.
+        // Only fixed constants take the same steps. The next test has the adaptive ones.
         changes = method == "dadao" ? [.. s_tuned, .. changes] : changes;
         // Without a penalty, a text column would leave many optima.
         changes = isFree || learns ? changes : [.. changes, "problem.l2=0", "problem.drop=ward"];
@@ -102,6 +102,30 @@ public sealed partial class One_table_gives_one_model : IDisposable
             DrawnTable table = new DrawnTable(1, classes: 0).InUnits(unit, zero);
             table.Write(_bench);
             TrainingResult result = Train(New(method, changes));
+            return (DrawnTable.Scores(result.Model!, [.. table.Rows])[0], result.Summary);
+        }
+    }
+
+    /// <summary>Their first steps follow the length of the model, and so its zero. The result and its cost must not.</summary>
+    [Theory]
+    [InlineData(1000, 1e8, true), InlineData(1e-3, 100, true), InlineData(1e6, 0, true), InlineData(1e-6, 0, true)]
+    [InlineData(1000, 1e8, false)]
+    public void And_adaptive_constants_reach_it_as_soon_in_any_units(double unit, double zero, bool isFree)
+    {
+        string[] changes = isFree ? [] : ["problem.free-intercept=false", "problem.l2=0", "problem.drop=ward"];
+
+        (Vector<double> scores, Summary summary) = Run(1, 0);
+        (Vector<double> moved, Summary ofMoved) = Run(unit, zero);
+
+        (ofMoved.Constants, ofMoved.StopReason).ShouldBe(("adaptive", StopReason.Goal));
+        ((moved - zero) / unit - scores).InfinityNorm().ShouldBeLessThan(1e-4);
+        ofMoved.Time.ShouldBeLessThan(1.5 * summary.Time);
+
+        (Vector<double>, Summary) Run(double inUnit, double fromZero)
+        {
+            DrawnTable table = new DrawnTable(1, classes: 0).InUnits(inUnit, fromZero);
+            table.Write(_bench);
+            TrainingResult result = Train(New("dadao", changes));
             return (DrawnTable.Scores(result.Model!, [.. table.Rows])[0], result.Summary);
         }
     }
@@ -156,8 +180,8 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [Theory]
     [InlineData("start.from=auto")]
     [InlineData("start.from=last/model.json")]
-    [InlineData("start.from=last/model.json", "problem.regulariser={ l1: 0.01 }", "method.constants=tuned")]
-    [InlineData("start.from=last/model.json", "problem.domain={ ball: 0.5 }", "method.constants=tuned")]
+    [InlineData("start.from=last/model.json", "problem.regulariser={ l1: 0.01 }")]
+    [InlineData("start.from=last/model.json", "problem.domain={ ball: 0.5 }")]
     public void And_free_intercepts_of_several_classes_have_one_optimum(params string[] changes)
     {
         Draw(1, classes: 3);
@@ -303,7 +327,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
 
         TrainingResult result = Train(New("dadao", "method=null", method, $"stop={{ time: {time} }}"));
 
-        result.Warnings.Count(note => note.Contains("constants: adaptive } often needs")).ShouldBe(notes);
+        result.Warnings.Count(note => note.Contains("constants: auto } often needs")).ShouldBe(notes);
     }
 
     /// <summary>Runs the file of a method unchanged, and follows the advice if its model is not the pooled one.</summary>

@@ -149,6 +149,8 @@ internal static class Execution
         if (summary.Cluster is { } c)
             Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted");
         if (summary.Cluster is { } pace && !experiment.Profile.EndsByItself) Console.Out.WriteLine($"  unit of time    {ProgressView.Unit(pace.Unit, pace.Margin)}");
+        if (Experiments.Support.AutoConstants.AreAsked(experiment))
+            Console.Out.WriteLine($"  constants       {summary.Constants}");
         if (verbose) Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
         foreach (string line in summary.Fit is { } fit ? CoefficientText.Lines(fit) : []) Console.Out.WriteLine(line);
         if (summary.Advice is { } advice) Console.Out.WriteLine($"warning: {advice}");

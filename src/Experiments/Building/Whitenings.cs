@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
@@ -16,6 +17,9 @@ internal static class Whitenings
 {
     /// <summary>The topic of the set-up in which sites add up their Gram matrices.</summary>
     public const string Topic = "sums of products of features";
+
+    /// <summary>The topic in which they add up the sums of a diagonal scaling instead.</summary>
+    private const string TopicOfDiagonal = "sums of squares of features";
 
     /// <summary>Typical second derivatives of a row's loss. A good classifier is sure of most rows, where its loss is flat.</summary>
     private const double OfNumbers = 2,
@@ -40,10 +44,11 @@ internal static class Whitenings
         ISites? sites = hasAll || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is null ? null : options.Sites;
         if (!hasAll && sites is null)
             here = RowsOf(experiment, whole());
-        double[] gram = SiteSums.Total(sites, Topic, () => Whitening.GramOf(here));
         int outputs = here[0].Dimension / here[0].Width;
         double typical = problem.OfRows!.Labels is Labels.Signs or Labels.Classes ? Math.Min(OfClasses, OfAllClasses / outputs) : OfNumbers;
-        Whitening whitening = new(gram, typical / nodes, here[0]);
+        Whitening whitening = IsDiagonal(experiment, here[0])
+            ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, here[0])
+            : new FullWhitening(SiteSums.Total(sites, Topic, () => FullWhitening.GramOf(here)), typical / nodes, here[0]);
         // Adaptive constants need no L.
         double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
         return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });
@@ -58,20 +63,28 @@ internal static class Whitenings
             : plain;
 
     /// <summary>Whitening changes no result, so a run that cannot take it only says so.</summary>
-    public static IEnumerable<string> Notes(Experiment experiment, Problem problem) =>
-        experiment.Problem.Whiten == true && WhyNot(experiment, problem.Features?.Width) is { } why
-            ? [$"problem.whiten has no effect {why}"]
-            : [];
+    public static IEnumerable<string> Notes(Experiment experiment, Problem problem)
+    {
+        if (experiment.Problem.Whiten == true && WhyNot(experiment, problem.Features?.Width) is { } why)
+            yield return $"problem.whiten has no effect {why}";
+        if (problem.Curvature.Whitening is DiagonalWhitening && experiment.Contrast(Editions.DiagonalWhitening) is [_, ..] contrast)
+            yield return $"problem.whiten only scales the columns of this sparse or wide table{contrast}";
+    }
 
     /// <summary>Whether a run sums the products of its columns, unless its table is too wide.</summary>
     public static bool IsAsked(Experiment experiment) => experiment.Problem.Whiten == true && WhyNot(experiment, columns: null) is null;
 
     /// <summary>Why a run with so many columns cannot be whitened; null where it can.</summary>
     public static string? WhyNot(Experiment experiment, int? columns) =>
-        !(experiment.IsAdaptive || experiment.Method is AsyncFedAvg) ? "here; it serves dadao with constants: adaptive, and async-fedavg"
+        !(experiment.IsAdaptive || experiment.Method is AsyncFedAvg) ? "here; it serves dadao with adaptive constants, and async-fedavg"
         : KeyOfLengths(experiment) is { } key ? $"with {key}"
-        : columns > Whitening.MostColumns ? $"on {columns} columns; the widest table has {Whitening.MostColumns}"
+        : columns > FullWhitening.MostColumns && !experiment.Follows(Editions.DiagonalWhitening)
+            ? $"on more than {FullWhitening.MostColumns} columns; reading: {Editions.DiagonalWhitening.Since} scales them"
         : null;
+
+    /// <summary>Whether the whole matrix would cost far more than a gradient. All sites hold their rows in the same form.</summary>
+    private static bool IsDiagonal(Experiment experiment, IRowHessians rows) =>
+        experiment.Follows(Editions.DiagonalWhitening) && (rows.Features is null || rows.Width > FullWhitening.MostColumns);
 
     /// <summary>A key that measures lengths or noise in the model's own coordinates; null for none.</summary>
     private static string? KeyOfLengths(Experiment e) =>

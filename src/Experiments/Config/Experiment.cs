@@ -190,6 +190,12 @@ public sealed record Experiment
     /// <summary>Whether DADAO measures its constants as it runs.</summary>
     internal bool IsAdaptive => Method is Dadao { IsAdaptive: true };
 
+    /// <summary>Whether <c>constants: auto</c> stands for adaptive ones, as far as the keys tell.</summary>
+    internal bool IsAdaptiveByAuto { get; init; }
+
+    /// <summary>The name of the constants that DADAO runs with; null for other methods.</summary>
+    internal string? Constants => Method is Dadao dadao ? $"{dadao.Constants ?? DadaoConstantSet.Paper}".ToLowerInvariant() : null;
+
     /// <summary>Lies and their clipping; null for none.</summary>
     internal Distrust? Distrust => Nodes.Attack is null && Exchange.Radius is null ? null : new(Nodes.Attack, Exchange.Radius ?? double.PositiveInfinity);
 
@@ -274,6 +280,8 @@ public sealed record Experiment
     {
         foreach (string key in values.Keys.ToList())
             if (Source.Declared.ScopeOf(key) == KeyScope.None || key is ReadingRules.Key or PluginKey.Name) values.Remove(key);
+        // A run that began with adaptive constants goes on under auto.
+        if (IsAdaptiveByAuto) values["method.constants"] = "adaptive";
         // no fingerprint has the files of a schedule
         foreach ((string key, string value) in values.Where(pair => pair.Key.Contains(".shape.", StringComparison.Ordinal) && File.Exists(Locate(pair.Value))).ToList())
             values[$"{key}.sha256"] = Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(InputFile.Bytes(Locate(value), "a file")));

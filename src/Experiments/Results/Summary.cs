@@ -26,6 +26,10 @@ public sealed record Summary
     /// <summary>The method's name.</summary>
     public required string Method { get; init; }
 
+    /// <summary>The constants that DADAO ran with: paper, certified, tuned or adaptive. Null for other methods.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Constants { get; init; }
+
     /// <summary>The runtime's name.</summary>
     public required string Runtime { get; init; }
 

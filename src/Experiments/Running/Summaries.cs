@@ -23,6 +23,7 @@ internal static class Summaries
         {
             Name = experiment.Name,
             Method = experiment.Method.Name,
+            Constants = experiment.Constants,
             Runtime = run.Runtime,
             Nodes = setup.Nodes,
             Edges = 0,

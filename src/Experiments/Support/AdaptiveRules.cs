@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Support;
 internal static class AdaptiveRules
 {
     private const string Adaptive = "method.constants=adaptive";
-    private const string Instead = "tuned, and no stop.excess-loss";
+    private const string Instead = "auto, which takes fixed constants here";
 
     public static IReadOnlyList<Rule> All { get; } =
     [
@@ -51,23 +51,29 @@ internal static class AdaptiveRules
     public static Experiment WhereNeeded(Experiment experiment, Curvature curvature)
     {
         bool hasConstants = curvature is { Mu: > 0, L: < double.PositiveInfinity };
-        bool wantsNoProof = experiment.Method is Dadao { Constants: null or DadaoConstantSet.Tuned };
-        return !hasConstants && wantsNoProof && Allow(experiment) ? Adapted(experiment) : experiment;
+        return !hasConstants && MayApply(experiment) ? Adapted(experiment) : experiment;
     }
+
+    /// <summary>Whether a run has adaptive constants, or gets them if its objective has no μ or no L.</summary>
+    public static bool MayApply(Experiment experiment) =>
+        experiment.IsAdaptive || (experiment.Method is Dadao { Constants: null or DadaoConstantSet.Tuned } && Allow(experiment));
 
     /// <summary>Whether the other keys of an experiment with DADAO go with adaptive constants.</summary>
     public static bool Allow(Experiment experiment) => experiment.Method is Dadao && All.All(rule => rule.Ask(Adapted(experiment)) is null);
 
-    /// <summary>Whether the file itself asks for adaptive constants.</summary>
-    public static bool AreNamed(Experiment experiment) => experiment.Source.Found("method.constants") == "'adaptive'";
+    /// <summary>Whether the file itself asks for adaptive constants, by their name or by <c>auto</c>.</summary>
+    public static bool AreNamed(Experiment experiment) =>
+        experiment.Source.Found("method.constants") == "'adaptive'" || experiment.IsAdaptiveByAuto;
 
-    private static Experiment Adapted(Experiment e) =>
+    /// <summary>The experiment with adaptive constants.</summary>
+    public static Experiment Adapted(Experiment e) =>
         e with
         {
             Method = (Dadao)e.Method with { Constants = DadaoConstantSet.Adaptive, FallingMu = null },
         };
 
-    private static bool IsConvex(Experiment e) => e.Problem is { Network: null, OfRows: not NonlinearLoss, IsDispatch: false };
+    /// <summary>Whether the loss is convex, as far as the keys tell.</summary>
+    public static bool IsConvex(Experiment e) => e.Problem is { Network: null, OfRows: not NonlinearLoss, IsDispatch: false };
 
     /// <summary>A key that makes gradients noisy; null for none.</summary>
     public static string? KeyOfNoise(Experiment e) =>

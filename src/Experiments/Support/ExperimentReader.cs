@@ -113,6 +113,12 @@ internal static class ExperimentReader
             document.Notes.Add(
                 "problem.dtype: float32 changes no step here: the CPU computes in float64, and the messages keep their form"
             );
+        experiment = AutoConstants.Chosen(experiment);
+        if (!AdaptiveRules.MayApply(experiment) && AutoConstants.WithoutGoal(experiment.Stop) is var (stop, note))
+        {
+            experiment = experiment with { Stop = stop };
+            document.Notes.Add(note);
+        }
         return ReadingRules.Apply(experiment, path);
     }
 

@@ -75,13 +75,13 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <param name="isSingle">Whether the run computes in float32, as on a GPU, whose rounding floor is higher.</param>
     public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle)
     {
-        Line method = ("method: { name: dadao, constants: adaptive }", "needs no common rounds, and finds its own step sizes");
+        Line method = ("method: { name: dadao, constants: auto }", "needs no common rounds, and finds its own step sizes");
         Line stop = (
             string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{(isSingle ? 6 : 9)}, time: {limit} }}"),
             "ends when this fraction of the first excess loss is left; the time is only a limit"
         );
         Line[] record = isSingle ? [("record: { optimum: auto }", "spares the CPU the search for a large model's exact optimum")] : [];
-        return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop, .. record] };
+        return this with { OfProblem = [.. OfProblem, WhiteningOf(tables)], OfRun = [s_weights, method, stop, .. record] };
     }
 
     /// <summary>The same with one pass, in which new rows count as much as those that a start has learned.</summary>
@@ -194,7 +194,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             PeerMethod => new(("  model: mlp", "a small neural network"), [], [named, (Stop(time), OfTime)]),
             ServerOptions => new(
                 L2Of(rows),
-                [s_free, .. method is AsyncFedAvg ? WhiteningOf(tables) : []],
+                method is AsyncFedAvg ? [s_free, WhiteningOf(tables)] : [s_free],
                 [named, (Stop(time), "a local round of the slowest client takes 1")]
             )
             {
@@ -267,15 +267,16 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             [s_free],
             [
                 s_weights,
-                ("method: { name: dadao, constants: tuned, falling-mu: true }", $"suits {why}, since it has no common rounds"),
+                ("method: { name: dadao, constants: auto }", $"suits {why}, since it has no common rounds"),
                 s_privacy,
                 (Stop(time), "every node takes up to about one gradient in a time of 1"),
             ]
         );
 
-    /// <summary>The matrix of a sparse table would cost more than its gradients.</summary>
-    private static Line[] WhiteningOf(PreparedTables tables) =>
-        tables.Nodes[0].Sparse is null && tables.Features.Width <= Whitening.MostColumns ? [s_whiten] : [];
+    private static Line WhiteningOf(PreparedTables tables) =>
+        tables.Nodes[0].Sparse is null && tables.Features.Width <= FullWhitening.MostColumns
+            ? s_whiten
+            : (s_whiten.Text, "trains on columns of one scale, whatever their units; the model stays the same");
 
     private static Line L2Of(long rows) =>
         (

@@ -27,11 +27,12 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
 
     /// <summary>Which constants it runs with; null for the paper's.</summary>
     [Key("paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a third of the steps, "
-        + "with a predicted rate | adaptive: measures mu and L as it runs, usually fastest, without a proof; default where one is unknown")]
+        + "with a predicted rate | adaptive: measures mu and L as it runs, usually fastest, without a proof; default where one is unknown"
+        + " | auto: adaptive where the other keys allow it, or else the fixed ones that train best")]
     public DadaoConstantSet? Constants { get; init; }
 
     /// <summary>Whether it runs with the tuned constants, which no proof covers.</summary>
-    internal bool IsTuned => Constants == DadaoConstantSet.Tuned || IsAdaptive;
+    internal bool IsTuned => Constants is DadaoConstantSet.Tuned or DadaoConstantSet.Auto || IsAdaptive;
 
     /// <summary>Whether its μ and L follow <see cref="AdaptiveStage"/>.</summary>
     internal bool IsAdaptive => Constants == DadaoConstantSet.Adaptive;

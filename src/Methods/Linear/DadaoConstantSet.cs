@@ -14,4 +14,10 @@ public enum DadaoConstantSet
 
     /// <summary>The tuned constants for an L and a μ that the run measures. No proof covers them.</summary>
     Adaptive,
+
+    /// <summary>
+    /// The best that an experiment allows: adaptive ones, or else fixed ones that train well.
+    /// Outside an experiment, they are the tuned ones.
+    /// </summary>
+    Auto,
 }

@@ -9,6 +9,16 @@ namespace Gossip.Objectives;
 /// <param name="objectives">The objectives whose minibatches count; null where their gradients are taken for exact. Asked for at need.</param>
 public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective>>? objectives = null)
 {
+    /// <summary>
+    /// The L/μ with which DADAO's paper constants move a flat direction about as fast as the default plain steps do: where the noise of
+    /// batches limits these, and where L does.
+    /// </summary>
+    private const double NoisyCondition = 10,
+        PlainCondition = 40;
+
+    /// <summary>The c that these constants are given. From L/μ = 10 on, their limit is 13.</summary>
+    private const double PlainTolerance = 10;
+
     private double? _noise;
     private (double Ascent, double L)? _batch;
 
@@ -51,8 +61,19 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     /// </summary>
     public double ForAcceleration(double tolerance)
     {
-        double noise = _noise ??= Greatest("variance of batches", tolerance * Math.Sqrt(mu * l), BatchNoise.Variance);
+        double noise = Noise(tolerance);
         return Math.Max(l, noise * noise / (tolerance * tolerance * mu));
+    }
+
+    /// <summary>
+    /// The μ and the L with which DADAO gives up its acceleration, and meets N ≤ c√(μL) with a small rise of L. A smaller μ would amplify
+    /// the noise of batches, or force a larger L and so shorter steps.
+    /// </summary>
+    internal (double Mu, double L) WithoutAcceleration()
+    {
+        double root = Noise(PlainTolerance) / PlainTolerance;
+        double steepest = Math.Max(l, Math.Sqrt(NoisyCondition) * root);
+        return (Math.Max(mu, Math.Max(root * root / steepest, steepest / PlainCondition)), steepest);
     }
 
     /// <summary>The same for the pooled objectives of some nodes. Their batches are no noisier, so what is known of batches still holds.</summary>
@@ -61,6 +82,10 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
         {
             Sites = Sites, Pooling = pooling, Whitening = Whitening, _noise = _noise, _batch = _batch,
         };
+
+    /// <summary>N, exact where it is more than a method of this tolerance bears.</summary>
+    private double Noise(double tolerance) =>
+        _noise ??= Greatest("variance of batches", tolerance * Math.Sqrt(mu * l), BatchNoise.Variance);
 
     /// <summary>The greatest over the nodes' batches, exact where it is above <paramref name="enough"/>.</summary>
     private double Greatest(string topic, double enough, Func<IRowHessians, int, double, double> bound) =>

@@ -46,7 +46,7 @@ internal abstract unsafe class SparseModel : IRowHessians, IClippedRows, IRowLos
 
     public long NumbersRead => (long)Outputs * A.Values.Length + Dimension;
 
-    protected SparseRows A { get; }
+    public SparseRows A { get; }
 
     protected double[] Targets { get; }
 

@@ -1,151 +1,51 @@
-using System.Buffers;
-using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// The coordinates u that whiten the pooled columns of a linear model: x = Sᵀu for each output, where SᵀS is the inverse of
-/// M = c·G + the penalty's Hessian, and G is the Gram matrix. The steps of a method are linear in its vectors. So it runs in u if it
-/// keeps x and takes M⁻¹∇f for the gradient. Then models, measures and checkpoints need no conversion.
+/// M = c·G + the penalty's Hessian, and G is the Gram matrix or a part of it. The steps of a method are linear in its vectors. So it runs
+/// in u if it keeps x and takes M⁻¹∇f for the gradient. Then models, measures and checkpoints need no conversion.
 /// </summary>
-internal sealed unsafe class Whitening
+/// <param name="objective">One of the nodes' objectives, for its shape.</param>
+internal abstract class Whitening(IRowHessians objective)
 {
-    /// <summary>The widest table. Its matrix takes 134 MB.</summary>
-    public const int MostColumns = 4096;
-
-    /// <summary>A column of which the earlier ones leave a smaller fraction has no digits of its own.</summary>
-    private const double Rounding = 1e-12;
-
-    /// <summary>Then this fraction of the largest diagonal entry is added to all. The run still finds the shortest of the optima.</summary>
-    private const double Ridge = 1e-9;
-
-    /// <summary>The rows that are multiplied at once.</summary>
-    private const int Panel = 256;
-
-    /// <summary>The outputs that are turned at once, so that a row of S comes from memory once for all of them.</summary>
-    private const int Tile = 32;
+    /// <summary>A column of which the others leave a smaller fraction has no digits of its own.</summary>
+    protected const double Rounding = 1e-12;
 
     private const int PowerSteps = 30;
 
-    /// <summary>S, a lower triangle.</summary>
-    private readonly AlignedMatrix _s;
-
-    /// <param name="gram">The lower triangle of G, row after row.</param>
-    /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
-    /// <param name="objective">One of the nodes' objectives, for its shape and its penalty.</param>
-    public Whitening(double[] gram, double curvature, IRowHessians objective)
-    {
-        Width = objective.Width;
-        Outputs = objective.Dimension / Width;
-        _s = new(Width, Width);
-        IsWhole = TryFactor(ridge: 0);
-        if (!IsWhole)
-            TryFactor(Ridge * Enumerable.Range(0, Width).Max(DiagonalAt));
-
-        double DiagonalAt(int i) => curvature * gram[PlaceOf(i, i)] + PenaltyOf(objective, i);
-
-        bool TryFactor(double ridge)
-        {
-            double[] column = new double[_s.Stride];
-            for (int i = 0; i < Width; i++)
-            {
-                for (int j = 0; j < i; j++)
-                    column[j] = curvature * gram[PlaceOf(i, j)];
-                double rest = AddRow(i, column, DiagonalAt(i) + ridge, ridge);
-                if (ridge == 0 && !(rest > Rounding * DiagonalAt(i)))
-                    return false;
-            }
-            return true;
-        }
-    }
-
-    /// <summary>Whether every column has digits of its own. Else some directions may stay flat.</summary>
-    public bool IsWhole { get; }
+    /// <summary>Whether all correlations are gone, and every column has digits of its own. Else some directions may stay flat.</summary>
+    public abstract bool IsWhole { get; }
 
     /// <summary>The number of columns.</summary>
-    public int Width { get; }
+    public int Width { get; } = objective.Width;
 
     /// <summary>The model's outputs, which share the matrix.</summary>
-    public int Outputs { get; }
-
-    /// <summary>The lower triangle of Σ w·AᵀA/rows over some nodes, where w is a node's weight.</summary>
-    public static double[] GramOf(IReadOnlyList<IRowHessians> nodes)
-    {
-        double[] gram = new double[PlaceOf(nodes[0].Width, 0)];
-        foreach (IRowHessians node in nodes)
-        {
-            double scale = WeightedRows.Split(node).Weight / node.Rows;
-            if (node.Features is { } dense)
-                AddDense(dense, scale, gram);
-            else
-                AddSparse(node, scale, gram);
-        }
-        return gram;
-    }
-
-    /// <summary>S, row after row.</summary>
-    public double[] ToArray()
-    {
-        double[] all = new double[Width * Width];
-        for (int i = 0; i < Width; i++)
-            _s[i].CopyTo(all.AsSpan(i * Width));
-        return all;
-    }
+    public int Outputs { get; } = objective.Dimension / objective.Width;
 
     /// <summary>g ← M⁻¹g.</summary>
-    public void Precondition(Span<double> g)
-    {
-        int stride = _s.Stride;
-        double[] room = ArrayPool<double>.Shared.Rent(2 * Outputs * stride);
-        room.AsSpan(0, 2 * Outputs * stride).Clear();
-        for (int k = 0; k < Outputs; k++)
-            g.Slice(k * Width, Width).CopyTo(room.AsSpan(k * stride));
-        fixed (double* from = room)
-            AddProducts(Width, Outputs, from, from + Outputs * stride);
-        for (int k = 0; k < Outputs; k++)
-            room.AsSpan((Outputs + k) * stride, Width).CopyTo(g[(k * Width)..]);
-        ArrayPool<double>.Shared.Return(room);
-    }
+    public abstract void Precondition(Span<double> g);
 
     /// <summary>Turns a model, or a preconditioned gradient, into the coordinates u.</summary>
-    public void Turn(Span<double> x)
-    {
-        fixed (double* room = new double[Math.Min(Tile, Outputs) * _s.Stride])
-            for (int first = 0; first < Outputs; first += Tile)
-                Substitute(x.Slice(first * Width, Math.Min(Tile, Outputs - first) * Width), room);
-    }
+    public abstract void Turn(Span<double> x);
 
     /// <summary>L of a node's objective in the coordinates u, by the power method, which approaches it from below.</summary>
     public double SmoothnessOf(IRowHessians node)
     {
         if (!double.IsFinite(node.MaxCurvature))
             return double.PositiveInfinity;
-        double[] v = new double[_s.Stride];
-        double[] row = new double[_s.Stride];
+        double[] v = new double[Padding.Of(Width)];
         for (int i = 0; i < Width; i++)
-            v[i] = _s[i][i] * ((CounterStream.Mix(CounterStream.Golden + (ulong)i) >> 11) / (double)(1L << 52) - 1);
+            v[i] = StepOf(i) * ((CounterStream.Mix(CounterStream.Golden + (ulong)i) >> 11) / (double)(1L << 52) - 1);
         double l = 0;
         for (int step = 0; step < PowerSteps; step++)
         {
-            double[] curved = [.. v.Select((entry, i) => PenaltyOf(node, i) * entry)];
-            double[] next = new double[v.Length];
-            fixed (
-                double* a = row,
-                    from = v,
-                    hv = curved,
-                    to = next
-            )
-            {
-                for (int r = 0; r < node.Rows; r++)
-                {
-                    node.CopyRow(r, row);
-                    Gram.AddScaled(node.MaxCurvature / node.Rows * Lanes.Dot(a, from, v.Length), a, hv, 0, Width);
-                }
-                AddProducts(Width, 1, hv, to);
-                l = Lanes.Dot(hv, to, v.Length) / Lanes.Dot(hv, from, v.Length);
-            }
+            double[] curved = SteepestHessianTimes(node, v);
+            double[] next = [.. curved];
+            PreconditionOutput(next);
+            l = PaddedLayout.Dot(curved, next) / PaddedLayout.Dot(curved, v);
             if (!(l > 0))
                 return 0;
             v = Array.ConvertAll(next, entry => entry / l);
@@ -153,130 +53,49 @@ internal sealed unsafe class Whitening
         return l;
     }
 
-    private static int PlaceOf(int row, int column) => row * (row + 1) / 2 + column;
-
-    private static double PenaltyOf(IRowHessians objective, int column) =>
+    protected static double PenaltyOf(IRowHessians objective, int column) =>
         column == objective.Width - 1 && !FreeIntercepts.Of(objective).AreNone ? 0 : objective.L2;
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void AddDense(AlignedMatrix a, double scale, double[] gram)
+    /// <summary>The compressed rows of a node; null for dense ones.</summary>
+    protected static SparseRows? SparseRowsOf(IRowHessians node) => (WeightedRows.Split(node).Plain as SparseModel)?.A;
+
+    /// <summary>The diagonal entry of S: how far a coefficient moves with its own coordinate.</summary>
+    protected abstract double StepOf(int column);
+
+    /// <summary>g ← M⁻¹g for one output.</summary>
+    protected abstract void PreconditionOutput(Span<double> g);
+
+    /// <summary>Hv for one output, where every row has the greatest curvature of its loss. Both vectors are padded.</summary>
+    private static unsafe double[] SteepestHessianTimes(IRowHessians node, double[] v)
     {
-        AlignedMatrix columns = new(a.Columns, Panel, brief: true);
-        double** eight = stackalloc double*[8];
-        for (int first = 0; first < a.Rows; first += Panel)
+        double[] product = [.. v.Select((entry, i) => PenaltyOf(node, i) * entry)];
+        double scale = node.MaxCurvature / node.Rows;
+        if (SparseRowsOf(node) is { } sparse)
         {
-            int count = Padding.Of(Math.Min(Panel, a.Rows - first));
-            for (int r = 0; r < count; r++)
-            for (int i = 0; i < a.Columns; i++)
-                columns.Row(i)[r] = a.Row(Math.Min(first + r, a.Rows))[i];
-            for (int j = 0; j < a.Columns; j += 8)
+            for (int r = 0; r < sparse.Rows; r++)
             {
-                for (int lane = 0; lane < 8; lane++)
-                    eight[lane] = columns.Row(Math.Min(j + lane, a.Columns));
-                for (int i = j; i < a.Columns; i++)
-                {
-                    Vector512<double> products = EightRows.Dot(eight, columns.Row(i), count);
-                    for (int lane = 0; lane < Math.Min(8, i + 1 - j); lane++)
-                        gram[PlaceOf(i, j + lane)] += scale * products[lane];
-                }
+                double along = 0;
+                for (int e = sparse.Starts[r]; e < sparse.Starts[r + 1]; e++)
+                    along += sparse.Values[e] * v[sparse.Columns[e]];
+                for (int e = sparse.Starts[r]; e < sparse.Starts[r + 1]; e++)
+                    product[sparse.Columns[e]] += scale * along * sparse.Values[e];
+            }
+            return product;
+        }
+        double[] row = new double[v.Length];
+        fixed (
+            double* a = row,
+                from = v,
+                to = product
+        )
+        {
+            for (int r = 0; r < node.Rows; r++)
+            {
+                node.CopyRow(r, row);
+                Gram.AddScaled(scale * Lanes.Dot(a, from, v.Length), a, to, 0, node.Width);
             }
         }
-        GC.KeepAlive(columns);
-    }
-
-    private static void AddSparse(IRowHessians node, double scale, double[] gram)
-    {
-        double[] row = new double[node.Width];
-        List<int> filled = [];
-        for (int r = 0; r < node.Rows; r++)
-        {
-            node.CopyRow(r, row);
-            filled.Clear();
-            for (int i = 0; i < row.Length; i++)
-            {
-                if (row[i] == 0)
-                    continue;
-                filled.Add(i);
-                foreach (int j in filled)
-                    gram[PlaceOf(i, j)] += scale * row[i] * row[j];
-            }
-        }
-    }
-
-    /// <summary>Row i of S is the unit vector less its projection on the earlier rows, with the length 1 under M.</summary>
-    /// <returns>What the earlier columns leave of the diagonal entry.</returns>
-    private double AddRow(int i, double[] column, double diagonal, double least)
-    {
-        _s[i].Clear();
-        double* row = _s.Row(i);
-        double rest;
-        fixed (double* m = column)
-        {
-            AddProducts(i, 1, m, row);
-            rest = diagonal - Lanes.Dot(m, row, Padding.Of(i));
-        }
-        row[i] = -1;
-        double scale = -1 / Math.Sqrt(Math.Max(rest, least));
-        foreach (ref double entry in _s[i])
-            entry *= scale;
-        return rest;
-    }
-
-    /// <summary>
-    /// Solves Sᵀu = x in place for some outputs, by back substitution with eight rows at a time. The room has a stride for each.
-    /// </summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Substitute(Span<double> x, double* room)
-    {
-        int outputs = x.Length / Width;
-        for (int k = 0; k < outputs; k++)
-            x.Slice(k * Width, Width).CopyTo(new(room + k * _s.Stride, Width));
-        double** eight = stackalloc double*[8];
-        double* u = stackalloc double[8];
-        for (int first = (Width - 1) / 8 * 8; first >= 0; first -= 8)
-        {
-            int count = Math.Min(8, Width - first);
-            PointAtRows(eight, first, Width);
-            for (int k = 0; k < outputs; k++)
-            {
-                double* rest = room + k * _s.Stride;
-                Vector512<double> corner = Vector512.Load(rest + first);
-                Vector512<double>.Zero.Store(u);
-                for (int lane = count - 1; lane >= 0; lane--)
-                {
-                    u[lane] = corner[lane] / eight[lane][first + lane];
-                    corner -= u[lane] * Vector512.Load(eight[lane] + first);
-                }
-                new Span<double>(u, count).CopyTo(x[(k * Width + first)..]);
-                EightRows.Add(eight, -Vector512.Load(u), rest, first);
-            }
-        }
-        GC.KeepAlive(this);
-    }
-
-    /// <summary>to ← to + SᵀS·from, with the first rows of S, for some vectors that lie a stride apart.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddProducts(int rows, int vectors, double* from, double* to)
-    {
-        double** eight = stackalloc double*[8];
-        for (int first = 0; first < rows; first += 8)
-        {
-            PointAtRows(eight, first, rows);
-            for (int k = 0; k < vectors; k++)
-            {
-                Vector512<double> u = EightRows.Dot(eight, from + k * _s.Stride, first + 8);
-                EightRows.Add(eight, u, to + k * _s.Stride, first + 8);
-            }
-        }
-        GC.KeepAlive(this);
-    }
-
-    /// <summary>Points at eight rows of S. Those from <paramref name="end"/> on are the matrix's spare row of zeros.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void PointAtRows(double** eight, int first, int end)
-    {
-        for (int lane = 0; lane < 8; lane++)
-            eight[lane] = _s.Row(first + lane < end ? first + lane : Width);
+        return product;
     }
 }
 

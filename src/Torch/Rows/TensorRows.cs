@@ -63,7 +63,7 @@ internal sealed class TensorRows : IRowStore
     /// <summary>The last point and gradient, and with whitening the preconditioned one; null until a secant is asked for.</summary>
     private torch.Tensor? _last;
 
-    /// <summary>The matrix S of the whitening.</summary>
+    /// <summary>The matrix S of a full whitening, or the shifts and the inverse squared scales of a diagonal one.</summary>
     private torch.Tensor? _s;
 
     public TensorRows(ITensorLoss loss, WeightedMean objective, int count)
@@ -272,8 +272,22 @@ internal sealed class TensorRows : IRowStore
     /// <summary>g ← SᵀS·g for each output. The product of the two matrices would lose its small eigenvalues in float32.</summary>
     private torch.Tensor Precondition(torch.Tensor gradient, Whitening whitening)
     {
-        _s ??= DeviceMemory.Upload(whitening.ToArray(), _loss.Type, Device).view(whitening.Width, -1).DetachFromDisposeScope();
-        return gradient.copy_(gradient.view(whitening.Outputs, -1).mm(_s.t()).mm(_s).view(-1));
+        torch.Tensor outputs = gradient.view(whitening.Outputs, -1);
+        if (whitening is FullWhitening full)
+        {
+            _s ??= Upload(full.ToArray());
+            return gradient.copy_(outputs.mm(_s.t()).mm(_s).view(-1));
+        }
+        DiagonalWhitening diagonal = (DiagonalWhitening)whitening;
+        _s ??= Upload([.. diagonal.Shifts, .. diagonal.SquaredScales.Select(square => 1 / square)]);
+        torch.Tensor shifts = _s.narrow(0, 0, 1);
+        torch.Tensor last = outputs.narrow(1, whitening.Width - 1, 1);
+        outputs.Add(-1, last.mm(shifts)).mul_(_s.narrow(0, 1, 1));
+        last.Add(-1, outputs.mm(shifts.t()));
+        return gradient;
+
+        torch.Tensor Upload(double[] rows) =>
+            DeviceMemory.Upload(rows, _loss.Type, Device).view(-1, whitening.Width).DetachFromDisposeScope();
     }
 
     private Matrix<double> FlowOf(Lapse lapse) => MatrixOf(lapse.Kernel.Method.Flow.Matrix(lapse.Span, _count));

@@ -7,7 +7,7 @@ problem:
   standardise: true
 clients: { weights: samples }
 graph: exponential:8
-method: { name: dadao, constants: adaptive }
+method: { name: dadao, constants: auto }
 stop: { error: 1.0e-8, time: 2000 }  # only a job obeys it
 runtime: { kind: cluster }
 cluster: { min-time-scale: 0.005 }

@@ -1,5 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Products;
+using Gossip.Experiments.Support;
 using Gossip.Methods;
 using Gossip.Objectives;
 using Gossip.Topology;
@@ -17,7 +19,7 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
     /// <summary>The last answer of <see cref="Step"/>; null while no method has asked.</summary>
     private double? _step;
 
-    public double Mu => Constants().Mu;
+    public double Mu => Math.Max(Constants().Mu, OfBatches?.Mu ?? 0);
 
     public double L => Constants().L;
 
@@ -52,23 +54,35 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
         if (hasKey) experiment.Source.Derived.Add("method.step-size", step / divisor);
     }
 
-    public double Accelerated(double tolerance) => curvature.ForAcceleration(tolerance);
+    public double Accelerated(double tolerance) => OfBatches?.L ?? curvature.ForAcceleration(tolerance);
+
+    /// <summary>The constants that <c>constants: auto</c> runs with for the noise of batches; null for all other runs.</summary>
+    private (double Mu, double L)? OfBatches =>
+        AutoConstants.YieldToBatches(experiment) && double.IsFinite(curvature.L) ? curvature.WithoutAcceleration() : null;
+
+    /// <summary>The beginning of the advice for a penalty or a domain that a fit takes; else empty.</summary>
+    private string FitInstead() =>
+        Terms.KeyOf(experiment) is not null && FamilyList.Alternative(experiment, dimension: 1) is { } fit ? $"method: {fit}; or " : "";
 
     /// <summary>What methods for strongly convex and smooth objectives cannot do without.</summary>
     private (double Mu, double L) Constants()
     {
         (double mu, double l) = (experiment.ProtectsRows && experiment.Problem.Program is null ? curvature.Pooling.Bound(experiment.Problem.Mu ?? experiment.Problem.L2 ?? 0) : curvature.Mu, curvature.L);
         string place = experiment.Source.Root.Place("problem");
-        if (!(mu > 0 && double.IsFinite(l)) && Support.AdaptiveRules.Allow(experiment))
+        if (!(mu > 0 && double.IsFinite(l)) && AdaptiveRules.Allow(experiment))
             throw experiment.Refusal("method.constants", $"adaptive, or problem.{(mu > 0 ? "l" : "mu")}: a proof needs this constant");
-        if (!(mu > 0)) throw InputException.At(place, $"mu = 0: this loss is not strongly convex {(experiment.ProtectsRows ? "with clipped rows" : "on these data")}",
-            experiment.Problem.IsDispatch || Terms.KeyOf(experiment) is not null ? $"{Dispatch.Exact}, which need no mu"
+        string where = experiment.ProtectsRows ? "with clipped rows" : "on these data";
+        if (!(mu > 0 || OfBatches?.Mu > 0))
+            throw InputException.At(place, $"mu = 0: this loss is not strongly convex {where}",
+            experiment.Problem.IsDispatch || Terms.KeyOf(experiment) is not null ? $"{FitInstead()}{Dispatch.Exact}, which need no mu"
             : experiment is { Problem.Program: not null, HasSecretNoise: true } ? "problem.mu, or l2 in your program: a private run takes no constants that may come from rows"
             : experiment.Problem.Program is not null ? "mu, the strong convexity, in your program or as problem.mu"
             : experiment.Problem is { Network: null, OfRows: not NonlinearLoss } ? "l2 above zero, such as problem.l2 = 0.01" : "a method for any loss, such as a2cid2 or ad-psgd: no l2 makes a network convex");
-        if (!double.IsFinite(l)) throw InputException.At(place, "no l: the smoothness of this loss is unknown", "problem.l, or another method with a step size, such as method: { name: extra, step-size: 0.01 }");
+        if (!double.IsFinite(l))
+            throw InputException.At(place, "no l: the smoothness of this loss is unknown",
+                FitInstead() + "problem.l, or another method with a step size, such as method: { name: extra, step-size: 0.01 }");
         if (mu > l) throw InputException.At(place, FormattableString.Invariant($"mu = {mu} above L = {l}"), "mu ≤ l");
-        if (experiment.Problem.Mu is null) experiment.Source.Derived.Add("problem.mu", mu);
+        if (experiment.Problem.Mu is null && mu > 0) experiment.Source.Derived.Add("problem.mu", mu);
         if (experiment.Problem.L is null) experiment.Source.Derived.Add("problem.l", l);
         return (mu, l);
     }

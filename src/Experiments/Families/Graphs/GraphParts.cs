@@ -37,13 +37,7 @@ internal sealed class GraphParts
         // A site's guards go by the file, so constants that turn adaptive only here bring no whitening.
         problem = Whitenings.For(experiment, problem, graph.Nodes, options, Whole);
         _ofWhitening = [.. Whitenings.Notes(experiment, problem)];
-        Experiment = experiment = AdaptiveRules.WhereNeeded(experiment, problem.Curvature);
-        if (experiment.IsAdaptive && problem.Objectives.Any(objective => GradientCheck.IsNoisy(objective, Points?[0])))
-            throw InputException.At(
-                experiment.Source.Root.Place("problem"),
-                "gradients that differ between draws",
-                "exact ones, from which L can be measured; or problem.mu and problem.l with constants: tuned, or ad-psgd with a step-size"
-            );
+        Experiment = experiment = WithConstantsFor(experiment, problem, options);
         Problem = own is null ? Liars.Without(experiment, problem) : problem;
         Account = PrivacyAccount.Of(experiment, graph.Nodes, options);
         IEnumerable<IObjective> smooth = Account is null
@@ -173,4 +167,27 @@ internal sealed class GraphParts
             .. ofClip,
             .. Liars.Notes(Experiment, Schedule.Union),
         ];
+
+    /// <summary>The experiment with the constants that its objectives allow, and without a goal that these cannot measure.</summary>
+    private Experiment WithConstantsFor(Experiment experiment, Problem problem, SetupOptions options)
+    {
+        experiment = AdaptiveRules.WhereNeeded(experiment, problem.Curvature);
+        if (experiment.IsAdaptive && problem.Objectives.Any(objective => GradientCheck.IsNoisy(objective, Points?[0])))
+            experiment =
+                AutoConstants.AreAsked(experiment) && problem is { Mu: > 0, L: < double.PositiveInfinity }
+                    ? AutoConstants.Fixed(experiment)
+                    : throw InputException.At(
+                        experiment.Source.Root.Place("problem"),
+                        "gradients that differ between draws",
+                        "exact ones, from which L can be measured; or problem.mu and problem.l with constants: auto, "
+                            + "or ad-psgd with a step-size"
+                    );
+        return !experiment.IsAdaptive && !options.OnlyPredicts && AutoConstants.WithoutGoal(experiment.Stop) is var (stop, note)
+            ? experiment with
+            {
+                Stop = stop,
+                Choices = [.. experiment.Choices, note],
+            }
+            : experiment;
+    }
 }

@@ -52,8 +52,7 @@ internal static class Theories
         foreach (string note in setup.KnowsOptimum ? Problems.OptimumNotes(setup.Problem) : []) yield return note;
         if (!setup.KnowsOptimum && setup.Experiment.Stop.Error is not null && setup.Experiment.Source.Root.Has("stop"))
             yield return "the optimum is not computed: stop.error has no effect";
-        if (IsStochastic(setup) && ToleranceOf(setup) is { } tolerance && setup.Problem.Curvature.ForAcceleration(tolerance) is var l && l > setup.Problem.L)
-            yield return $"small batches: the method uses l = {NumberFormat.Number(l)} instead of {NumberFormat.Number(setup.Problem.L)} to prevent divergence; larger batches make it faster";
+        if (IsStochastic(setup) && OfBatches(setup) is { } ofBatches) yield return ofBatches;
         if (setup.Experiment.Exchange.Bits is not null && setup.Problem.Dimension < ShortVector)
             yield return $"exchange.bits saves little on a network with {setup.Problem.Dimension} numbers: each message has about 50 bytes of headers there";
         if (setup.Rounds?.Method.Smoothness is { } assumed && setup.Problem.Objectives.Min(f => f.L) is var least && least > 2 * assumed)
@@ -87,6 +86,7 @@ internal static class Theories
     {
         if (experiment.IsAdaptive && !Support.AdaptiveRules.AreNamed(experiment))
             yield return "the objective has no known mu or L, so the run measures them, as constants: adaptive does, without a proof";
+        if (Support.AutoConstants.Note(experiment) is { } chosen) yield return chosen;
         if (experiment is { Method: Dadao { IsAdaptive: false }, Problem.AssumesMu: true })
             yield return $"with a free intercept, this loss is not strongly convex{Remarks.Unproven}";
         else if (experiment.Method is Dadao { Constants: DadaoConstantSet.Tuned })
@@ -102,11 +102,20 @@ internal static class Theories
     /// <summary>Names the faster keys after a long run of DADAO whose file has chosen neither.</summary>
     public static string[] FasterKeys(Experiment experiment, double time) =>
         time >= LongRun && experiment is { Method: Dadao { Constants: null, FallingMu: null }, Problem.OfRows: not null }
-            ? [$"method: {{ name: dadao, constants: {Faster(experiment)} }} often needs a tenth of these gradients, without a proof"]
+            ? ["method: { name: dadao, constants: auto } often needs a tenth of these gradients, without a proof"]
             : [];
 
-    private static string Faster(Experiment experiment) =>
-        Support.AdaptiveRules.Allow(experiment) ? "adaptive" : "tuned, falling-mu: true";
+    /// <summary>Tells how an accelerated method bears the noise of small batches; null where it need not change for them.</summary>
+    private static string? OfBatches(GossipSetup setup)
+    {
+        if (Support.AutoConstants.YieldToBatches(setup.Experiment) || ToleranceOf(setup) is not { } tolerance) return null;
+        double l = setup.Problem.Curvature.ForAcceleration(tolerance);
+        string remedy = setup.Options is Dadao ? "method.constants: auto, or larger batches," : "larger batches";
+        return l > setup.Problem.L
+            ? $"small batches: the method uses l = {NumberFormat.Number(l)} instead of {NumberFormat.Number(setup.Problem.L)} "
+                + $"to prevent divergence; {remedy} make it faster"
+            : null;
+    }
 
     private static double? ToleranceOf(GossipSetup setup) => setup.Options is Dadao dadao ? dadao.ToleranceAt(setup.Problem.Mu, setup.Problem.L) : setup.Options.Tolerance;
 

@@ -71,7 +71,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         FirstMethod method = FirstMethod.For(draft, tables, Network, Time, asked);
         // Adaptive constants do not go with all keys, such as privacy or a penalty.
         Experiment plain = Experiment.Parse(TextOf(method), path);
-        if (AdaptiveRules.Allow(plain) && !changes.Any(change => change.IsWithin("method") && change.Key != "method.name"))
+        if (plain.IsAdaptive)
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
         if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InOnePass();
         string text = TextOf(method);
