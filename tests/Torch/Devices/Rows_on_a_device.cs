@@ -49,6 +49,26 @@ public sealed class Rows_on_a_device : OnTheStandIn
         }
     }
 
+    [Fact]
+    public void Reach_the_optimum_of_a_sparse_table_whose_columns_are_scaled()
+    {
+        IEnumerable<string> rows = Enumerable.Range(0, 60).Select(k => $"{k % 3} 1:{50_000 + 7 * k} {396 + k % 5}:1");
+        File.WriteAllLines(Lab["rows.svm"], rows);
+        const string Yaml = """
+            problem: { data: rows.svm, loss: softmax, l2: 0.05, bias: true, whiten: true }
+            graph: ring:4
+            method: { name: dadao, constants: auto }
+            """;
+        using GossipSetup setup = SetupOf(Yaml);
+        using LiveRehearsal run = Rehearse(Yaml, "problem.device=round-robin");
+
+        run.Advance(400, TestContext.Current.CancellationToken);
+
+        run.Nodes.ShouldAllBe(node => node.Rows.Store is TensorRows);
+        foreach (LiveNode node in run.Nodes)
+            setup.Problem.Value(Gossip.Core.Padding.Copy(node.Estimate())).ShouldBe(setup.Problem.Optimum.Value, 1e-8);
+    }
+
     /// <summary>The constants follow the last digits of the sums, so only the results can be compared.</summary>
     [Theory]
     [InlineData("float64", false, 1e-6)]
