@@ -23,10 +23,12 @@ many rows a gradient takes on average, and `l2` the weight of a term (l2/2)|x|^2
 Where the loss is expensive and the model cheap, surrogates need `outputs(x, draw)`, `slopes(z, draw)` of each row's loss in its outputs z, and
 `backward(x, draw, slopes)`: the gradient, if these were the slopes.
 
-The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. With `join`, a PyTorch training loop trains with its peers.
+The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. `load` gives a trained model that predicts new rows.
+With `join`, a PyTorch training loop trains with its peers.
 """
 import collections, contextlib, csv, functools, hashlib, inspect, io, json, math, mmap, os, queue, re, shutil, signal, struct, subprocess, sys, tempfile, threading, time, traceback
-from typing import TYPE_CHECKING, Any, Dict, List, Optional, Tuple, Union
+import warnings, weakref
+from typing import TYPE_CHECKING, Any, Dict, Iterable, List, Optional, Tuple, Union
 import numpy as np
 
 if TYPE_CHECKING:
@@ -978,6 +980,176 @@ def worth(run, validation=None, retrain=False):
     """What each node of a finished run, or of its folder, contributes. `validation` is a file of rows with checked labels."""
     flags = ([f"--validation={_plain(validation, 'test')}"] if validation is not None else []) + (["--retrain"] if retrain else [])
     return _call("worth", os.fspath(getattr(run, "folder", run)), *flags, "--json")
+
+
+def load(run: Any, plugins: Iterable[Any] = ()) -> "Model":
+    """The model of a run: of the result of `run`, of its folder, or of its model.json. `plugins` are the files that bring its loss."""
+    return Model(os.path.abspath(getattr(run, "folder", run)), [os.path.abspath(plugin) for plugin in plugins])
+
+
+class Model:
+    """A trained model, which gives the numbers of `gossip score`. A process of the command holds it as long as this object lives.
+
+    Rows are a DataFrame, a dict of columns or of one row's values, or an array or sparse matrix with the features in the order of
+    training. A row that cannot be predicted gets NaN, or None among texts, and a warning counts such rows. A model of classes has their
+    sorted labels in `classes_`."""
+
+    def __init__(self, path: str, plugins: List[str]) -> None:
+        self._path, self._plugins, self._lock = path, plugins, threading.Lock()
+        description = self._open()
+        self._has_probabilities = description["has_probabilities"]
+        if description["classes"]:
+            self._labels = _labels(description["classes"])
+            self.classes_ = np.sort(self._labels)
+
+    def __reduce__(self) -> Any:
+        return Model, (self._path, self._plugins)
+
+    def predict(self, rows: Any) -> Any:
+        """The class or the number of each row; with several targets, a row of numbers."""
+        found = self._ask(rows)
+        if not hasattr(self, "classes_"):
+            return found[:, 0] if found.shape[1] == 1 else found
+        is_left_out = np.isnan(found[:, 0])
+        labels = self._labels[np.nan_to_num(found[:, 0]).astype(int)]
+        return np.where(is_left_out, np.nan if labels.dtype.kind in "if" else None, labels) if is_left_out.any() else labels
+
+    def predict_proba(self, rows: Any) -> Any:
+        """The probabilities of `classes_` in each row."""
+        if not self._has_probabilities:
+            raise Error(f"{self._path}: found a model without probabilities, expected the loss logistic or softmax; use predict")
+        scores = self._ask(rows)[:, 1:]
+        return (np.hstack([1 - scores, scores]) if scores.shape[1] == 1 else scores)[:, np.argsort(self._labels)]
+
+    def _open(self) -> Any:
+        words = ["predictor", self._path, *(f"--plugin={plugin}" for plugin in self._plugins)]
+        self._process, self._owner = _start(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE), os.getpid()
+        self._close = weakref.finalize(self, _end, self._process, self._owner)
+        description = self._head()
+        if "error" in description:
+            self._close()
+            raise Error(description["error"])
+        return description
+
+    def _head(self) -> Any:
+        return json.loads(self._bytes(int.from_bytes(self._bytes(4), "little")))
+
+    def _bytes(self, count: int) -> bytearray:
+        received = bytearray(count)
+        if self._process.stdout.readinto(received) < count:
+            raise Error(f"gossip ended with code {self._process.wait()}")
+        return received
+
+    def _ask(self, rows: Any) -> Any:
+        if hasattr(rows, "tocsr"):
+            with tempfile.TemporaryDirectory() as folder:
+                file = os.path.join(folder, "rows.npz")
+                sys.modules["scipy.sparse"].save_npz(file, rows.tocsr(), compressed=False)
+                head, found = self._exchange({"file": file}, np.empty((0, 1)))
+        else:
+            head, found = self._exchange(*_request(rows))
+        if "error" in head:
+            raise Error(head["error"])
+        for note in head["notes"]:
+            warnings.warn(note, stacklevel=3)
+        return np.frombuffer(found, "<f8").reshape(head["rows"], head["width"])
+
+    def _exchange(self, request: Dict[str, Any], numbers: Any) -> Tuple[Any, bytearray]:
+        """Sends a request as src/Objectives/Models/PipedModel.cs reads it, and returns the head and the numbers of the answer."""
+        text, step = json.dumps(request).encode(), 2 ** 15 // numbers.shape[1] + 1
+        with self._lock:
+            # A forked process must not share its parent's pipes.
+            if self._owner != os.getpid() or self._process.poll() is not None:
+                self._open()
+            try:
+                with contextlib.suppress(BrokenPipeError):
+                    self._process.stdin.write(len(text).to_bytes(4, "little") + text)
+                    for first in range(0, len(numbers), step):
+                        self._process.stdin.write(np.ascontiguousarray(numbers[first:first + step], "<f8"))
+                    self._process.stdin.flush()
+                head = self._head()
+                return head, self._bytes(8 * head.get("rows", 0) * head.get("width", 0))
+            except BaseException:
+                # After Ctrl-C, half a message may be left in the pipes.
+                self._close()
+                raise
+
+
+def _end(process: Any, owner: int) -> None:
+    """Ends a process that this one has started."""
+    if owner == os.getpid():
+        process.kill()
+        process.wait()
+        for pipe in process.stdin, process.stdout:
+            with contextlib.suppress(OSError):
+                pipe.close()
+
+
+def _labels(texts: List[str]) -> Any:
+    """Labels as whole numbers, other numbers or truth values, if all are spelt so; else as texts."""
+    for kind in int, float:
+        with contextlib.suppress(ValueError):
+            if all(str(kind(text)) in (text, f"{text}.0") for text in texts):
+                return np.array([kind(text) for text in texts])
+    if sorted(text.lower() for text in texts) == ["false", "true"]:
+        return np.array([text.lower() == "true" for text in texts])
+    return np.array(texts, object)
+
+
+def _request(rows: Any) -> Tuple[Dict[str, Any], Any]:
+    """New rows as the head of a request and a matrix, in which a text stands as its place among the texts of its column."""
+    if isinstance(rows, dict):
+        is_one_row = any(isinstance(cells, (str, bytes)) or not hasattr(cells, "__len__") for cells in rows.values())
+        names, columns = list(rows), [[cells] if is_one_row else cells for cells in rows.values()]
+    else:
+        names = list(rows.columns) if _is_frame(rows) else []
+        if _is_frame(rows) and not all(isinstance(kind, np.dtype) and kind.kind in "biuf" for kind in set(rows.dtypes)):
+            columns = [cells for _, cells in rows.items()] if hasattr(rows, "iloc") else [rows[name] for name in names]
+        elif (matrix := np.asarray(rows, float if _is_frame(rows) else None)).ndim < 2:
+            raise Error(f"rows: found the shape {matrix.shape}, expected rows and columns; reshape(1, -1) makes one row")
+        elif matrix.dtype.kind in "biuf":
+            return _with_head(matrix.reshape(len(matrix), math.prod(matrix.shape[1:])), names, [], [])
+        else:
+            columns = list(np.asarray(rows, object).T)
+    heads: List[Any] = []
+    parts, texts, lists = [], [], []
+    for name, cells in zip(names or range(len(columns)), columns):
+        numbers, spellings = _coded(cells, name)
+        if spellings:
+            texts.append([len(heads), spellings])
+        if numbers.ndim > 1:
+            lists.append([str(name), len(heads), numbers.shape[1]])
+        heads += [f"{name}{k + 1}" for k in range(numbers.shape[1])] if numbers.ndim > 1 else [name]
+        parts.append(numbers.T)
+    if len(lengths := sorted({part.shape[-1] for part in parts})) != 1:
+        raise Error(f"rows: found columns of the lengths {lengths}, expected one length")
+    return _with_head(np.vstack(parts).T, heads, texts, lists)
+
+
+def _with_head(matrix: Any, names: List[Any], texts: List[Any], lists: List[Any]) -> Tuple[Dict[str, Any], Any]:
+    """A matrix with the head of its request. Columns that are only numbered have no names."""
+    if matrix.size == 0:
+        raise Error(f"rows: found the shape {matrix.shape}, expected at least one row and one column")
+    heads = None if names == list(range(len(names))) else [str(name) for name in names]
+    return {"rows": len(matrix), "width": matrix.shape[1], "names": heads, "texts": texts, "lists": lists}, matrix
+
+
+def _coded(column: Any, name: Any) -> Tuple[Any, List[str]]:
+    """A column as numbers, or as the places of its cells among the returned texts. A column of lists becomes a matrix."""
+    kind = getattr(column, "dtype", None)
+    if isinstance(kind, np.dtype) and kind.kind in "biuf" and np.ndim(column) <= 2:
+        return np.asarray(column, float), []
+    cells = [_cell(cell) for cell in column]
+    known = [cell for cell in cells if cell is not None]
+    if all(isinstance(cell, (int, float)) for cell in known):
+        return np.array(cells, float), []
+    if isinstance(known[0], (list, tuple, np.ndarray)):
+        try:
+            return np.array([np.full(len(known[0]), math.nan) if cell is None else cell for cell in cells], float), []
+        except ValueError:
+            raise Error(f"rows: found other cells in column {name}, expected lists of {len(known[0])} numbers as in its first") from None
+    places: Dict[str, int] = {}
+    return np.array([None if cell is None else places.setdefault(str(cell), len(places)) for cell in cells], float), list(places)
 
 
 def _said(command, experiment, set, out=None, resume=None, processes=None):

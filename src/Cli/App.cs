@@ -39,6 +39,7 @@ internal static class App
             JoinCommand.Create(),
             LaunchCommand.Create(),
             PeerCommand.Create(),
+            PredictorCommand.Create(),
             DevicesCommand.Create(),
             ClusterCommand.Create(),
             NodeCommand.Create(),

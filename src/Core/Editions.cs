@@ -106,6 +106,36 @@ internal static class Editions
         IsCorrection = true,
     };
 
+    public static readonly EditionRule LoneLabels = new(
+        8,
+        "a NumPy file beside labels of another name, without `problem.target`",
+        "takes the last feature for the target",
+        "refuses it"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule UnseenTestRows = new(
+        8,
+        "a test file among the files of the data, or an archive with test arrays as `problem.test`",
+        "measures rows that it has trained on",
+        "leaves the file out of the training, and takes the test arrays"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule OneCodingOfClasses = new(
+        8,
+        "sites that code the classes of `softmax` or a network differently, with other methods than `newton` and `lbfgs`",
+        "makes a class of each code",
+        "refuses them, unless `problem.classes` is set"
+    )
+    {
+        IsCorrection = true,
+    };
+
     // Formulas and studies
 
     public static readonly EditionRule FactorsOfR = new(

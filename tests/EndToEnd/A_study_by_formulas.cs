@@ -117,7 +117,7 @@ public sealed partial class A_study_by_formulas : IDisposable
     {
         Run("died ~ crp").Error.ShouldContain("17 of 440 rows are not used");
         Run("died ~ log(crp)", "problem.missing=mean").Error.ShouldContain("17 missing values are filled with the mean");
-        Well("score", "out", "tables").Error.ShouldNotContain("left out");
+        Well("score", "out", "tables").Error.ShouldNotContain("no prediction");
     }
 
     [Fact]
@@ -209,7 +209,7 @@ public sealed partial class A_study_by_formulas : IDisposable
         IEnumerable<Dictionary<string, string>> all = ((string[])["bern", "graz", "oslo"]).SelectMany(site => Rows($"tables/{site}.csv"));
         Rows("new.csv")
             .Select(row => (row["row"], row["target"]))
-            .ShouldBe(all.Index().Where(row => row.Item["crp"] != "NA").Select(row => ($"{row.Index + 1}", row.Item["died"])));
+            .ShouldBe(all.Index().Select(row => ($"{row.Index + 1}", row.Item["crp"] == "NA" ? "" : row.Item["died"])));
     }
 
     [Fact]

@@ -74,10 +74,10 @@ public sealed class New_experiments : IDisposable
     }
 
     [FullFact]
-    public void Ask_on_a_terminal_what_whole_numbers_are()
+    public void Ask_on_a_terminal_for_the_purpose_and_what_whole_numbers_are()
     {
         _shell.Write("rows.csv", Counts);
-        string line = $"echo counts | {Python.With("pty")} -c 'import pty, sys; pty.spawn(sys.argv[1:])' \"$@\"";
+        string line = $"printf 'predictions\\ncounts\\n' | {Python.With("pty")} -c 'import pty, sys; pty.spawn(sys.argv[1:])' \"$@\"";
 
         using System.Diagnostics.Process process = _shell.StartIn(
             line,
@@ -93,6 +93,7 @@ public sealed class New_experiments : IDisposable
 
         Shell.Wait(process).Out.ShouldContain("classes or amounts or counts?");
         _shell.Read("rows.yaml").ShouldContain("loss: poisson");
+        _shell.Read("rows.yaml").ShouldContain("\n  test: 0.2");
     }
 
     [Fact]

@@ -44,7 +44,7 @@ public sealed class Sites_give_one_file : IDisposable
                 question.ShouldContain("for classes: problem.loss=softmax; for amounts: problem.loss=least-squares; for counts: ");
             }
             string[] answer = loss is null ? ["problem.loss=softmax"] : [];
-            string file = folders.Select(folder => New(folder, answer)).Distinct().ShouldHaveSingleItem();
+            string file = folders.Select(folder => New(folder, answer, ModelUse.Estimates)).Distinct().ShouldHaveSingleItem();
 
             file.ShouldContain($"loss: {loss ?? "softmax"} ");
             file.ShouldMatch(@"drop: \[id, note\] +# id counts the rows; note has texts among its numbers");
@@ -243,8 +243,8 @@ public sealed class Sites_give_one_file : IDisposable
     }
 
     /// <summary>The file without its first line, which has its path.</summary>
-    private string New(string folder, string[] changes) =>
-        First("sites", changes).Text(_bench[$"{folder}/new.yaml"], new()).Split('\n', 2)[1];
+    private string New(string folder, string[] changes, ModelUse? purpose = null) =>
+        (First("sites", changes) with { Purpose = purpose }).Text(_bench[$"{folder}/new.yaml"], new()).Split('\n', 2)[1];
 
     private string Question(string folder) => Should.Throw<InputException>(() => New(folder, [])).Message;
 }

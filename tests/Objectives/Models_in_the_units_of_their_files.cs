@@ -159,7 +159,9 @@ public sealed class Models_in_the_units_of_their_files : IDisposable
         others.Notes.ShouldHaveSingleItem().ShouldStartWith("column colour has texts that training did not: pink");
         others.Rows.Targets.ShouldBe([1, -1]);
         others.Rows[0][..7].ToArray().ShouldBe([problem.Features!.Fills["age"], 1, 0, 0, 0, 0, 1.5]);
-        Should.Throw<InputException>(() => ModelRows.Read(_folder.Write("wrong.csv", "bought,income,colour,sex,age\nmaybe,1,blue,F,2\n"), model)).Message.ShouldEndWith("line 2: found label maybe, expected one of the classes no, yes");
+        ModelRows unknown = ModelRows.Read(_folder.Write("wrong.csv", "bought,income,colour,sex,age\nmaybe,1,blue,F,2\n"), model);
+        unknown.IsLabelled.ShouldBeFalse();
+        unknown.Notes.ShouldHaveSingleItem().ShouldContain("none of the classes no, yes: maybe (1)");
     }
 
     [Theory]

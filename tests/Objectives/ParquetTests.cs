@@ -60,7 +60,8 @@ public sealed class ParquetTests : IDisposable
         await Refused(", record 4: found nothing in column b, expected a value; problem.missing: drop, mean, median or indicator accepts gaps", [OfNullable<double>("b", [1, 2, 3]), Of<int>("y", [0, 1, 1])], [OfNullable<double>("b", [null, 5, 6]), Of<int>("y", [0, 0, 1])]);
         await Refused(", record 2: found nothing in column b, expected a value; problem.missing: drop, mean, median or indicator accepts gaps", [Of<double>("b", [1, double.NaN]), Of<int>("y", [0, 1])]);
         await Refused(", record 1: found 'Infinity' in column b, expected a number as in other rows; problem.drop: b removes the column, problem.categories: N accepts up to N values as texts", [Of<float>("b", [float.PositiveInfinity, 1]), Of<int>("y", [0, 1])]);
-        await Refused(": found values of type fixed_size_binary in column when, expected numbers, text, dates, or true and false; problem.drop: when removes the column", [Of<Guid>("when", [Guid.Empty, Guid.Empty]), Of<int>("y", [0, 1])]);
+        await Refused(": found values of type fixed_size_binary in column when, expected numbers, text, dates, or true and false; "
+            + "problem.drop: when removes the column", [Of<Guid>("when", [Guid.Empty]), Of<int>("a", [1]), Of<int>("y", [0])]);
         await Refused(": found one column, expected features and a target", [Of<int>("y", [0, 1])]);
         await Refused(": found no rows, expected one sample per line", [Of<double>("b", []), Of<int>("y", [])]);
         string path = await Write("whole.parquet", Of<double>("a", [1, 2, 3, 4]), Of<int>("y", [0, 1, 0, 1]));
@@ -81,7 +82,8 @@ public sealed class ParquetTests : IDisposable
             await group.WriteAllPartsAsync<double>(x, new double[] { 1, 2 }, new[] { 1, 1 }, null, TestContext.Current.CancellationToken);
             await group.WriteAsync<int>(y, new[] { 0, 1 }, cancellationToken: TestContext.Current.CancellationToken);
         }
-        Should.Throw<InputException>(() => DataFile.Read(path)).Message.ShouldBe($"{path}: found nested values in column b, expected numbers, text, dates, or true and false; problem.drop: b removes the column");
+        Should.Throw<InputException>(() => DataFile.Read(path))
+            .Message.ShouldBe($"{path}: found nested values in column b, expected {Cells.Expected}; {ListColumn.Cure}");
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed class Tables_as_people_have_them : IDisposable
     {
         Should.Throw<InputException>(() => Read("when,y\n1/2/2024,1\n3/4/2024,2\n", new() { Dates = DateColumns.Days })).Message.ShouldContain("'1/2/2024', where the day or the month may come first");
         string rows = "when,y\n" + string.Concat(Enumerable.Range(1, 28).Select(day => $"2024-02-{day:00},{day}\n"));
-        Should.Throw<InputException>(() => Read(rows)).Message.ShouldEndWith("problem.drop: when removes the column, problem.dates: days makes numbers of dates");
+        Should.Throw<InputException>(() => Read(rows)).Message.ShouldEndWith("fewer texts; problem.dates: days makes numbers of dates");
     }
 
     [Fact]

@@ -62,7 +62,7 @@ public sealed class Tables_from_spreadsheets : IDisposable
         Problem commas = new ProblemOptions { Data = _folder.Write("t.csv", "a,b,y\n\"1,001\",0,2.002\n\"1,002\",1,2.004\n\"1,004\",,2.5\n\"1,003\",3,2.006\n".Replace("2.", "2,").Replace(",0,2,002", ",0,\"2,002\"").Replace(",1,2,004", ",1,\"2,004\"").Replace(",,2,5", ",,\"2,5\"").Replace(",3,2,006", ",3,\"2,006\"")), Loss = "least-squares", Nodes = 1, Table = new() { Decimal = DecimalMark.Comma, Missing = MissingValues.Drop } }.Build();
         model = Kept(commas);
         ModelRows rows = ModelRows.Read(_folder.Write("new.csv", "a,b,y\n\"1,500\",0,3\n\"1,250\",,3\n"), model);
-        rows.Notes.ShouldHaveSingleItem().ShouldStartWith("1 of 2 rows are left out, as in training");
+        rows.Notes.ShouldHaveSingleItem().ShouldStartWith("1 of 2 rows get no prediction");
         ModelScore.Of(model, rows).Predictions[0][0].ShouldBe(3, 1e-6);
     }
 

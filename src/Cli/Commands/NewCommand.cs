@@ -19,6 +19,14 @@ internal static class NewCommand
 
     private static readonly Option<string?> Method = new("--method") { Description = "A method of 'gossip list methods', such as dadao, async-fedavg or sea-omd. Default: the fastest way to the model of the pooled rows.", HelpName = "NAME" };
 
+    private static readonly Option<string?> Use = new("--purpose")
+    {
+        Description =
+            "estimates fits the complete rows without a penalty, as R does; predictions adds a penalty, fills gaps and holds out "
+            + "test rows. Default: estimates if newton is chosen and enough rows are complete.",
+        HelpName = "estimates|predictions",
+    };
+
     private static readonly Option<string?> Time = new("--time") { Description = "When the run stops; a node takes about one gradient in a time of 1.", HelpName = "T" };
 
     private static readonly Option<string?> Out = new("--out") { Description = "The experiment file. Default: the name of the data with .yaml, in the current folder.", HelpName = "FILE.yaml" };
@@ -32,6 +40,7 @@ internal static class NewCommand
         {
             Data,
             Target,
+            Use,
             Network,
             Method,
             Time,
@@ -48,23 +57,27 @@ internal static class NewCommand
         Options.RefuseAsArgument(data, parsed.CommandResult.Command);
         string path = parsed.GetValue(Out) ?? $"{Path.GetFileName(Path.TrimEndingDirectorySeparator(data)).Split('.')[0]}.yaml", folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
         if (File.Exists(path)) throw InputException.At("--out", $"'{path}', which exists", "another name, or no such file");
+        _ = DataSource.Find(data);
         Change[] changes = [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption)];
         string? target = parsed.GetValue(Target)
             ?? (Given("problem.target") is not null ? null : Ask("Which column is to be predicted?", () => ColumnsOf(data, changes)));
-        DataSource source = DataSource.Find(data);
+        ModelUse? purpose = parsed.GetValue(Use) is not { } named ? AskForPurpose()
+            : PurposeOf(named) ?? throw InputException.At("--purpose", $"'{named}'", "estimates or predictions");
         string? method = parsed.GetValue(Method)
             ?? Given("method.name")
             ?? (Given("method") is { } word && !word.Contains('{') ? word : null);
+        FirstExperiment first = new(Path.GetRelativePath(folder, Path.GetFullPath(data)), target, parsed.GetValue(Network) ?? "", 1)
+        {
+            Method = method,
+            Purpose = purpose,
+            Changes = parsed.GetValue(Execution.Set) ?? [],
+        };
+        DataSource source = first.FindFiles(path);
         string usual = FirstMethod.UsualNetwork(method, source.PerNode ? source.Files.Count : 8, source.PerNode);
         string network = parsed.GetValue(Network) ?? Ask("Which graph connects the nodes? server:8 is a server with 8 clients.", () => usual) ?? usual, time = parsed.GetValue(Time) ?? Ask("At what time does the run stop?", () => "1000") ?? "1000";
         if (!double.TryParse(time, NumberStyles.Float, CultureInfo.InvariantCulture, out double end) || !(end > 0)) throw InputException.At("--time", $"'{time}'", "a number above 0");
 
-        FirstExperiment first = new(Path.GetRelativePath(folder, Path.GetFullPath(data)), target, network, end)
-        {
-            Method = method,
-            HasUsualTime = parsed.GetValue(Time) is null && time == "1000",
-            Changes = parsed.GetValue(Execution.Set) ?? [],
-        };
+        first = first with { Network = network, Time = end, HasUsualTime = parsed.GetValue(Time) is null && time == "1000" };
         FirstProblem problem = Describe();
         while (problem.Question is { } question && Choose(question) is { } change)
         {
@@ -104,6 +117,23 @@ internal static class NewCommand
                 return chosen.Change;
         return null;
     }
+
+    /// <summary>The purpose that somebody at a terminal chooses; null for an empty answer, and where nobody is there.</summary>
+    private static ModelUse? AskForPurpose()
+    {
+        while (Ask("Do you need estimates with standard errors, or predictions of new rows? [as the rows allow]") is { } typed)
+            if (PurposeOf(typed) is { } chosen)
+                return chosen;
+        return null;
+    }
+
+    private static ModelUse? PurposeOf(string word) =>
+        word.ToLowerInvariant() switch
+        {
+            "estimates" => ModelUse.Estimates,
+            "predictions" => ModelUse.Predictions,
+            _ => null,
+        };
 
     private static string CommandLine(ParseResult parsed) =>
         string.Join(' ', parsed.Tokens.Select(token => ShellWord.Of(token.Value)).Prepend("gossip"));

@@ -6,28 +6,43 @@ using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;
 
-/// <summary>The predictions of a model as CSV, one line per row: the class or the numbers, the scores of classes, and the targets if they are known. Where rows are left out, the numbers of the others follow.</summary>
+/// <summary>
+/// The predictions of a model as CSV, with a line for each row of the files: the class or the numbers, the scores of classes, and the
+/// targets if they are known. If some rows have no prediction, their fields are empty, and all lines are numbered.
+/// </summary>
 internal static class PredictionTable
 {
-    public static string Of(IPredictor model, ModelRows rows, ModelScore score)
+    /// <summary>The table, which ends with the columns <paramref name="names"/>, whose fields are <paramref name="copied"/>.</summary>
+    public static string Of(IPredictor model, ModelRows rows, ModelScore score, string[] names, string[][] copied)
     {
         IReadOnlyList<string> targets = model.Outputs, classes = model.Features.Classes;
         string[] predicted = model.IsClassifier || targets.Count == 1 ? ["prediction"] : [.. targets.Select(name => $"prediction_{name}")];
         string[] scores = !model.IsClassifier ? [] : targets.Count == 1 ? ["score"] : [.. classes.Select(name => $"score_{name}")];
         string[] known = !rows.IsLabelled ? [] : model.Loss is Objectives.CoxLoss ? ["target", "time"] : predicted.Length == 1 ? ["target"] : [.. targets.Select(name => $"target_{name}")];
-        int[]? numbers = rows.IsKept.Contains(false) ? [.. Enumerable.Range(1, rows.IsKept.Count).Where(number => rows.IsKept[number - 1])] : null;
+        string[] ofModel = [.. predicted, .. scores, .. known];
+        bool isNumbered = rows.IsKept.Contains(false);
+        string[] own = isNumbered ? [.. ofModel, "row"] : ofModel;
         StringBuilder text = new();
-        text.AppendJoin(',', predicted.Concat(scores).Concat(known).Concat(numbers is null ? [] : ["row"]).Select(LineCells.Quoted)).Append('\n');
-        for (int r = 0; r < score.Rows; r++)
+        text.AppendJoin(',', own.Concat(names.Select(name => own.Contains(name) ? $"{name}_kept" : name)).Select(LineCells.Quoted));
+        text.Append('\n');
+        for (int row = 0, next = 0; row < rows.IsKept.Count; row++)
         {
-            IEnumerable<string> cells = score.Predictions[r].Select(Cell);
-            if (model.IsClassifier) cells = cells.Concat(score.Scores[r].Select(Number));
-            // of two classes the first is −1
-            if (rows.IsLabelled) cells = cells.Concat(rows.Rows.Target(r).ToArray().Select(target => double.IsNaN(target) ? "" : model.IsClassifier ? Cell(Math.Max(0, target)) : Number(target)));
-            if (numbers is not null) cells = cells.Append(Number(numbers[r]));
+            IEnumerable<string> cells = rows.IsKept[row] ? Predicted(next++) : ofModel.Select(_ => "");
+            if (isNumbered) cells = cells.Append(Number(row + 1));
+            if (names.Length > 0) cells = cells.Concat(copied[row].Select(LineCells.Quoted));
             text.AppendJoin(',', cells).Append('\n');
         }
         return text.ToString();
+
+        IEnumerable<string> Predicted(int r)
+        {
+            IEnumerable<string> cells = score.Predictions[r].Select(Cell);
+            if (model.IsClassifier) cells = cells.Concat(score.Scores[r].Select(Number));
+            return rows.IsLabelled ? cells.Concat(rows.Rows.Target(r).ToArray().Select(Target)) : cells;
+        }
+
+        // of two classes the first is −1
+        string Target(double target) => double.IsNaN(target) ? "" : model.IsClassifier ? Cell(Math.Max(0, target)) : Number(target);
 
         string Cell(double value) => model.IsClassifier ? LineCells.Quoted(classes[(int)value]) : Number(value);
     }

@@ -17,11 +17,26 @@ internal static class ScoreCommand
 
     private static readonly Option<string?> Out = new("--out") { Description = "Write the prediction for each row as CSV.", HelpName = "FILE" };
 
+    private static readonly Option<string[]> Keep = new("--keep")
+    {
+        Description = "Copy a column of DATA, such as an id, to the end of the predictions. May be repeated.",
+        HelpName = "COLUMN",
+    };
+
     private static readonly Option<string?> Onnx = new("--onnx") { Description = "Write the model as ONNX; DATA is optional then.", HelpName = "FILE" };
 
     public static Command Create()
     {
-        Command command = new("score", "Predict the rows of a file with a trained model, and measure the predictions.") { Model, Data, Execution.Set, Out, Onnx, Options.Json };
+        Command command = new("score", "Predict the rows of a file with a trained model, and measure the predictions.")
+        {
+            Model,
+            Data,
+            Execution.Set,
+            Out,
+            Keep,
+            Onnx,
+            Options.Json,
+        };
         command.SetAction(Run);
         return command;
     }
@@ -33,11 +48,18 @@ internal static class ScoreCommand
         foreach (string? argument in (string?[])[file, data]) Options.RefuseAsArgument(argument, parsed.CommandResult.Command);
         OutputFile? predictions = OutputFile.Of(parsed, Out, FileMark.Predictions), onnx = OutputFile.Of(parsed, Onnx, FileMark.Onnx);
         if (data is null && (onnx is null || predictions is not null)) throw InputException.At("DATA", "nothing", "a file with rows");
+        string[] kept = [.. (parsed.GetValue(Keep) ?? []).Distinct()];
+        if (kept.Length > 0 && predictions is null) throw InputException.At("--out", "nothing", "a file for the columns of --keep");
+        string[][] copied = [];
         (IPredictor model, ModelRows? rows, ModelScore? score) = ProgressView.Watch("score", "reading", (told, _) =>
         {
             IPredictor read = TrainedModels.Read(file);
             if (data is null) return (read, null, null);
-            ModelRows found = ModelRows.Read(data, read, parsed.GetValue(Execution.Set) is { Length: > 0 } changes ? DataInspection.OptionsFor(data, changes.Select(Change.OfOption)) : null);
+            Objectives.ColumnOptions options = parsed.GetValue(Execution.Set) is { Length: > 0 } changes
+                ? DataInspection.OptionsFor(data, changes.Select(Change.OfOption))
+                : read.Features.Reading;
+            ModelRows found = ModelRows.Read(data, read, options);
+            if (kept.Length > 0) copied = CopiedColumns.Read(data, kept, options);
             told("predicting");
             return (read, (ModelRows?)found, (ModelScore?)ModelScore.Of(read, found));
         });
@@ -49,7 +71,7 @@ internal static class ScoreCommand
         }
         using ProgressView view = new();
         foreach (string note in rows.Notes) view.Note(note);
-        predictions?.Write(PredictionTable.Of(model, rows, score));
+        predictions?.Write(PredictionTable.Of(model, rows, score, kept, copied));
         ScoreFacts facts = ScoreFacts.Of(model, score);
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : facts.ToText());
         return ExitCode.Done;

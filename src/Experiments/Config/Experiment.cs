@@ -355,6 +355,10 @@ public sealed record Experiment
         AdmitsProportions = Problem is { OfRows: LogisticLoss, RowWeights: not null },
     };
 
+    /// <summary>The files of the training rows that a path stands for.</summary>
+    internal DataSource FindData(string path) =>
+        DataSource.Find(Locate(path), Problem.Table).Without(Problem.Test is { } test ? Locate(test) : null, Problem.Table);
+
     /// <summary>Throws <see cref="InputException"/> where a run is to end with a number that it does not have, or to record it.</summary>
     internal void RequireMeasures(Row start)
     {

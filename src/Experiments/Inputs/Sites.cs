@@ -138,7 +138,7 @@ internal static class Sites
             return [];
         if (data == OwnTable || GivenRows.IsName(data))
             return [];
-        DataSource source = DataSource.Find(experiment.Locate(data), options);
+        DataSource source = experiment.FindData(data);
         if (source.PerNode)
             return nodes.Count == 0 ? source.Sites
                 : nodes.Count == source.Files.Count ? source.For(nodes).Sites

@@ -16,7 +16,7 @@ namespace Gossip.Experiments.Support;
 
 /// <summary>
 /// The lines of a first experiment that depend on its method. All methods get one problem, whose optimum is the model of the pooled rows.
-/// Only somebody who names no method may get R's instead, for its tests and intervals.
+/// Somebody who needs estimates gets R's instead, for its tests and intervals.
 /// </summary>
 /// <param name="L2">The line after the loss: <c>problem.l2</c>, or the model of a network. A stream has none.</param>
 /// <param name="OfProblem">Further lines of <c>problem</c>.</param>
@@ -62,6 +62,12 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     /// <summary>Whether the model is for estimates and tests, as R's: then it has only complete rows, and all of them.</summary>
     public bool IsForInference { get; private init; }
+
+    /// <summary>Whether nobody has named a method, and the chosen one gives standard errors.</summary>
+    public bool SuitsEstimates { get; private init; }
+
+    /// <summary>Whether the method is a fit, which alone has reference levels.</summary>
+    private bool IsFit { get; init; }
 
     /// <summary>How often a learner passes over the rows; null where they do not come as a stream.</summary>
     public long? Passes { get; private init; }
@@ -163,7 +169,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                 ? $"{coefficients} coefficients are few enough for Hessians: about ten passes, with standard errors"
                 : $"{coefficients} coefficients are too many for Hessians: it sends only gradients";
         FirstMethod fit = WithSums(rows, name, why, time);
-        return name == "newton" ? fit.ForInference() : fit;
+        return fit with { SuitsEstimates = name == "newton" };
     }
 
     private static FirstMethod Of(MethodOptions method, long rows, PreparedTables tables, string network, double time)
@@ -241,14 +247,17 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         )
         {
             OfGraph = "a fit is the same on any edges; they matter for 'gossip new --method dadao'",
+            IsFit = true,
         };
 
     /// <summary>The same with R's problem. A penalty biases the estimates, so it admits no p-values.</summary>
-    private FirstMethod ForInference() =>
+    public FirstMethod ForInference() =>
         this with
         {
             L2 = ("  l2: 0", "no penalty, as in R's glm; one above 0 shrinks the coefficients, and no p-values are shown"),
-            OfProblem = [s_free, ("  reference: first", "the levels of a text column are compared with its first")],
+            OfProblem = IsFit
+                ? [.. OfProblem, ("  reference: first", "the levels of a text column are compared with its first")]
+                : OfProblem,
             IsForInference = true,
         };
 

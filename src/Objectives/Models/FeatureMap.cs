@@ -24,6 +24,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>What replaces a missing value, by column.</summary>
     public IReadOnlyDictionary<string, double> Fills { get; init; } = new Dictionary<string, double>();
 
+    /// <summary>The same for the columns that had no gap in training. A text column has 0, which all its features become.</summary>
+    internal IReadOnlyDictionary<string, double> SpareFills { get; init; } = new Dictionary<string, double>();
+
     /// <summary>How files of new rows are read.</summary>
     public ColumnOptions Reading { get; init; } = new();
 

@@ -31,19 +31,33 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
         int[] places = map.Targets.Count > 0 ? NumbersOf([.. map.Targets.Select(name => $"x{name}")]) ?? [] : [.. Enumerable.Range(count, outputs)];
         if (numbers is null || places.Length != outputs || numbers.Concat(places).Any(place => place >= data.Width))
             throw InputException.At(data.Source, $"{data.Width} columns{(data.Names is null ? " without names" : "")}", numbers is null ? "names of columns as in training" : $"{count}, or {count + outputs} with what is to be predicted");
+        // The further numbers of a longer embedding are no targets.
+        bool isTooWide = map.Targets.Count == 0 && data.Width > count + outputs;
+        if (isTooWide || model.IsClassifier && !data.Words.ContainsKey(places[0]) && data.CellsOf(places[0]).Any(IsNoLabel))
+            throw InputException.At(data.Source, $"{data.Width} features", $"{count} as in training");
         return new(numbers, places, $"columns are taken in their order; predictions are compared with column {string.Join(", ", places.Select(data.NameOf))}");
+
+        bool IsNoLabel(double cell) => Math.Abs(cell % 1) > 0 && !map.Classes.Any(label => label.Contains('.'));
     }
+
+    /// <summary>The same for rows that are only predicted. Without names, they must have the features and nothing else.</summary>
+    public ModelColumns WithoutTargets(RawData data) =>
+        data.Names is null && data.Width != Features.Length
+            ? throw InputException.At(data.Source, $"{data.Width} features", $"{Features.Length} as in training")
+            : new(Features, [], null);
 
     /// <summary>
     /// Refuses lists of which the model takes only a part, since these are other embeddings than it was trained on. Keys that name a list
-    /// or one of its numbers allow that.
+    /// or one of its numbers allow that. A row's list may be shorter than the others only if training had such lists.
     /// </summary>
-    public void RequireWholeLists(RawData data, ColumnOptions given)
+    public void RequireWholeLists(RawData data, ColumnOptions given, FeatureMap map)
     {
         string[] patterns = [.. given.Columns?.Names ?? [], .. given.Drop?.Names ?? []];
         foreach (ListColumn list in data.Lists.Where(list => !patterns.Any(list.MatchesAnyPart)))
         {
             int taken = list.Columns.Intersect(Features.Concat(Targets)).Count();
+            if (list.Shortest is (var length, var place) && length < list.Length && IsNeeded(list.First + length))
+                throw InputException.At(place, $"a list of {length} numbers in {list.Name}", "as many as in training");
             if (taken > 0 && taken < list.Length)
                 throw InputException.At(
                     data.Source,
@@ -51,6 +65,8 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
                     $"as many as in training; if the model was trained on a part of them, add --set problem.columns={list.Name}"
                 );
         }
+
+        bool IsNeeded(int column) => Features.Contains(column) && !map.Fills.ContainsKey(data.FeatureOf(column));
     }
 
     /// <summary>The targets of a model that has learned from lines: y, or y1, y2, and so on.</summary>

@@ -13,19 +13,19 @@ internal static class ModelFeatures
     /// <summary>The one feature that a row sets in a group of features, and its value; the feature −1 for none.</summary>
     private delegate (int Feature, double Value) Entry(int row);
 
-    /// <summary>The features of all rows; NaN where a row has a gap that leaves it out.</summary>
+    /// <summary>The features of all rows; NaN for a gap that the model cannot fill, and for a text among numbers.</summary>
     /// <param name="data">The cells.</param>
     /// <param name="dated">The same cells with dates as numbers.</param>
     /// <param name="model">The model.</param>
     /// <param name="places">The column of each of <see cref="FeatureMap.Sources"/>.</param>
-    /// <param name="notes">Gets the texts that training did not have.</param>
-    /// <param name="dropsGaps">Whether training left out the rows with gaps.</param>
-    public static Numbers Of(RawData data, RawData dated, IPredictor model, int[] places, List<string> notes, bool dropsGaps)
+    /// <param name="notes">Gets the texts and the gaps that training did not have.</param>
+    public static Numbers Of(RawData data, RawData dated, IPredictor model, int[] places, List<string> notes)
     {
         FeatureMap map = model.Features;
         Dictionary<string, int> place = map.Sources.Zip(places).ToDictionary();
         IReadOnlyList<(string Column, string? Text)> origins = map.Origins;
         List<Entry> entries = [];
+        HashSet<string> newlyFilled = [];
         for (int first = 0, end; first < origins.Count; first = end)
         {
             (string name, string? text) = origins[first];
@@ -34,17 +34,24 @@ internal static class ModelFeatures
             if (place[name] < 0)
                 continue;
             bool knowsGaps = map.Fills.ContainsKey(name) || map.Categories.GetValueOrDefault(name)?.Contains(FeatureMap.Gap) == true;
-            double? gap =
-                knowsGaps ? map.Fills.GetValueOrDefault(name)
-                : dropsGaps ? double.NaN
-                : null;
+            double fill = knowsGaps ? map.Fills.GetValueOrDefault(name) : map.SpareFills.GetValueOrDefault(name, double.NaN);
+            bool isTold = knowsGaps || double.IsNaN(fill);
             string[] texts = [.. Enumerable.Range(first, end - first).Select(k => origins[k].Text).OfType<string>()];
             entries.Add(
-                text is null ? Number(dated, place[name], first, gap) : Indicators(data, place[name], first, texts, gap, map, notes)
+                text is null ? Number(dated, place[name], first, Gap) : Indicators(data, place[name], first, texts, Gap, map, notes)
             );
+
+            double Gap()
+            {
+                isTold = isTold || newlyFilled.Add(name);
+                return fill;
+            }
         }
         bool isSparse = model is TrainedModel { Units.Count: 0 } && SparseRows.Suit(1, origins.Count, entries.Count);
-        return isSparse ? Sparse(entries, data.Rows, origins.Count) : Dense(entries, data, origins.Count);
+        Numbers features = isSparse ? Sparse(entries, data.Rows, origins.Count) : Dense(entries, data, origins.Count);
+        if (newlyFilled.Count > 0)
+            notes.Add($"gaps are filled in columns that had none in training: {WordList.Of([.. map.Sources.Intersect(newlyFilled)])}");
+        return features;
     }
 
     private static SparseRows Sparse(List<Entry> entries, int rows, int width)
@@ -65,9 +72,11 @@ internal static class ModelFeatures
     private static Numbers<double> Dense(List<Entry> entries, RawData data, int width)
     {
         Capacity.Require(data.Rows, width, data.Source);
-        double[] features = new double[(long)data.Rows * width];
-        for (int row = 0; row < data.Rows; row++)
+        int rows = data.Rows;
+        double[] features = LargeArray.Of(rows * width);
+        for (int row = 0; row < rows; row++)
         {
+            features.AsSpan(row * width, width).Clear();
             foreach (Entry entry in entries)
             {
                 if (entry(row) is (>= 0 and var feature, var value))
@@ -77,32 +86,46 @@ internal static class ModelFeatures
         return new(features);
     }
 
-    /// <summary>A column of numbers, or of true and false. Its gaps become <paramref name="gap"/>; null refuses them.</summary>
-    private static Entry Number(RawData data, int column, int feature, double? gap)
+    /// <summary>A column of numbers, or of true and false. Its gaps become what <paramref name="gap"/> returns.</summary>
+    private static Entry Number(RawData data, int column, int feature, Func<double> gap)
     {
         double[] values = data.Values;
+        int width = data.Width;
         string[]? words = data.Words.GetValueOrDefault(column);
         if (words?.All(word => bool.TryParse(word, out _)) == false)
             data.RequireNumbers(column);
         double[]? flags = words?.Select(word => bool.Parse(word) ? 1.0 : 0).ToArray();
         return row =>
         {
-            double cell = values[row * data.Width + column];
-            return (feature, double.IsNaN(cell) ? Filled(data, row, column, gap) : flags?[(int)cell] ?? cell);
+            double cell = values[row * width + column];
+            if (!double.IsNaN(cell))
+                return (feature, flags?[(int)cell] ?? cell);
+            return (feature, Cells.TextOf(cell) is null ? gap() : double.NaN);
         };
     }
 
     /// <summary>The features of some texts, from <paramref name="first"/> on.</summary>
-    private static Entry Indicators(RawData data, int column, int first, string[] texts, double? gap, FeatureMap map, List<string> notes)
+    private static Entry Indicators(
+        RawData data,
+        int column,
+        int first,
+        string[] texts,
+        Func<double> gap,
+        FeatureMap map,
+        List<string> notes
+    )
     {
         double[] values = data.Values;
         Dictionary<double, int> known = Known(data, column, texts, !map.Reading.Follows(Editions.UnifiedTexts));
+        string[] amongNumbers = data.Mixed.GetValueOrDefault(column) ?? [];
+        int[] levels = Array.ConvertAll(amongNumbers, text => Array.IndexOf(texts, text));
         int ofGaps = Array.IndexOf(texts, FeatureMap.Gap);
-        IEnumerable<double> unknown = data.CellsOf(column)
+        IEnumerable<string> unknown = data.CellsOf(column)
             .Where(cell => !double.IsNaN(cell) && !known.ContainsKey(cell))
             .Distinct()
-            .Order();
-        string[] others = texts is [FeatureMap.Gap] ? [] : [.. unknown.Select(cell => data.TextOf(column, cell) ?? Key.Text(cell))];
+            .Order()
+            .Select(cell => data.TextOf(column, cell) ?? Key.Text(cell));
+        string[] others = texts is [FeatureMap.Gap] ? [] : [.. unknown, .. amongNumbers.Except(texts)];
         if (others.Length > 0)
         {
             string some = string.Join(", ", others.Take(MostNamed)) + (others.Length > MostNamed ? " and others" : "");
@@ -112,12 +135,13 @@ internal static class ModelFeatures
         {
             double cell = values[row * data.Width + column];
             if (!double.IsNaN(cell))
-                return known.TryGetValue(cell, out int k) ? (first + k, 1) : (-1, 0);
-            bool leavesRowOut = double.IsNaN(Filled(data, row, column, gap));
-            return leavesRowOut ? (first, double.NaN)
-                : ofGaps >= 0 ? (first + ofGaps, 1)
-                : (-1, 0);
+                return Level(known.GetValueOrDefault(cell, -1));
+            if (Cells.TextOf(cell) is { } text)
+                return Level(levels[text]);
+            return double.IsNaN(gap()) ? (first, double.NaN) : Level(ofGaps);
         };
+
+        (int, double) Level(int k) => k >= 0 ? (first + k, 1) : (-1, 0);
     }
 
     /// <summary>The place among the texts for each cell that stands for one: by its word, another spelling of its truth value, or its number.</summary>
@@ -139,19 +163,5 @@ internal static class ModelFeatures
                 known.TryAdd(cells[same], k);
         }
         return known;
-    }
-
-    private static double Filled(RawData data, int row, int column, double? gap)
-    {
-        double cell = data.Values[row * data.Width + column];
-        if (gap is { } filled && Cells.TextOf(cell) is null)
-            return filled;
-        if (!data.Words.ContainsKey(column))
-            data.RequireNumbers(column);
-        throw InputException.At(
-            data.Place(row),
-            $"{GapWords.Describe(data, cell)} in column {data.NameOf(column)}",
-            "a value, as in training"
-        );
     }
 }

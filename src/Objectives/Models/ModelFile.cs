@@ -127,6 +127,7 @@ public static class ModelFile
             Categories = Each("categories").ToDictionary(column => column.Key, column => TextsOf(column.Value)),
             Ranges = preparation?["cut_to"]?.AsObject().ToDictionary(column => column.Key, column => RangeOf(column.Value!)),
             Fills = Each("gaps_become").ToDictionary(column => column.Key, column => (double)column.Value!),
+            SpareFills = Each("new_gaps_become").ToDictionary(column => column.Key, column => (double)column.Value!),
             Reading = new()
             {
                 Header = (bool?)preparation?["header"],
@@ -159,6 +160,8 @@ public static class ModelFile
         JsonObject json = [];
         if (features.Categories.Count > 0) json["categories"] = new JsonObject(features.Categories.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, Texts(column.Value))));
         if (features.Fills.Count > 0) json["gaps_become"] = new JsonObject(features.Fills.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, column.Value)));
+        if (features.SpareFills is { Count: > 0 } spare)
+            json["new_gaps_become"] = ByName([.. spare.Keys], [.. spare.Values]);
         if (features.Ranges is { } ranges)
             json["cut_to"] = new JsonObject(ranges.Select(each => KeyValuePair.Create(each.Key, (JsonNode?)new JsonArray(each.Value.Low, each.Value.High))));
         ColumnOptions reading = features.Reading;

@@ -16,6 +16,12 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     /// <summary>For each row of the files, whether it is among <see cref="Rows"/>.</summary>
     internal IReadOnlyList<bool> IsKept { get; private init; } = [.. Enumerable.Repeat(true, Rows.Rows)];
 
+    /// <summary>The column of each value for whose lack a row is left out.</summary>
+    private IReadOnlyList<string> Lacking { get; init; } = [];
+
+    /// <summary>The label of each row whose class the model does not have.</summary>
+    private IReadOnlyList<string> UnknownLabels { get; init; } = [];
+
     /// <summary>Reads a file, or all files of a folder; mistakes are <see cref="InputException"/>s.</summary>
     /// <param name="path">The file, a folder or a file name with wildcards.</param>
     /// <param name="model">The model.</param>
@@ -24,29 +30,93 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     public static ModelRows Read(string path, IPredictor model, ColumnOptions? columns = null, ReadOptions? reading = null)
     {
         ColumnOptions given = columns ?? model.Features.Reading;
-        ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file =>
-            model.Features.HashBits is not null
-                ? OfHashed(DataFile.ReadRaw(file, given with { KeepsSpelling = true, Needed = [] }, reading), model, given)
-            : model is TrainedModel { Features.Matrix: not null } linear ? OfFormula(file, linear, given, reading) : Of(ReadFor(model, file, given, reading), model, given))];
+        IEnumerable<ModelRows> parts = FilesOf(path, given)
+            .Select(file => Of(file, options => DataFile.ReadRaw(file, options, reading), model, given));
+        return Joined([.. parts], model);
+    }
+
+    /// <summary>The same of cells that are in memory. Nothing is measured, so targets among them are ignored.</summary>
+    internal static ModelRows Of(RawData cells, IPredictor model) =>
+        Joined([Of(cells.Source, _ => cells, model, model.Features.Reading with { IgnoresTargets = true })], model);
+
+    /// <summary>The files that <see cref="Read"/> reads, in their order.</summary>
+    internal static IReadOnlyList<string> FilesOf(string path, ColumnOptions options) =>
+        DataSource.Find(path, options with { ClientColumn = null }).Files;
+
+    private static ModelRows Of(string path, Func<ColumnOptions, RawData> read, IPredictor model, ColumnOptions given) =>
+        model switch
+        {
+            { Features.HashBits: not null } => OfHashed(read(given with { KeepsSpelling = true, Needed = [] }), model, given),
+            TrainedModel { Features.Matrix: not null } linear => OfFormula(path, read, linear, given),
+            _ => Of(ReadFor(model, path, read, given), model, given),
+        };
+
+    private static ModelRows Joined(ModelRows[] parts, IPredictor model)
+    {
         Table? labelled = Array.Find(parts, part => part.IsLabelled)?.Rows;
         Table rows = HeldOut.Joined([.. parts.Select(part => part.IsLabelled || labelled is null ? part.Rows : part.Rows.WithUnknownTargets(labelled.Outputs))]);
+        bool[] isKept = [.. parts.SelectMany(part => part.IsKept)];
+        string[] labels = [.. parts.SelectMany(part => part.UnknownLabels)];
         List<string> notes = [.. parts.SelectMany(part => part.Notes).Distinct()];
-        if (labelled is not null && rows.Rows - Gaps.WholeRows(rows, isFeatureNeeded: false).Length is > 0 and var unknown)
-            notes.Add($"{unknown} of {rows.Rows} rows have no outcome: they are predicted, but not measured");
-        return new(rows, labelled is not null, notes) { IsKept = [.. parts.SelectMany(part => part.IsKept)] };
+        if (rows.Rows < isKept.Length)
+        {
+            bool fills = model.Features.SpareFills.Count > 0;
+            notes.Add(
+                $"{isKept.Length - rows.Rows} of {isKept.Length} rows get no prediction, since they lack a usable value in "
+                    + Counted(parts.SelectMany(part => part.Lacking))
+                    + (fills ? "" : "; train with problem.missing: mean to fill gaps")
+            );
+        }
+        if (labels.Length > 0)
+            notes.Add(
+                $"{labels.Length} of {rows.Rows} rows have a label that is none of the classes {WordList.Of(model.Features.Classes)}: "
+                    + $"{Counted(labels)}; they are predicted, but not measured"
+            );
+        int unlabelled = labelled is null ? 0 : rows.Rows - labels.Length - Gaps.WholeRows(rows, isFeatureNeeded: false).Length;
+        if (unlabelled > 0) notes.Add($"{unlabelled} of {rows.Rows} rows have no outcome: they are predicted, but not measured");
+        return new(rows, labelled is not null, notes) { IsKept = isKept };
+
+        static string Counted(IEnumerable<string> words) =>
+            WordList.Of([.. words.CountBy(word => word).OrderBy(each => -each.Value).Select(each => $"{each.Key} ({each.Value})")]);
+    }
+
+    /// <summary>The rows that can be predicted. <paramref name="labels"/> has the unknown label of each row, if it has one.</summary>
+    private static ModelRows Predictable(Table rows, bool hasTargets, string?[]? labels, FeatureMap map, List<string> notes)
+    {
+        int[] kept = Gaps.RowsWithFeatures(rows);
+        bool[] isKept = new bool[rows.Rows];
+        foreach (int row in kept) isKept[row] = true;
+        string[] lacking = [];
+        if (kept.Length < rows.Rows)
+        {
+            IReadOnlyList<(string Column, string? Text)> origins = map.Origins;
+            IEnumerable<int> others = Enumerable.Range(0, rows.Rows).Where(row => !isKept[row]);
+            lacking = [.. others.SelectMany(row => Gaps.Lacking(rows, row).Select(k => origins[k].Column).Distinct())];
+            rows = rows.Part(kept);
+        }
+        string[] unknown = labels is null ? [] : [.. kept.Select(row => labels[row]).OfType<string>()];
+        bool isLabelled = hasTargets && Gaps.WholeRows(rows, isFeatureNeeded: false).Length > 0;
+        if (hasTargets && !isLabelled && unknown.Length < kept.Length) notes.Add("no row has an outcome: nothing is measured");
+        return new(isLabelled || !hasTargets ? rows : rows.WithUnknownTargets(1), isLabelled, notes)
+        {
+            IsKept = isKept,
+            Lacking = lacking,
+            UnknownLabels = unknown,
+        };
     }
 
     /// <summary>Reads the columns of a model's formula as if they were its features, and makes the terms of them.</summary>
-    private static ModelRows OfFormula(string path, TrainedModel model, ColumnOptions given, ReadOptions? reading)
+    private static ModelRows OfFormula(string path, Func<ColumnOptions, RawData> read, TrainedModel model, ColumnOptions given)
     {
         ModelMatrix matrix = model.Features.Matrix!.For(model.Features.Columns);
         TrainedModel ofColumns = model with { Features = model.Features with { Columns = matrix.Inputs, Targets = [matrix.Formula.Target], Categories = matrix.Levels, Fills = matrix.Fills } };
         // a header is known by the name of a column, even if other names are numbers
         string known = matrix.Columns.FirstOrDefault(column => matrix.Formula.Names(column) && column != ModelFormula.Site && !Core.Tables.TableShape.IsNumber(column)) ?? matrix.Formula.Target;
-        RawData frame = ModelFrame.OfNewRows(ReadFor(ofColumns, path, given with { Target = new([known]) }, reading), matrix.Formula, matrix.Levels.GetValueOrDefault(ModelFormula.SiteColumn));
-        ModelRows read = Of(frame, ofColumns, given);
-        Table rows = matrix.Apply(read.Rows);
-        return rows.Columns.SequenceEqual(model.Features.Columns) ? read with { Rows = rows }
+        RawData cells = ReadFor(ofColumns, path, read, given with { Target = new([known]) });
+        RawData frame = ModelFrame.OfNewRows(cells, matrix.Formula, matrix.Levels.GetValueOrDefault(ModelFormula.SiteColumn));
+        ModelRows inputs = Of(frame, ofColumns, given);
+        Table rows = matrix.Apply(inputs.Rows);
+        return rows.Columns.SequenceEqual(model.Features.Columns) ? inputs with { Rows = rows }
             : throw InputException.At("the model's file", "other coefficients than its formula has features", "model.json as a run wrote it");
     }
 
@@ -61,20 +131,22 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         SparseRows features = new HashedColumns(model.Features).Of(data, columns, notes);
         RawData labels = data.Labels ?? (places is [var target] ? GapWords.AsTexts(data, target, model.Features.Classes) : data);
         if (data.Labels is not null) places = [.. Enumerable.Range(0, labels.Width)];
-        bool isLabelled = places.Length == (model.IsClassifier ? 1 : model.Outputs.Count);
-        if (!isLabelled) notes.Add($"no column '{string.Join("', '", names)}': nothing is measured; --set problem.target=NAME names another");
-        double[] targets = !isLabelled ? new double[data.Rows] : model.IsClassifier ? Classes(labels, places[0], model) : Numbers(labels, places);
-        return new(new(data.Source, model.Features.Columns, features, targets, data.Lines, isLabelled ? places.Length : 1), isLabelled, notes);
+        bool isLabelled = !given.IgnoresTargets && places.Length == (model.IsClassifier ? 1 : model.Outputs.Count);
+        if (!isLabelled && !given.IgnoresTargets)
+            notes.Add($"no column '{string.Join("', '", names)}': nothing is measured; --set problem.target=NAME names another");
+        (double[] targets, string?[]? unknown) = TargetsOf(labels, isLabelled ? places : [], model);
+        Table rows = new(data.Source, model.Features.Columns, features, targets, data.Lines, isLabelled ? places.Length : 1);
+        return Predictable(rows, isLabelled, unknown, model.Features, notes);
     }
 
     /// <summary>Reads new rows. Where a model tells codes apart, its column is read as spelt even if it has only numbers.</summary>
-    private static RawData ReadFor(IPredictor model, string path, ColumnOptions options, ReadOptions? reading)
+    private static RawData ReadFor(IPredictor model, string path, Func<ColumnOptions, RawData> read, ColumnOptions options)
     {
         FeatureMap map = model.Features;
         options = options with { Needed = [.. map.Sources, .. map.Targets] };
         // A model's file names its edition only for codes. One without a column of targets may have had labels beside embeddings.
         bool hasOwnLabels = map.Targets.Count == 0 && FileKind.OfName(path) is (FileKind.Numpy or FileKind.Zipped);
-        RawData data = DataFile.ReadRaw(path, hasOwnLabels ? options with { Edition = Editions.Latest } : options, reading);
+        RawData data = read(hasOwnLabels ? options with { Edition = Editions.Latest } : options);
         bool hasCodedClasses = Codes.AreSpelt(map.Classes);
         if (!map.Reading.Follows(Editions.SpeltCodes) || !map.HasCodes)
             return data;
@@ -86,7 +158,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
                 .Where(each => each.Column >= 0 && Codes.AreAmong(each.Levels)),
         ];
         int[] codes = [.. coded.Select(each => each.Column), .. hasCodedClasses ? found.Targets : []];
-        if (Array.Exists(codes, column => Codes.HasLostSpelling(data, column))) data = DataFile.ReadRaw(path, options with { Codes = codes }, reading);
+        if (Array.Exists(codes, column => Codes.HasLostSpelling(data, column))) data = read(options with { Codes = codes });
         // 2.0 is the level 2, unless the model knows such spellings
         foreach ((int column, IReadOnlyList<string> levels) in coded)
             if (data.Words.TryGetValue(column, out string[]? words) && !words.Intersect(levels).Any()) data = Codes.AsLevels(data, column);
@@ -97,10 +169,12 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     {
         if (data.Rows == 0) throw InputException.At(data.Source, "no rows", "one sample a line");
         FeatureMap map = model.Features;
-        if (data.Content is SparseRows && map.Columns.Count > SparseRows.MostDenseColumns && map.Categories.Count + map.Fills.Count == 0) return OfSparse(data, model);
+        bool isWide = map.Columns.Count > SparseRows.MostDenseColumns && map.Categories.Count + map.Fills.Count == 0;
+        if (data.Content is SparseRows && isWide) return OfSparse(data, model, given);
         if (data.Content is SparseRows) data = data with { Content = new Numbers<double>(data.Values) };
         ModelColumns columns = ModelColumns.Of(data, model);
-        columns.RequireWholeLists(data, given);
+        if (given.IgnoresTargets) columns = columns.WithoutTargets(data);
+        columns.RequireWholeLists(data, given, map);
         data.RequireReadable(column => columns.Features.Contains(column) || columns.Targets.Contains(column));
         // None is a category where it was one in training
         foreach ((string source, int at) in map.Sources.Zip(columns.Features))
@@ -110,8 +184,8 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         // dates that were numbers in training are numbers here
         if (map.Sources.Index().Any(source => columns.Features[source.Index] is >= 0 and var at && data.Words.ContainsKey(at) && !map.Categories.ContainsKey(source.Item)))
             dated = TextValues.Of(data with { Content = new Numbers<double>([.. data.Values]) }, new() { Dates = DateColumns.Days });
-        List<string> notes = columns.Note is { } note ? [.. data.Notes, note] : [.. data.Notes];
-        Numbers features = ModelFeatures.Of(data, dated, model, columns.Features, notes, given.Missing == MissingValues.Drop);
+        List<string> notes = given.IgnoresTargets ? [] : [.. data.Notes.Append(columns.Note).OfType<string>()];
+        Numbers features = ModelFeatures.Of(data, dated, model, columns.Features, notes);
         (RawData labels, int[] places) = data.Labels is { } apart ? (apart, [.. Enumerable.Range(0, apart.Width)]) : (data, columns.Targets);
         if (map.Reading.AdmitsProportions && places is [var shares] && labels.CellsOf(shares).Any(share => share is > 0 and < 1))
         {
@@ -124,35 +198,44 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
             if (time < 0) notes.Add($"no column '{cox.Time}': nothing is measured");
             places = time < 0 ? [] : [events, time];
         }
-        double[] targets = places.Length == 0 ? new double[data.Rows] : model.Loss is CoxLoss ? Survivals(labels, places, model) : model.IsClassifier ? Classes(labels, places[0], model) : Numbers(labels, places);
+        (double[] targets, string?[]? unknown) = TargetsOf(labels, places, model);
         Table rows = new(data.Source, map.Columns, features, targets, data.Lines, Math.Max(1, places.Length));
-        int[] kept = Gaps.RowsWithFeatures(rows);
-        if (kept.Length < rows.Rows) notes.Add($"{rows.Rows - kept.Length} of {rows.Rows} rows are left out, as in training: they have gaps; the predictions' column row numbers the others");
-        bool[] isKept = new bool[rows.Rows];
-        foreach (int row in kept) isKept[row] = true;
-        rows = kept.Length < rows.Rows ? rows.Part(kept) : rows;
-        bool isLabelled = places.Length > 0 && Gaps.WholeRows(rows, isFeatureNeeded: false).Length > 0;
-        if (places.Length > 0 && !isLabelled) notes.Add("no row has an outcome: nothing is measured");
-        return new(isLabelled || places.Length == 0 ? rows : rows.WithUnknownTargets(1), isLabelled, notes) { IsKept = isKept };
+        return Predictable(rows, places.Length > 0, unknown, map, notes);
     }
 
     /// <summary>Compressed rows, which have no texts or gaps. Their columns are found by the numbers in the features' names.</summary>
-    private static ModelRows OfSparse(RawData data, IPredictor model)
+    private static ModelRows OfSparse(RawData data, IPredictor model, ColumnOptions given)
     {
         IReadOnlyList<string> names = model.Features.Columns;
         int[] places = ModelColumns.NumbersOf([.. names]) ?? [.. Enumerable.Range(0, names.Count)];
         List<string> notes = [];
         data = SparseFiles.Fitted(data, places.Max() + 1, notes);
         if (data.Width <= places.Max()) throw InputException.At(data.Source, $"{data.Width} features", $"{places.Max() + 1} as in training");
-        int[] columns = data.Labels is null ? ModelColumns.Of(data, model).Targets : [];
+        ModelColumns? found = data.Labels is null ? ModelColumns.Of(data, model) : null;
+        int[] columns = (given.IgnoresTargets ? found?.WithoutTargets(data) : found)?.Targets ?? [];
         RawData? labels = data.Labels ?? (columns.Length == 0 ? null : new(data.Source, null, columns.Length, new Numbers<double>(((SparseRows)data.Content).Select(columns).Wide()), null));
-        double[] targets = labels is null ? new double[data.Rows] : model.IsClassifier ? Classes(labels, 0, model) : labels.Values;
-        return new(new(data.Source, names, ((SparseRows)data.Content).Select(places), targets, data.Lines, labels?.Width ?? 1), labels is not null && model.Loss is not CoxLoss, notes);
+        int[] outcomes = labels is null || model.Loss is CoxLoss ? [] : [.. Enumerable.Range(0, labels.Width)];
+        (double[] targets, string?[]? unknown) = TargetsOf(labels ?? data, outcomes, model);
+        Table rows = new(data.Source, names, ((SparseRows)data.Content).Select(places), targets, data.Lines, Math.Max(1, outcomes.Length));
+        return Predictable(rows, outcomes.Length > 0, unknown, model.Features, notes);
     }
 
-    /// <summary>The place of a text, or else of another spelling of it; −1 for none.</summary>
-    private static int PlaceOf(string[] texts, string text) => Array.IndexOf(texts, text) is >= 0 and var place ? place
-        : Array.FindIndex(texts, other => SameText.AreSame(SameText.Normalise(other), SameText.Normalise(text)));
+    /// <summary>The targets in some columns, or zeros for no columns; and the label of each row that is no class of the model.</summary>
+    private static (double[] Targets, string?[]? Unknown) TargetsOf(RawData data, int[] columns, IPredictor model)
+    {
+        if (columns.Length == 0) return (new double[data.Rows], null);
+        if (model.Loss is CoxLoss) return Survivals(data, columns, model);
+        return model.IsClassifier ? Classes(data, columns[0], model) : (Numbers(data, columns), null);
+    }
+
+    /// <summary>The place of a label, or else of another spelling of it, as 1 is of true; −1 for none.</summary>
+    private static int PlaceOf(string[] classes, string label)
+    {
+        int place = Array.IndexOf(classes, label);
+        return place >= 0 ? place : Array.FindIndex(classes, other => Plain(other) == Plain(label));
+
+        static string Plain(string text) => SameText.Truth(text) is { } truth ? (truth ? "1" : "0") : SameText.Normalise(text);
+    }
 
     private static double[] Numbers(RawData data, int[] columns)
     {
@@ -163,29 +246,39 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     }
 
     /// <summary>Two targets for each row of Cox's model: 1 for an event or else 0, and the time.</summary>
-    private static double[] Survivals(RawData data, int[] columns, IPredictor model)
+    private static (double[], string?[]) Survivals(RawData data, int[] columns, IPredictor model)
     {
-        double[] events = Classes(data, columns[0], model), times = Numbers(data, [columns[1]]);
+        (double[] events, string?[] unknown) = Classes(data, columns[0], model);
+        double[] times = Numbers(data, [columns[1]]);
         if (model.Features.Reading.Follows(Editions.NearTimes)) times = NearTimes.Tied(times);
-        return [.. events.Zip(times).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])];
+        return ([.. events.Zip(times).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])], unknown);
     }
 
-    /// <summary>Labels as the classes of training, which they are told apart by as texts are.</summary>
-    private static double[] Classes(RawData data, int column, IPredictor model)
+    /// <summary>Labels as the classes of training, which they are told apart by as texts are. Other labels become NaN.</summary>
+    private static (double[] Targets, string?[] Unknown) Classes(RawData data, int column, IPredictor model)
     {
         string[] classes = [.. model.Features.Classes];
         bool isSigned = model.Loss.Labels == Labels.Signs;
-        double[] values = data.Values;
-        Dictionary<double, double> known = new() { [double.NaN] = double.NaN };
-        return [.. Enumerable.Range(0, data.Rows).Select(row => values[row * data.Width + column] is var cell && known.TryGetValue(cell, out double number) ? number : known[cell] = Of(row, cell))];
+        Dictionary<long, string?> spelt = [];
+        string?[] labels = [.. data.CellsOf(column).Select(LabelOf)];
+        IEnumerable<string> different = spelt.Values.OfType<string>().Distinct();
+        Dictionary<string, int> places = different.ToDictionary(label => label, label => PlaceOf(classes, label));
+        // Beside 1 alone, the negative class may be 0 or −1.
+        bool hasTwoSigns = isSigned && classes is ["0" or "-1", "1"] && places.Count == 2 && places.ContainsValue(1);
+        bool isOneAgainstRest = isSigned && classes[0] == $"not {classes[1]}";
+        foreach (string label in places.Keys.Where(label => places[label] < 0).ToList())
+            if (isOneAgainstRest || hasTwoSigns && label is "0" or "-1") places[label] = 0;
+        return ([.. labels.Select(TargetOf)], [.. labels.Select(label => label is not null && places[label] < 0 ? label : null)]);
 
-        double Of(int row, double cell)
+        string? LabelOf(double cell)
         {
-            string label = data.Words.TryGetValue(column, out string[]? words) ? words[(int)cell] : cell.ToString(CultureInfo.InvariantCulture);
-            int place = PlaceOf(classes, label);
-            // one class against all others; and of two numbers the negative one is 0 or −1
-            if (place < 0 && isSigned && (classes[0] == $"not {classes[1]}" || (label, classes[0]) is ("0", "-1") or ("-1", "0"))) place = 0;
-            return place < 0 ? throw InputException.At(data.Place(row), $"label {label}", $"one of the classes {string.Join(", ", classes.Take(10))}") : isSigned ? 2 * place - 1 : place;
+            long bits = BitConverter.DoubleToInt64Bits(cell);
+            if (spelt.TryGetValue(bits, out string? label)) return label;
+            bool isGap = double.IsNaN(cell) && Cells.TextOf(cell) is null;
+            return spelt[bits] = isGap ? null : data.TextOf(column, cell) ?? cell.ToString(CultureInfo.InvariantCulture);
         }
+
+        double TargetOf(string? label) =>
+            label is null || places[label] < 0 ? double.NaN : isSigned ? 2 * places[label] - 1 : places[label];
     }
 }

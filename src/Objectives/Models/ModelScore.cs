@@ -38,6 +38,7 @@ public sealed record ModelScore
     /// <summary>Predicts all rows, and measures the predictions of those whose targets are known.</summary>
     public static ModelScore Of(IPredictor model, ModelRows data)
     {
+        if (data.Rows.Rows == 0) return new() { Rows = 0, Predictions = [], Scores = [] };
         int[] known = data.IsLabelled ? Gaps.WholeRows(data.Rows, isFeatureNeeded: false) : [];
         ModelScore all = Of(model, data.Rows, isLabelled: known.Length == data.Rows.Rows);
         ModelScore measured = known.Length == 0 || known.Length == all.Rows ? all : Of(model, data.Rows.Take(known), isLabelled: true);

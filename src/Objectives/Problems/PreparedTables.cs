@@ -14,6 +14,12 @@ namespace Gossip.Objectives;
 /// <param name="Notes">What a user should know about the data, a sentence each.</param>
 public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int Classes, FeatureMap Features, IReadOnlyList<string> Notes)
 {
+    /// <summary>Among more nodes, some differ by chance. Only a fit compares them, since it describes them anyway.</summary>
+    private const int MostCompared = 100;
+
+    /// <summary>The notes on sites whose columns seem to mean something else.</summary>
+    internal IReadOnlyList<string> Differences { get; private init; } = [];
+
     /// <summary>How many rows a node has on average, over all nodes.</summary>
     internal double MeanRows { get; private init; }
 
@@ -57,8 +63,10 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         // networks, gates and attacks fill the rows
         if (loss is null or NonlinearLoss || options.Gates is not null || options.Perturbation is not null)
             foreach (Table table in test is null ? tables : [.. tables, test]) table.MakeDense();
-        if (!isOneFile && isAll) options.CheckNodes(tables.Count, source.PerNode ? "files" : "clients");
+        if (!isOneFile && isAll) options.CheckNodes(tables.Count, source.PerNode ? "files" : "clients", CureOfCount(source));
         List<string> notes = [.. read.Notes];
+        if (source.TestFiles.Count > 0)
+            notes.Add($"{NamesOf(source.TestFiles)} is for the test, and not trained on{columns.Contrast(Editions.UnseenTestRows)}");
         if (source.PerNode && isAll && options.NodeNames is { } named && named.Count == source.Files.Count && source.Sites[0] != named[0] && !Path.GetFileName(source.Files[0]).StartsWith($"{named[0]}.", StringComparison.Ordinal))
             notes.Add($"data files are not named like the nodes of the graph, so nodes get them in their order: {Path.GetRelativePath(source.Folder, source.Files[0])} goes to {named[0]}");
         if (isAll && columns.IsEditionOpen && SiteOrder.Moved(options, source, tables) is { } moved)
@@ -70,10 +78,17 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (isAll && !isOneFile && options.HasLabels) notes.AddRange(CompareClasses(tables, source, options));
         if (tables[0].Keys.Clusters is not null && columns.ClientColumn is not null) notes.AddRange(RequireWholeClusters(tables, columns, loss));
         NodeShare<FirstTable>[] described = isAll && columns.IsOfFit ? Describe(tables, source, read, options) : [];
-        notes.AddRange(SiteDifferences.Notes(described));
+        bool compares = advises && tables.Count is > 1 and <= MostCompared && !options.IsPrivate && !hasCoordinates;
+        ProblemOptions asFit = options with { Table = columns with { IsOfFit = true } };
+        NodeShare<FirstTable>[] compared = columns.IsOfFit || !compares ? described : Describe(tables, source, read, asFit);
+        List<string> differences = SiteDifferences.Notes(compared);
+        notes.AddRange(differences);
         IReadOnlyList<string> truths = read.Formula?.Truths ?? [];
         IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref test, columns.Missing, notes, sums, columns.AdmitsNoRows, truths);
         if (columns is { Missing: MissingValues.Mean or MissingValues.Median } and ({ IsOfFit: true } or { Formula: not null })) notes.AddRange(Gaps.NoteOfLevels(read.Categories, truths.Where(fills.ContainsKey)));
+        // Means would reveal private rows, and those of some nodes' rows would give each process another model.
+        Dictionary<string, double> spare = options.IsPrivate || !isAll && sums is null ? [] : SpareFills.Of(tables, read, fills, columns);
+        foreach (string unfitted in options.Unfitted) spare.Remove(unfitted);
         ModelMatrix? matrix = read.Formula is { } formula ? ModelMatrix.Of(formula, tables, read.Categories, areAgreed: !isAll) with { Fills = fills } : null;
         if (matrix is not null) (tables, test) = ([.. tables.Select(matrix.Apply)], test is null ? null : matrix.Apply(test));
         IReadOnlyDictionary<string, ColumnSums>? targets = !options.SumsTargets ? null
@@ -92,7 +107,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (advises) notes.AddRange(ColumnDoubts.Note(tables, names.Count > 0, options.Standardise, options.Unfitted));
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
-        features = features.After(matrix);
+        features = features.After(matrix) with { SpareFills = spare };
         if (matrix is not null && sums is not null && options is { Standardise: true, Given: null }) sums = SiteProblem.SumsOfTerms(options, tables, own!);
         Standardisation? standard = options.Given is { } given ? Preparation.Standardise(all, given.For(tables[0].Columns))
             : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test, columns.Edition, options.Unfitted) : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale, columns.Edition), tables[0]));
@@ -120,6 +135,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         {
             MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes,
             Described = described,
+            Differences = differences,
             Targets = targets,
             Sums = sums,
         };
@@ -127,6 +143,13 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
 
     /// <summary>What other nodes have told of the columns, or of a formula's standardised terms; null where nothing was told.</summary>
     internal AllSums? Sums { get; private init; }
+
+    /// <summary>The end of the refusal of too few files for the nodes.</summary>
+    private static string CureOfCount(DataSource source) =>
+        (source.TestFiles.Count > 0 ? $"; the test rows of {NamesOf(source.TestFiles)} go to no node" : "")
+        + (source is { PerNode: true, Files: [var only] } ? $"; to split one file, let problem.data name {Path.GetFileName(only)}" : "");
+
+    private static string NamesOf(IReadOnlyList<string> files) => WordList.Of([.. files.Select(file => Path.GetFileName(file))], 3);
 
     /// <summary>A model of coordinates has no model.json that could say how its features were made, so they must be the file's own numbers.</summary>
     private static void RequireCoordinates(TableSet read, ProblemOptions options)
@@ -154,7 +177,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     /// <summary>Refuses sites that code the outcome differently, and returns the note on lesser differences.</summary>
     private static string[] CompareClasses(IReadOnlyList<Table> tables, DataSource source, ProblemOptions options)
     {
-        if (tables[0].Outputs > 1 || options.Targets != Labels.Signs && !options.Table.IsOfFit) return [];
+        if (tables[0].Outputs > 1) return [];
         (IReadOnlyList<string> files, string column) = (source.Sites, tables[0].TargetNames is [var name] ? name : "of the labels");
         NodeShare<SiteClasses>[] sites = [.. tables.Select((table, k) => new NodeShare<SiteClasses>(table.Owner ?? files[k], k, SiteClasses.Of(table, options)))];
         return SiteClasses.Misfits(sites, column, options).FirstOrDefault().Why is { } why ? throw new InputException(why) : SiteClasses.Differences(sites, column, options);

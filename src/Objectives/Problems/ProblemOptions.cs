@@ -306,7 +306,12 @@ public sealed record ProblemOptions
 
     internal DataSource Find() => Table.Given is { } rows ? DataSource.Given(rows, UserPath.Combine(Folder, Data), Nodes, FindFiles) : FindFiles();
 
-    private DataSource FindFiles() => DataSource.Find(UserPath.Combine(Folder, Data), Table) is var found && NodeNames is { } names ? found.For(names, Table) : found;
+    private DataSource FindFiles()
+    {
+        string? test = Test is null ? null : UserPath.Combine(Folder, Test);
+        DataSource found = DataSource.Find(UserPath.Combine(Folder, Data), Table).Without(test, Table);
+        return NodeNames is { } names ? found.For(names, Table) : found;
+    }
 
     /// <summary>
     /// The nodes' rows, and those of a test set, as objectives are made of them. Quadratics have none.
@@ -445,10 +450,10 @@ public sealed record ProblemOptions
             _ => facts.Task is null,
         };
 
-    internal void CheckNodes(int count, string what)
+    internal void CheckNodes(int count, string what, string cure = "")
     {
         if (Nodes is { } nodes && nodes != count)
-            throw InputException.At(Path.Combine(Folder, Data), $"{count} {what}", $"{nodes}, one for each node of the graph");
+            throw InputException.At(Path.Combine(Folder, Data), $"{count} {what}", $"{nodes}, one for each node of the graph{cure}");
     }
 
     private static double[][]? CheckStart(double[][]? start, DataSource source, IObjective[] objectives)

@@ -79,6 +79,20 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
             !options.Table.Follows(Editions.OneCoding) && options.Table is { Positive: not null } or { Formula.Response.IsComparison: true }
         )
             return [];
+        return KeepsCodes(options) ? [] : Conflicts(sites, column, options);
+    }
+
+    /// <summary>Whether an earlier edition lets this method take different codes for further classes.</summary>
+    private static bool KeepsCodes(ProblemOptions options) =>
+        options is { Targets: not Objectives.Labels.Signs, Table.IsOfFit: false } && !options.Table.Follows(Editions.OneCodingOfClasses);
+
+    private static IEnumerable<(string Site, string Why)> Conflicts(
+        IReadOnlyList<NodeShare<SiteClasses>> sites,
+        string column,
+        ProblemOptions options
+    )
+    {
+        string otherwise = options.Targets == Objectives.Labels.Signs ? "" : ", or set problem.classes if all these are classes";
         NodeShare<Coding>[] told = Told(sites);
         if (!MayConflict([.. told.Select(site => site.Value)], options))
             return [];
@@ -94,7 +108,7 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
             select (
                 site.Site,
                 $"the table of {site.Site}: found other codes in column '{column}' ({Listed(told)}), "
-                    + $"expected one coding at all sites; recode the column at {site.Site}"
+                    + $"expected one coding at all sites; recode the column at {site.Site}{otherwise}"
             );
     }
 
@@ -103,6 +117,11 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
     public static string[] Differences(IReadOnlyList<NodeShare<SiteClasses>> sites, string column, ProblemOptions options)
     {
         NodeShare<Coding>[] told = Told(sites);
+        if (KeepsCodes(options) && Conflicts(sites, column, options).Any())
+            return
+            [
+                $"sites have other codes in column '{column}' ({Listed(told)}){Editions.OneCodingOfClasses.Warning(options.Table.Edition)}",
+            ];
         int classes = told.SelectMany(site => site.Value.Values).Distinct().Count();
         // Of two classes, a site may well have only one.
         bool areTwo = classes <= 2 && told.All(site => site.Value.Values.Count > 0);
@@ -144,7 +163,7 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
         if (all.Length <= 2 || most == all.Length)
             return false;
         if (options.Targets != Objectives.Labels.Signs)
-            return options.Table.IsOfFit && most > 1 && sites.DistinctBy(site => string.Join('\n', site.Values)).Count() == 2;
+            return options.Classes is null && most > 1 && sites.DistinctBy(site => string.Join('\n', site.Values)).Count() == 2;
         return options.Table.IsOfFit || all.Length <= Math.Max(FewClasses, most + 1) || !all.All(label => double.IsFinite(ValueOf(label)));
     }
 

@@ -26,6 +26,7 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
         TableSet read = TableSet.Read(path, columns, reading);
         (IReadOnlyList<Table> tables, Table? none, List<string> notes) = (read.Tables, null, [.. read.Notes]);
         IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref none, columns.Missing, notes);
+        Dictionary<string, double> spare = SpareFills.Of(tables, read, fills, columns);
         Formulas.ModelMatrix? matrix = read.Formula is { } formula ? Formulas.ModelMatrix.Of(formula, tables, read.Categories, areAgreed: false) : null;
         Table table = matrix?.Apply(tables[0]) ?? tables[0];
         if (scale != 1) Preparation.Divide([table], scale);
@@ -33,7 +34,7 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
         notes.AddRange(standard?.Notes ?? []);
         (int classes, IReadOnlyList<string> names) = Preparation.Classes([table], loss.Labels, notes, positive: columns.Positive);
         FeatureMap features = FeatureMap.Of(table, scale, standard, bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
-        features = features.After(matrix);
+        features = features.After(matrix) with { SpareFills = spare };
         if (bias) table = Preparation.WithBias(table);
         else notes.AddRange(Intercept.Note([table], loss.Labels, classes));
         return new(table, loss.OfRow(classes), notes, features);

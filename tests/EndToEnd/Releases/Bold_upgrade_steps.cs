@@ -49,6 +49,24 @@ public sealed class Bold_upgrade_steps : IDisposable
         Number("time-stamp/out/summary.json", "r2").ShouldBeGreaterThan(0.99);
     }
 
+    /// <summary>The labels are pure chance, and each row has a feature of its own.</summary>
+    [Fact]
+    public void Train_again_gives_the_true_score_of_a_test_file_among_the_data()
+    {
+        foreach ((int file, string name) in ((string[])["train-0", "train-1", "test"]).Index())
+        {
+            IEnumerable<string> rows = Enumerable.Range(10 * file, 10).Select(row => $"{row % 2} {row + 1}:1 31:1\n");
+            _shell.Write($"coins/{name}.libsvm", string.Concat(rows));
+        }
+        _shell.Write("coins.yaml", "problem: { data: coins, test: coins/test.libsvm, loss: logistic, l2: 0.01 }\nmethod: lbfgs\n");
+
+        Succeeds("run", "coins.yaml", "--set", "graph=path:3", "--set", "reading=7").ShouldContain("which gives wrong results");
+        Number("runs/coins/summary.json", "test_accuracy").ShouldBe(1);
+
+        Succeeds("run", "coins.yaml", "--set", "graph=path:2", "--set", "reading=8");
+        Number("runs/coins/summary.json", "test_accuracy").ShouldBe(0.5);
+    }
+
     [FullFact]
     public void A_job_that_trains_anew_for_another_reason_gets_the_latest_edition()
     {

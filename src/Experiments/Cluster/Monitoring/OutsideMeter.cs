@@ -39,7 +39,7 @@ public sealed class OutsideMeter
         if (experiment.Problem is not { Data: { } data, IsOfNodes: false }) return experiment.Problem.Program is not null;
         string path = experiment.Locate(data);
         if (!Path.Exists(path) && !SiteFiles.HasWildcard(path)) return true;
-        return Objectives.DataSource.Find(path) is { PerNode: true } source && source.Files.Count < NodeCount.Of(experiment);
+        return experiment.FindData(data) is { PerNode: true } source && source.Files.Count < NodeCount.Of(experiment);
     }
 
     /// <summary>Measures; null while no epoch has begun, or nobody holds the server.</summary>

@@ -141,11 +141,8 @@ internal static class FitRules
                     : null
             ),
             Fit("measures-of-fit", Reason.NotBuilt, ["record.measures=[gradient-norm]"], (e, method) =>
-                e.Record.Measures.Except(["loss", "accuracy"]).Any()
-                    ? new(
-                        "record.measures",
-                        $"loss or accuracy: {method.Name} takes no other measure, and records its distance to the optimum"
-                    )
+                e.Record.Measures.Except(["loss", "accuracy", "test-loss", "test-accuracy"]).Any()
+                    ? new("record.measures", $"loss, accuracy, test-loss or test-accuracy: {method.Name} takes no other measure")
                     : null
             ),
             Fit("rounds-of-fit", Reason.NoEffect, ["stop.rounds=3"], (e, _) =>

@@ -39,7 +39,7 @@ public sealed record DataInspection(string File, int Rows, IReadOnlyList<FileCol
     {
         reading = reading with { Cache = new() };
         PreparedTables data = Read(experiment, reading);
-        DataSource source = DataSource.Find(experiment.Locate(experiment.Problem.Data), experiment.Problem.Table);
+        DataSource source = experiment.FindData(experiment.Problem.Data);
         return Of(source, FileFacts.Of(source, experiment.Problem.Table, reading), data, data.Notes);
     }
 

@@ -37,6 +37,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// <summary>Whether nobody has chosen <see cref="Time"/>.</summary>
     internal bool HasUsualTime { get; init; }
 
+    /// <summary>What the model is for; null lets the rows decide.</summary>
+    internal ModelUse? Purpose { get; init; }
+
     private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
 
     /// <summary>The file, which is read and checked as a run does. Its folder is that of <paramref name="path"/>, where it will be written.</summary>
@@ -48,6 +51,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         FirstProblem problem = Describe(path, reading);
         return problem.Question is { Evident: null } open ? throw open.Refusal(Data, change => change) : Write(problem, path, reading).Text;
     }
+
+    /// <summary>The files of the training rows, which are not read.</summary>
+    internal DataSource FindFiles(string path) => FirstProblem.FindFiles(Data, path, Parsed);
 
     /// <summary>Reads the rows of all sites.</summary>
     internal FirstProblem Describe(string path, ReadOptions reading) =>
@@ -69,14 +75,21 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         string loss = asked is PeerMethod ? "torch" : problem.Loss;
         PreparedTables tables = DataInspection.Read(draft, reading);
         FirstMethod method = FirstMethod.For(draft, tables, Network, Time, asked);
+        FirstPurpose purpose = Purpose is { } given ? new(given) : FirstPurpose.Usual(problem, tables, method);
+        bool hasEstimates = asked is not PeerMethod && method.Passes is null;
+        if (purpose.Use == ModelUse.Estimates)
+            method = hasEstimates
+                ? method.ForInference()
+                : throw InputException.At("--purpose", "'estimates'", $"predictions, or no --method: {Method} gives no estimates");
         // Adaptive constants do not go with all keys, such as privacy or a penalty.
         Experiment plain = Experiment.Parse(TextOf(method), path);
         if (plain.IsAdaptive)
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
         if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InOnePass();
         string text = TextOf(method);
-        if (asked is not null || Changes.Count > 0) Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
-        return (text, [.. problem.Decisions(loss)]);
+        if (asked is not null || Changes.Count > 0 || Purpose is not null)
+            Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
+        return (text, [.. problem.Decisions(loss), .. tables.Differences, .. hasEstimates ? purpose.Notes(problem) : []]);
 
         string TextOf(FirstMethod chosen)
         {
@@ -116,6 +129,12 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     {
         DataSource source = problem.Source;
         bool isStream = method.Passes is not null;
+        bool isSparse = source.Files.Any(DataFile.IsSparse);
+        // New rows may have gaps where the training rows have none. A private model must not contain the means that fill them.
+        bool expectsGaps = problem.HasGaps || !(method.IsForInference || isSparse || Parsed.Any(change => change.IsWithin("privacy")));
+        (string, string) test = problem.Test is { } held
+            ? ($"  test: {Quoted(held)}", "test rows, which no node trains on")
+            : (method.IsForInference ? "  # test: 0.2" : "  test: 0.2", "share of rows held out to test the model");
         string[] unfit = problem.Dropped;
         string targets = problem.TargetNames is [var only] ? Quoted(only) : $"[{string.Join(", ", problem.TargetNames.Select(Quoted))}]";
         IEnumerable<string> flaws = problem.Flaws.Select(each => $"{Quoted(each.Column)} {each.Flaw}");
@@ -126,19 +145,19 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             ("problem:", ""),
             isStream
                 ? (
-                    $"  stream: {{ file: {Quoted(Data)}, loss: {Quoted(loss)}, order: random, passes: {method.Passes} }}",
+                    $"  stream: {{ file: {Quoted(problem.Data)}, loss: {Quoted(loss)}, order: random, passes: {method.Passes} }}",
                     "one row in each round"
                 )
-                : ($"  data: {Quoted(Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
+                : ($"  data: {Quoted(problem.Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
             .. problem.TargetNames.Count == 0 ? [] : ((string, string)[])[($"  target: {targets}", problem.TargetValues)],
             .. isStream ? [] : ((string, string)[])[($"  loss: {Quoted(loss)}", "'gossip list losses' shows the others"), method.L2],
-            source.Files.Any(DataFile.IsSparse)
+            isSparse
                 ? ("  # standardise: true", "would give every feature deviation 1, also the rarest")
                 : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
             .. asked is PeerMethod ? [] : ((string, string)[])[("  bias: true", "adds an intercept")],
             .. method.OfProblem,
             .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", string.Join("; ", flaws))],
-            .. !problem.HasGaps
+            .. !expectsGaps
                 ? []
                 : ((string, string)[])
                     [
@@ -149,7 +168,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                     ],
             .. source.PerNode || isStream ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
-            .. isStream ? [] : ((string, string)[])[(method.IsForInference ? "  # test: 0.2" : "  test: 0.2", "share of rows held out to test the model")],
+            .. isStream ? [] : ((string, string)[])[test],
             .. Network == "" ? [] : ((string, string)[])[Network.StartsWith(Server, StringComparison.Ordinal)
                 ? method.HasUnevenClients ? ($"clients: {{ count: {Network[Server.Length..]}, weights: samples, round-times: F50 }}", "every row counts the same; the fastest client takes half the time of the slowest")
                     : ($"clients: {{ count: {Network[Server.Length..]}, weights: samples }}", "each trains on its own rows, and every row counts the same")

@@ -1,14 +1,16 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives;
+using Gossip.Objectives.Shares;
 
 namespace Gossip.Experiments.Inspection;
 
 /// <summary>What the rows of all sites together say of a first experiment: its target, its loss, and the columns to drop.</summary>
-internal sealed class FirstProblem
+internal sealed partial class FirstProblem
 {
     private readonly PooledTable _table;
     private readonly PooledColumn[] _unfit;
@@ -24,16 +26,11 @@ internal sealed class FirstProblem
     /// <param name="hasPoisson">Whether the method can take the loss of counts.</param>
     public FirstProblem(string data, string? target, string path, IReadOnlyList<Change> changes, ReadOptions reading, bool hasPoisson)
     {
-        string named = target is null ? "" : $", target: {JsonSerializer.Serialize(target)}";
-        string text =
-            $"reading: {ReadingRules.Current}\nmethod: newton\n"
-            + $"problem: {{ data: {JsonSerializer.Serialize(data)}{named}, loss: least-squares, missing: mean }}";
-        Change[] ofRows = [.. changes.Where(change => IsOfRows(change) && !IsOfLoss(change))];
-        Document document = Document.Parse(text, path, ofRows);
-        Experiment keys = ExperimentReader.Bind(document, path);
+        (Document document, Experiment keys) = Bind(data, target, path, changes);
         _options = keys.Problem.Table;
-        Source = DataSource.Find(keys.Locate(data), _options);
+        (Source, Data, Test) = FindFiles(data, keys, changes);
         _table = PooledColumn.Of(Source, _options, reading);
+        Test ??= !changes.Any(IsOfTest) && _table.HasTestArrays ? Data : null;
         // Whoever lists the columns, or empties the list of dropped ones, has chosen already.
         bool keepsAll =
             _options is { Columns: not null } or { Formula: not null }
@@ -51,9 +48,38 @@ internal sealed class FirstProblem
         Question = QuestionOfTargets() ?? (given is null || Target is { Texts: [_, ..], Numbers: > 0 } ? _suggested.Question : null);
         if (given is null && _table.Targets.Length == 1 && Target.OnlyValue is { } only)
             throw InputException.At(data, $"only {only} in the target {Target.Name}", "a column that varies, in --target");
+        if (Question is { Evident: null } && Loss == "softmax" && _table.Targets.Length == 1 && Source.PerNode)
+            RequireOneCoding();
     }
 
+    /// <summary>The files of the training rows.</summary>
     public DataSource Source { get; }
+
+    /// <summary>The value of <c>problem.data</c>. It names the file if a folder has only one, whose rows are then split.</summary>
+    public string Data { get; }
+
+    /// <summary>The value of <c>problem.test</c> for test rows that come with the data; null for none.</summary>
+    public string? Test { get; }
+
+    /// <summary>The rows with a target, and those among them that have all features.</summary>
+    public (long Labelled, long Complete) Rows
+    {
+        get
+        {
+            IEnumerable<PooledColumn> used = _table.Features.Except(_unfit).Concat(_table.Targets);
+            long rows = _table.HasOwnLabels ? Target.Rows : _table.Targets.Max(column => column.Rows);
+            return (rows - PooledColumn.CountIncomplete(_table.Targets), rows - PooledColumn.CountIncomplete(used));
+        }
+    }
+
+    /// <summary>The features with gaps, each with their number, the worst first.</summary>
+    public string[] Gapped =>
+        [
+            .. from column in _table.Features.Except(_unfit)
+            where column.Gaps > 0
+            orderby column.Gaps descending
+            select $"{column.Name} ({column.Gaps})",
+        ];
 
     public string Loss { get; }
 
@@ -88,6 +114,10 @@ internal sealed class FirstProblem
     /// <summary>Whether a change names the loss, whose key depends on the method.</summary>
     public static bool IsOfLoss(Change change) => change.Key is "problem.loss" or "problem.stream.loss";
 
+    /// <summary>The files of the training rows, which are not read.</summary>
+    public static DataSource FindFiles(string data, string path, IReadOnlyList<Change> changes) =>
+        FindFiles(data, Bind(data, null, path, changes).Keys, changes).Source;
+
     /// <summary>What was decided, a sentence each.</summary>
     public IEnumerable<string> Decisions(string loss) =>
         [
@@ -96,6 +126,62 @@ internal sealed class FirstProblem
                 + $"and gets the loss {loss}; --target and --set problem.loss=NAME choose others",
             .. _unfit.Select(column => $"the column {column.Name} is dropped, since it {column.Flaw} ({column.Example})"),
         ];
+
+    private static bool IsOfTest(Change change) => change.Key == "problem.test";
+
+    /// <summary>An experiment with the keys that decide how the rows are read.</summary>
+    private static (Document Document, Experiment Keys) Bind(string data, string? target, string path, IReadOnlyList<Change> changes)
+    {
+        string named = target is null ? "" : $", target: {JsonSerializer.Serialize(target)}";
+        string text =
+            $"reading: {ReadingRules.Current}\nmethod: newton\n"
+            + $"problem: {{ data: {JsonSerializer.Serialize(data)}{named}, loss: least-squares, missing: mean }}";
+        Change[] ofRows = [.. changes.Where(change => IsOfRows(change) && !IsOfLoss(change))];
+        Document document = Document.Parse(text, path, ofRows);
+        return (document, ExperimentReader.Bind(document, path));
+    }
+
+    /// <summary>The files of the training rows, their path, and the path of the test files that stand beside them.</summary>
+    private static (DataSource Source, string Data, string? Test) FindFiles(string data, Experiment keys, IReadOnlyList<Change> changes)
+    {
+        DataSource found = keys.FindData(data);
+        string[] names = [.. found.Files.Select(file => Path.GetFileName(file))];
+        string[] tests = [.. names.Where(name => NameOfTest().IsMatch(name))];
+        bool isFolder = Directory.Exists(keys.Locate(data)) && found.Files.All(file => Path.GetDirectoryName(file) == found.Folder);
+        bool hasSplits =
+            tests.Length > 0 && tests.Length < names.Length && names.All(name => name.Contains("train") != tests.Contains(name));
+        string? test = null;
+        if (isFolder && hasSplits && !changes.Any(IsOfTest))
+        {
+            string folder = Path.TrimEndingDirectorySeparator(data);
+            test = $"{folder}/{(tests is [var one] ? one : "*test*")}";
+            data = $"{folder}/*train*";
+            found = keys.FindData(data);
+        }
+        if (found is not { PerNode: true, Files: [var only] })
+            return (found, data, test);
+        return (DataSource.Find(only), Path.GetRelativePath(keys.Locate("."), only).Replace('\\', '/'), test);
+    }
+
+    [GeneratedRegex(@"(^|[\W_])test[\W_]")]
+    private static partial Regex NameOfTest();
+
+    /// <summary>Two codings of an outcome look like three classes, or like counts. Asking which is meant would hide that.</summary>
+    private void RequireOneCoding()
+    {
+        IEnumerable<NodeShare<SiteClasses>> sites = Target
+            .ValuesByFile()
+            .Zip(Source.Sites)
+            .Select((site, node) => new NodeShare<SiteClasses>(site.Second, node, new(site.First, null)));
+        ProblemOptions options = new()
+        {
+            Data = Data,
+            Loss = Loss,
+            Table = _options,
+        };
+        if (SiteClasses.Misfits([.. sites], Target.Name, options).FirstOrDefault().Why is { } why)
+            throw new InputException($"{why}; for amounts, add --set problem.loss=least-squares");
+    }
 
     /// <summary>Sites may export their columns in any order, so their last ones may differ.</summary>
     private DataQuestion? QuestionOfTargets()

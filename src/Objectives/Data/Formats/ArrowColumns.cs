@@ -31,7 +31,7 @@ internal static class ArrowColumns
             int column = table.ColumnOf(field);
             if (values is BooleanArray or DictionaryArray { Dictionary: BooleanArray })
                 cells.MarkTruths(column);
-            if (column != cells.Client && NumbersOf(values) is { } numbers)
+            if (!cells.IsVerbatim(column) && NumbersOf(values) is { } numbers)
                 numeric.Add((column, numbers));
             else if (SetterOf(values, cells, column) is { } set)
                 SetEach(set, batch.Length, cells, first, column);
@@ -136,9 +136,9 @@ internal static class ArrowColumns
     {
         return values switch
         {
-            // Beyond 2⁵³, the ids of different clients would become one real number.
-            Int64Array all when column == cells.Client => Texts(index => all.GetValue(index)?.ToString(CultureInfo.InvariantCulture)),
-            UInt64Array all when column == cells.Client => Texts(index => all.GetValue(index)?.ToString(CultureInfo.InvariantCulture)),
+            // Beyond 2⁵³, different ids would become one real number.
+            Int64Array all when cells.IsVerbatim(column) => Texts(index => all.GetValue(index)?.ToString(CultureInfo.InvariantCulture)),
+            UInt64Array all when cells.IsVerbatim(column) => Texts(index => all.GetValue(index)?.ToString(CultureInfo.InvariantCulture)),
             BinaryArray all => Texts(index => Decode(all.GetBytes(index))),
             LargeBinaryArray all => Texts(index => Decode(all.GetBytes(index))),
             BinaryViewArray all => Texts(index => Decode(all.GetBytes(index))),

@@ -61,7 +61,8 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         if (options is { IsEditionOpen: true, Missing: MissingValues.Drop } && data.HasGaps)
             foreach (int k in removed.Where(k => !features.Contains(k) && data.CellsOf(k).Any(cell => double.IsNaN(cell) && Cells.TextOf(cell) is null)))
                 notes.Add($"rows without {data.NameOf(k)} are left out, as in R, although the formula removes it{options.Contrast(Editions.RemovedColumns)}");
-        data.RequireReadable(k => k == client || k == cluster || strata.Contains(k) || targets.Contains(k) || features.Contains(k));
+        int[] others = [client, cluster, .. strata, .. targets];
+        data.RequireReadable(k => others.Contains(k) || features.Contains(k), features);
         return features.Length > 0 || options.AdmitsNoFeatures ? new(features, targets, client) { Cluster = cluster, Strata = strata, Removed = removed } : throw InputException.At(data.Source, data.Width == 1 ? "one column" : "no column left", "features and a target");
     }
 

@@ -13,6 +13,9 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
     /// <summary>The name of each file's site: the file's name without its ending, or the name of its folder.</summary>
     internal IReadOnlyList<string> Sites => SiteFiles.Names(Files, Folder);
 
+    /// <summary>The test files that were found among the files, and are left out.</summary>
+    internal IReadOnlyList<string> TestFiles { get; private init; } = [];
+
     /// <summary>Finds the files of a path: a file, a folder with a file or a subfolder for each node, or a path with * or ? in it.</summary>
     public static DataSource Find(string path)
     {
@@ -38,6 +41,19 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
         if (!options.Follows(Editions.SiteOrder)) return found with { Files = InOrderOfNumbers([.. found.Files.Order(StringComparer.Ordinal)]) };
         bool isOneTable = options.ClientColumn is not null && Directory.Exists(path) && TableParts.AreParts(found.Folder, SiteFiles.Below(found.Folder));
         return isOneTable ? new([found.Folder], false, found.Folder) : found;
+    }
+
+    /// <summary>The same without the files of a path of test rows, as long as others are left.</summary>
+    internal DataSource Without(string? test, ColumnOptions options)
+    {
+        // A site may have no test file, and a wrong path is refused where it is read.
+        if (test is null || !PerNode || !options.Follows(Editions.UnseenTestRows) || !(Path.Exists(test) || SiteFiles.HasWildcard(test)))
+            return this;
+        HashSet<string> tests = [.. Find(test).Files.Select(Path.GetFullPath)];
+        string[] others = [.. Files.Where(file => !tests.Contains(Path.GetFullPath(file)))];
+        if (others.Length == 0 || others.Length == Files.Count)
+            return this;
+        return this with { Files = InOrderOfNumbers(others), TestFiles = [.. Files.Except(others)] };
     }
 
     /// <summary>Arrays in the place of some nodes' files. The files of the other nodes count only where a folder has one for every node.</summary>
@@ -97,7 +113,9 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
     }
 
     private static DataSource Shards(string path, string folder, IEnumerable<string?> found) =>
-        found.OfType<string>().ToArray() is [_, ..] files ? new(InOrderOfNumbers(files), true, folder) : throw InputException.At(path, "no data files", $"one file per node ({DataFile.Kinds})");
+        TableParts.WithRows([.. found.OfType<string>()]) is [_, ..] files
+            ? new(InOrderOfNumbers(files), true, folder)
+            : throw InputException.At(path, "no data files", $"one file per node ({DataFile.Kinds})");
 
     /// <summary>Files with the numbers 0, 1, 2, … in their names go by these, whatever else the names say.</summary>
     private static string[] InOrderOfNumbers(string[] files) =>

@@ -8,11 +8,21 @@ namespace Gossip.Objectives.Data.Formats;
 internal static class FileGroup
 {
     /// <summary>The cells of all files; decisions that could have been meant otherwise go to <paramref name="notes"/>.</summary>
-    public static RawData[] Read(IReadOnlyList<string> paths, ColumnOptions options, ReadOptions? reading, List<string> notes)
+    /// <remarks>The last <paramref name="tests"/> files have test rows.</remarks>
+    public static RawData[] Read(
+        IReadOnlyList<string> paths,
+        ColumnOptions options,
+        ReadOptions? reading,
+        List<string> notes,
+        int tests = 0
+    )
     {
         RefuseUnusedKeys(paths, options);
         reading?.Admit?.Invoke(paths);
-        RawData[] files = [.. paths.Select(path => Parse(path, options, reading))];
+        ColumnOptions ofTests = options with { IsOfTest = options.Follows(Editions.UnseenTestRows) };
+        RawData[] files = [.. paths.Select((path, k) => Parse(path, k < paths.Count - tests ? options : ofTests, reading))];
+        if (paths.Count - tests == 1)
+            notes.AddRange(LabelFileLocator.RefuseUnread(files[0], options));
         int? firstIndex = files.Min(file => file.FirstIndex);
         bool hasComma = options.Decimal == DecimalMark.Auto && files.Any(file => file.HasComma);
         for (int k = 0; k < files.Length; k++)
@@ -52,7 +62,8 @@ internal static class FileGroup
         reading?.Cache is { } cache
             ? Copy(
                 cache.Get(
-                    $"{path}\n{options with { Formula = null }} {options.Edition} {options.FirstIndex} {string.Join(' ', options.Codes)}",
+                    $"{path}\n{options with { Formula = null }} {options.Edition} {options.FirstIndex} {string.Join(' ', options.Codes)}"
+                        + (options.IsOfTest ? " test" : ""),
                     () => DataFile.ReadRaw(path, options, reading)
                 )
             )

@@ -26,10 +26,13 @@ internal static class JsonLinesFile
             using StreamReader reader = DataFile.OpenText(path, reading, decoding);
             Cells? cells = null;
             JsonElement[] values = [];
+            Dictionary<string, ListColumn> lists = [];
             foreach ((int number, Row row) in Rows(reader, path, !options.Follows(Editions.ExportedTables)))
             {
                 string place = $"{path}, line {number}";
                 List<(string Name, JsonElement Value)> found = [.. Flat(row)];
+                // Only new rows are held to the lengths of lists.
+                if (options.Needed is not null) Measure(row, place, lists);
                 AddNames(found, names, columns, place);
                 cells ??= new(path, names, options);
                 if (cells.Width < names.Count) continue;
@@ -39,7 +42,23 @@ internal static class JsonLinesFile
                 cells.Begin(number);
                 foreach (JsonElement value in values) Add(cells, value, place);
             }
-            return cells?.Width == names.Count ? cells.Done() : null;
+            if (cells?.Width != names.Count) return null;
+            return cells.Done() with { Lists = [.. lists.Values.Select(list => list with { First = columns[$"{list.Name}1"] })] };
+        }
+    }
+
+    /// <summary>Keeps the greatest and the least length of the lists under each key. An empty list is a missing one.</summary>
+    private static void Measure(Row row, string place, Dictionary<string, ListColumn> lists)
+    {
+        foreach ((string name, JsonElement value) in row)
+        {
+            if (value.ValueKind != JsonValueKind.Array || value.GetArrayLength() is not (> 0 and var length)) continue;
+            ListColumn list = lists.GetValueOrDefault(name) ?? new(name, 0, length) { Shortest = (length, place) };
+            lists[name] = list with
+            {
+                Length = Math.Max(list.Length, length),
+                Shortest = length < list.Shortest!.Value.Length ? (length, place) : list.Shortest,
+            };
         }
     }
 
@@ -106,7 +125,7 @@ internal static class JsonLinesFile
         {
             case JsonValueKind.Undefined or JsonValueKind.Null: cells.AddGap(); break;
             case JsonValueKind.True or JsonValueKind.False: cells.AddTruth(value.GetBoolean()); break;
-            case JsonValueKind.Number when cells.IsAtClient: cells.AddText(value.GetRawText()); break;
+            case JsonValueKind.Number when cells.IsAtVerbatim: cells.AddText(value.GetRawText()); break;
             case JsonValueKind.Number when value.TryGetDouble(out double number): cells.Add(number); break;
             case JsonValueKind.String: cells.AddText(value.GetString()); break;
             default: throw InputException.At(place, value.ToString() is { Length: > 60 } text ? $"'{text[..60]}…'" : $"'{value}'", "a number, a text, true, false or null");

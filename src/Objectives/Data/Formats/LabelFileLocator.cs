@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives;
 
@@ -34,6 +35,50 @@ internal static class LabelFileLocator
         RawData labelled = samples.With(NumpyFile.Read(labels, reading));
         return isNew && options.IsEditionOpen ? labelled with { Notes = [$"the targets are in {name}{options.Contrast(rule)}"] } : labelled;
     }
+
+    /// <summary>
+    /// Refuses a NumPy file whose last feature would become the target, although a file beside it seems to have the labels. Earlier
+    /// editions get a note.
+    /// </summary>
+    public static IEnumerable<string> RefuseUnread(RawData samples, ColumnOptions options)
+    {
+        string path = samples.Source;
+        bool takesLast = options.Target is null && samples is { Labels: null, Width: > 1, Notes: [] };
+        if (!takesLast || FileKind.OfName(path) != FileKind.Numpy || !File.Exists(path))
+            return [];
+        if (Beside(path).FirstOrDefault(other => SeemsLabels(other, samples.Rows)) is not { } labels)
+            return [];
+        string name = Path.GetFileName(labels);
+        if (!options.Follows(Editions.LoneLabels))
+            return [$"{name} is not read{Editions.LoneLabels.Warning(options.Edition)}"];
+        throw InputException.At(
+            path,
+            $"no target, and {name} beside it",
+            $"the features as X.npy and the labels as y.npy; problem.target: {samples.Width} takes the last column instead"
+        );
+    }
+
+    private static IEnumerable<string> Beside(string path)
+    {
+        try
+        {
+            string folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+            return SiteFiles.List(folder, "*", Directory.GetFiles).Except([Path.GetFullPath(path)]).Order(StringComparer.Ordinal);
+        }
+        catch (InputException)
+        {
+            // A file may be readable in a folder that cannot be listed.
+            return [];
+        }
+    }
+
+    /// <summary>Whether a data file that labels no other is named like targets, or has one number for each row.</summary>
+    private static bool SeemsLabels(string path, int rows) =>
+        FileKind.OfName(path) is { } kind
+        && !IsLabels(path)
+        && (
+            NamedArrays.Targets.Contains(Path.GetFileName(path).Split('.')[0]) || (kind == FileKind.Numpy && NumpyFile.IsVector(path, rows))
+        );
 
     private static IEnumerable<string> Swapped(string path, (string Samples, string Labels)[] names, bool toLabels)
     {

@@ -15,14 +15,19 @@ internal static class NamedArrays
     {
         string? named = options.Target?.Names is [var target] && names.Contains(target) ? target : null;
         string? targets = named ?? Targets.Append("label").FirstOrDefault(names.Contains);
+        string? ofTest = TestTargets(targets, names);
+        if (options.IsOfTest && ofTest is not null)
+            targets = ofTest;
         string[] others = [.. names.Where(name => name != targets)];
-        string? features = others is [var only] ? only : Array.Find(s_features, others.Contains);
+        string? features = others is [var only] ? only : Partner(targets, others) ?? Array.Find(s_features, others.Contains);
         if (features is not null && targets is not null)
         {
             RawData data = read(features).With(read(targets));
-            string? rival = s_features.Intersect(others).FirstOrDefault(name => name != features);
+            string? rival = s_features.Contains(features) ? s_features.Intersect(others).FirstOrDefault(name => name != features) : null;
             string[] notes = rival is null ? [] : [$"the array '{features}' gives the features, and '{rival}' is not read"];
-            return data with { HasNamedTarget = named is not null, Notes = [.. data.Notes, .. notes] };
+            if (options.Needed is not null && named is null && ofTest is not null)
+                notes = [.. notes, $"the rows are those of '{features}'; --set problem.target={ofTest} takes the test arrays"];
+            return data with { HasNamedTarget = named is not null, HasTestArrays = ofTest is not null, Notes = [.. data.Notes, .. notes] };
         }
         throw InputException.At(
             path,
@@ -31,5 +36,21 @@ internal static class NamedArrays
                 ? "the features in an array X, features or embeddings"
                 : "X and y, or embeddings and labels; problem.target names another array of targets"
         );
+    }
+
+    /// <summary>The targets of the test rows that belong to some of the training, as y_test does to y_train; null for none.</summary>
+    private static string? TestTargets(string? targets, IReadOnlyCollection<string> names) =>
+        ((string?[])[targets?.Replace("train", "test", StringComparison.Ordinal), $"{targets}_test"]).FirstOrDefault(name =>
+            name is not null && name != targets && names.Contains(name) && Partner(name, names) is not null
+        );
+
+    /// <summary>The features that share a word with some targets, as train_images does with train_labels; null for none.</summary>
+    private static string? Partner(string? targets, IReadOnlyCollection<string> names)
+    {
+        string[] words = targets?.Split('_') ?? [];
+        int at = words.Length < 2 ? -1 : Array.FindIndex(words, word => Targets.Contains(word));
+        return at < 0
+            ? null
+            : s_features.Select(name => string.Join('_', [.. words[..at], name, .. words[(at + 1)..]])).FirstOrDefault(names.Contains);
     }
 }

@@ -39,6 +39,20 @@ internal static partial class NumpyFile
         }
     }
 
+    /// <summary>Whether a file has one number for each of so many rows.</summary>
+    public static bool IsVector(string path, int rows)
+    {
+        try
+        {
+            using Stream stream = DataFile.Open(path, null);
+            return Header(stream, path) is (_, _, var length, 1) && length == rows;
+        }
+        catch (Exception error) when (error is InputException or IOException or InvalidDataException)
+        {
+            return false;
+        }
+    }
+
     private static (NumberType Type, bool Fortran, int Rows, int Columns) Header(Stream stream, string path)
     {
         Span<byte> start = stackalloc byte[8];

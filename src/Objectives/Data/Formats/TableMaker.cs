@@ -42,7 +42,10 @@ internal sealed class TableMaker
             _features[p] = TextColumn.Of(files, [.. _roles.Select(role => role.Features[p])], options, options.All?.TextsOf(name), options.All?.HasGaps(name) == true);
             if (options.Dates == DateColumns.Days && options.Follows(Editions.UnifiedTexts) && _features[p] is { } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
                 throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column").In(name);
-            if (_features[p] is { IsFlag: false, IsLeft: false } texts && !options.IsPart) texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit, options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name)));
+            if (_features[p] is not { IsFlag: false, IsLeft: false } texts || options.IsPart) continue;
+            bool isInFormula = options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
+            bool isNeeded = isInFormula || _features.Length == 1;
+            texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit, isNeeded);
         }
         TextColumn[] several = [.. _features.OfType<TextColumn>().Where(texts => !texts.IsFlag)];
         if (several.Length > 0 && options.Formula is null) notes.Add(options.TextLimit == 0

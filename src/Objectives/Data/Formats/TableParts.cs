@@ -7,6 +7,13 @@ internal static class TableParts
 {
     private const string NoValue = "__HIVE_DEFAULT_PARTITION__";
 
+    /// <summary>A part without rows has at most so many bytes of names and types.</summary>
+    private const int MostOfEmptyParquet = 1 << 20,
+        MostOfEmptyText = 1 << 16;
+
+    /// <summary>Some files without the parts that have no rows, as Spark writes them; all if no file has rows.</summary>
+    public static string[] WithRows(string[] files) => Array.FindAll(files, file => !IsEmptyPart(file)) is [_, ..] others ? others : files;
+
     /// <summary>Whether the files below a folder are parts of one table, and not a training file beside a test file.</summary>
     public static bool AreParts(string folder, IReadOnlyList<string> files) =>
         files.Count > 0 && (files.All(file => IsPart(folder, file)) || LeafFile.IsAt(files[0]));
@@ -22,7 +29,7 @@ internal static class TableParts
         string[] names = [];
         List<string> notes = [];
         ListColumn[]? lists = null;
-        foreach (string file in SiteFiles.Below(folder))
+        foreach (string file in WithRows(SiteFiles.Below(folder)))
         {
             RawData part = DataFile.ReadRaw(file, options, reading);
             string[] own = [.. Enumerable.Range(0, part.Width).Select(part.FeatureOf)];
@@ -50,9 +57,37 @@ internal static class TableParts
         };
     }
 
+    private static bool IsEmptyPart(string file)
+    {
+        if (!IsNamedPart(file) || new FileInfo(file) is not { Exists: true, Length: var bytes })
+            return false;
+        try
+        {
+            return FileKind.OfName(file) switch
+            {
+                _ when bytes == 0 => true,
+                FileKind.Parquet => bytes <= MostOfEmptyParquet && ParquetFile.Shape(file) is (0, > 0),
+                FileKind.Csv => bytes <= MostOfEmptyText && HasOneLine(file) && DataFile.ReadRaw(file, new()).Rows == 0,
+                _ => false,
+            };
+        }
+        catch (InputException)
+        {
+            // Whoever reads the file reports it.
+            return false;
+        }
+    }
+
+    private static bool HasOneLine(string file)
+    {
+        using StreamReader text = DataFile.OpenText(file, null);
+        return text.ReadLine() is not null && text.ReadLine() is null;
+    }
+
+    private static bool IsNamedPart(string file) => Path.GetFileName(file) is ['p', 'a', 'r', 't', '-' or '.', ..];
+
     private static bool IsPart(string folder, string file) =>
-        Path.GetFileName(file).StartsWith("part-", StringComparison.Ordinal)
-        || Path.GetFileName(file).StartsWith("part.", StringComparison.Ordinal)
+        IsNamedPart(file)
         || FileKind.OfName(file) is FileKind.Parquet or FileKind.Arrow
             && Partitions(Path.Combine(Path.GetFileName(folder), Path.GetRelativePath(folder, file))).Any();
 

@@ -26,7 +26,7 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
     internal static TableSet Read(DataSource source, DataSource? test, ColumnOptions options, ReadOptions? reading)
     {
         List<string> notes = [];
-        RawData[] files = FileGroup.Read([.. source.Files, .. test?.Files ?? []], options, reading, notes);
+        RawData[] files = FileGroup.Read([.. source.Files, .. test?.Files ?? []], options, reading, notes, test?.Files.Count ?? 0);
         try
         {
             return Of(files, source.Files.Count, options, notes);
@@ -53,7 +53,9 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
             if (made[k][0].Width != made[0][0].Width) throw InputException.At(files[k].Source, $"{made[k][0].Width} features", $"{made[0][0].Width} as in {Path.GetFileName(files[0].Source)}");
             if (k > 0 && k < count && (made[k][0].Columns, made[0][0].Columns) is not (NumberedNames, NumberedNames) && !made[k][0].Columns.SequenceEqual(made[0][0].Columns)) throw InputException.At(files[k].Source, $"columns {string.Join(",", made[k][0].Columns)}", $"the columns of {Path.GetFileName(files[0].Source)}");
         }
-        return new([.. made.Take(count).SelectMany(tables => tables)], count == files.Length ? null : HeldOut.Joined([.. made.Skip(count).SelectMany(tables => tables)], made[0][0]), maker.Categories, notes)
+        Table[] training = [.. made.Take(count).SelectMany(tables => tables)], tests = [.. made.Skip(count).SelectMany(tables => tables)];
+        if (tests.Length > 0) notes.AddRange(SeenRows.Warnings(training, tests, options));
+        return new(training, tests.Length == 0 ? null : HeldOut.Joined(tests, made[0][0]), maker.Categories, notes)
         { Formula = formula, FirstIndex = files[0].FirstIndex, NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop) };
     }
 }

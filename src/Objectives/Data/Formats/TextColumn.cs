@@ -73,10 +73,15 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
     /// <summary>Refuses a column with so many texts that they tell rows apart and not kinds of rows. One that <paramref name="isNeeded"/> cannot be dropped.</summary>
     public void Check(string source, long rows, int? limit, bool isNeeded)
     {
-        if (limit is { } most ? Texts.Length > most : !AreKinds(Texts.Length, rows))
-            throw InputException.At(source, $"{Texts.Length} different texts in column {Name}", $"numbers, or fewer texts; {(isNeeded ? "" : $"problem.drop: {Name} removes the column, ")}" + (HasOtherMark
-                ? "but these are numbers with another decimal mark: save the file with one mark, or correct problem.decimal" : DateTexts.IsDate(Texts[0])
-                ? "problem.dates: days makes numbers of dates" : $"problem.categories: {Texts.Length} makes a feature of each text")).In(Name);
+        if (limit is { } most ? Texts.Length <= most : AreKinds(Texts.Length, rows)) return;
+        string drop = isNeeded ? "" : $"problem.drop: {Name} removes the column, ";
+        string cure =
+            HasOtherMark ? "but these are numbers with another decimal mark: save the file with one mark, or correct problem.decimal"
+            : DateTexts.IsDate(Texts[0]) ? "problem.dates: days makes numbers of dates"
+            : Texts[0] is ['[' or '(', .., ']' or ')'] ? ListColumn.Cure
+            : $"problem.categories: {Texts.Length} makes a feature of each text";
+        string found = $"{Texts.Length} different texts in column {Name}";
+        throw InputException.At(source, found, $"numbers, or fewer texts; {drop}{cure}").In(Name);
     }
 
     /// <summary>Whether so many texts tell kinds of rows apart, and not single ones.</summary>

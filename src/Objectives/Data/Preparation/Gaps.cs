@@ -52,10 +52,12 @@ internal static class Gaps
     /// <summary>The rows that have targets, and all features where gaps are dropped. None is a mistake, unless the caller admits it.</summary>
     public static Table Usable(Table table, MissingValues how, bool admitsNone) => Whole(table, how == MissingValues.Drop, admitsNone);
 
-    /// <summary>The numbers of the rows that have all features, at least one.</summary>
-    public static int[] RowsWithFeatures(Table table) =>
-        Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.EntriesOf(r))).ToArray() is [_, ..] rows ? rows
-            : throw InputException.At(table.Source, $"a missing value in every row, most often in column {MostGaps(table)}", "rows with all features of the model");
+    /// <summary>The numbers of the rows that have all features.</summary>
+    public static int[] RowsWithFeatures(Table table) => [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.EntriesOf(r)))];
+
+    /// <summary>The features that a row lacks.</summary>
+    public static IEnumerable<int> Lacking(Table table, int row) =>
+        (table.Sparse?.ColumnsOf(row).ToArray() ?? Enumerable.Range(0, table.Width)).Where(k => double.IsNaN(table.At(row, k)));
 
     /// <summary>The rows that have targets.</summary>
     public static Table WithTargets(Table table) => Whole(table, isFeatureNeeded: false, admitsNone: false);

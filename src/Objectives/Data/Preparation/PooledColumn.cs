@@ -1,5 +1,5 @@
-using System.Collections;
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
@@ -7,10 +7,13 @@ using Gossip.Objectives.Data.Tables;
 namespace Gossip.Objectives;
 
 /// <summary>A column in the rows of all files together. Only <see cref="Example"/> depends on the order of the files.</summary>
-internal sealed class PooledColumn
+internal sealed partial class PooledColumn
 {
     /// <summary>So few rows may count up by chance.</summary>
     private const int FewRows = 5;
+
+    /// <summary>Among so many rows, whole numbers that lie close together are hardly all different by chance.</summary>
+    private const int ManyRows = 30;
 
     private readonly Part[] _parts;
     private readonly int? _textLimit;
@@ -110,6 +113,7 @@ internal sealed class PooledColumn
         return new(Pool(targets), Pool(features), [.. notes.Distinct()])
         {
             HasOwnLabels = files.All(file => file.Labels is not null),
+            HasTestArrays = files is [{ HasTestArrays: true }],
             HasSparseGaps = files.Any(file => file is { Content: SparseRows, HasGaps: true }),
         };
 
@@ -134,6 +138,28 @@ internal sealed class PooledColumn
         }
         return counts;
     }
+
+    /// <summary>The different values in each file, as labels.</summary>
+    public IEnumerable<string[]> ValuesByFile() =>
+        _parts.Select(part =>
+            part.Texts.Length > 0 ? part.Texts : [.. part.Cells().Where(double.IsFinite).Distinct().Order().Select(cell => Key.Text(cell))]
+        );
+
+    /// <summary>The rows with a gap in at least one of some columns.</summary>
+    public static long CountIncomplete(IEnumerable<PooledColumn> columns) =>
+        columns
+            .Where(column => column.Gaps > 0)
+            .SelectMany(column => column._parts)
+            .GroupBy(part => part.File.Source)
+            .Sum(file =>
+                file.SelectMany(part => part.Cells().Index().Where(cell => IsGap(cell.Item))).DistinctBy(cell => cell.Index).LongCount()
+            );
+
+    [GeneratedRegex(@"(^|[\W_])(?i:id)($|[\W_])|\p{Ll}I[dD]$")]
+    private static partial Regex NameOfId();
+
+    [GeneratedRegex(@"(?i)^t$|(^|[\W_])(time|timestamp|date|year|quarter|month|week|day|hour|minute|second|period)s?($|[\W_])")]
+    private static partial Regex NameOfTime();
 
     private static bool IsGap(double cell) => double.IsNaN(cell) && Cells.TextOf(cell) is null;
 
@@ -163,23 +189,26 @@ internal sealed class PooledColumn
         return Numbers == 0 ? "has too many different texts" : "has texts among its numbers";
     }
 
-    /// <summary>Whether it numbers all rows, or those of each file, as an id does. Years are a feature all the same.</summary>
+    /// <summary>
+    /// Whether it numbers all rows, or those of each file, as an id does. A filtered table has holes among these numbers. Times and years
+    /// are features all the same.
+    /// </summary>
     private bool CountsRows()
     {
+        bool isCalledId = NameOfId().IsMatch(Name);
         bool areYears = Least >= 1500 && Most < 2200 && !Name.EndsWith("id", StringComparison.OrdinalIgnoreCase);
-        if (Numbers < Rows || HasFractions || areYears || Rows <= FewRows)
+        if (HasFractions || Numbers <= FewRows || (!isCalledId && (areYears || Numbers < Rows || NameOfTime().IsMatch(Name))))
             return false;
-        return (Most - Least + 1 == Rows && AreAllDifferent()) || (Rows > FewRows * _parts.Length && _parts.All(CountsUp));
+        return AreIds(_parts) || (Numbers > FewRows * _parts.Length && _parts.All(part => AreIds([part])));
 
-        static bool CountsUp(Part part) => part.Cells().Zip(part.Cells().Skip(1)).All(two => two.Second == two.First + 1);
-    }
-
-    private bool AreAllDifferent()
-    {
-        BitArray isSeen = new(checked((int)Rows));
-        foreach (double number in _parts.SelectMany(part => part.Cells()))
-            isSeen[(int)(number - Least)] = true;
-        return isSeen.HasAllSet();
+        bool AreIds(Part[] parts)
+        {
+            HashSet<double> seen = [];
+            if (!parts.SelectMany(part => part.Cells()).Where(double.IsFinite).All(seen.Add))
+                return false;
+            double holes = seen.Count == 0 ? 0 : seen.Max() - seen.Min() + 1 - seen.Count;
+            return isCalledId || holes == 0 || (Numbers >= ManyRows && holes <= seen.Count / 2);
+        }
     }
 
     /// <summary>The column in one file. <paramref name="Values"/> are the file's cells, where these are at hand.</summary>
@@ -202,4 +231,7 @@ internal sealed record PooledTable(PooledColumn[] Targets, PooledColumn[] Featur
     public bool HasOwnLabels { get; init; }
 
     public bool HasSparseGaps { get; init; }
+
+    /// <summary>Whether the only file is an archive with further arrays of test rows.</summary>
+    public bool HasTestArrays { get; init; }
 }

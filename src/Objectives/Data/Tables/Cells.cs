@@ -53,7 +53,13 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     public bool HasNames(int column) => column == _client || options.Codes.Contains(column);
 
     /// <summary>Whether the next cell names a client.</summary>
-    public bool IsAtClient => _column == _client;
+    private bool IsAtClient => _column == _client;
+
+    /// <summary>Whether the numbers of a column keep all their digits, as ids must.</summary>
+    public bool IsVerbatim(int column) => column == _client || (options.KeepsSpelling && options.Codes.Contains(column));
+
+    /// <summary>The same of the next cell.</summary>
+    public bool IsAtVerbatim => IsVerbatim(_column);
 
     /// <summary>Begins a row, which stands on this line.</summary>
     public void Begin(int line)
@@ -106,6 +112,15 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     public void SetText(int row, int column, ReadOnlySpan<char> text)
     {
         lock (_gate) At(row, column).AddText(text);
+    }
+
+    /// <summary>Sets a cell to the number that a text spells, or else as <see cref="AddText"/> would.</summary>
+    public void SetNumberOrText(int row, int column, string text)
+    {
+        if (!HasNames(column) && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number))
+            At(row, column).Add(number);
+        else
+            At(row, column).AddText(text);
     }
 
     /// <summary>Says what a column has instead of <see cref="Expected"/>. Its cells need not be set, and become 0.</summary>

@@ -88,6 +88,12 @@ public sealed record ColumnOptions
     /// <summary>Whether texts and names stay as they are written, as a model needs that hashes them.</summary>
     internal bool KeepsSpelling { get; init; }
 
+    /// <summary>Whether new rows are only predicted, and not measured.</summary>
+    internal bool IgnoresTargets { get; init; }
+
+    /// <summary>Whether the file is read for its test rows, which an archive keeps in arrays of their own.</summary>
+    internal bool IsOfTest { get; init; }
+
     /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>
     internal bool Follows(EditionRule rule) => rule.HoldsIn(Edition);
 

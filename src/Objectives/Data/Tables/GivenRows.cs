@@ -10,7 +10,7 @@ namespace Gossip.Objectives;
 /// <param name="Targets">The label or the number to predict, for each row.</param>
 public sealed record GivenRows(IReadOnlyList<double[]> Features, IReadOnlyList<double> Targets)
 {
-    private const string Title = "the given rows";
+    internal const string Title = "the given rows";
 
     /// <summary>The names of the features and then of the target, as in the header of a file; null for a table without names.</summary>
     public IReadOnlyList<string>? Columns { get; init; }

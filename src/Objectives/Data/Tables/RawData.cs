@@ -37,6 +37,9 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>Whether the <see cref="Labels"/> are the array that <see cref="ColumnOptions.Target"/> names.</summary>
     public bool HasNamedTarget { get; init; }
 
+    /// <summary>Whether the file is an archive with further arrays of test rows.</summary>
+    public bool HasTestArrays { get; init; }
+
     /// <summary>The columns in which some number was written with leading zeros, or in quotes that others lack.</summary>
     public IReadOnlyCollection<int> Padded { get; init; } = [];
 
@@ -161,8 +164,8 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         RequireValues(column);
     }
 
-    /// <summary>Refuses the first column that could not be read and is used.</summary>
-    public void RequireReadable(Func<int, bool> isUsed)
+    /// <summary>Refuses the first column that could not be read and is used. It may be dropped only if one of the features stays.</summary>
+    public void RequireReadable(Func<int, bool> isUsed, int[]? features = null)
     {
         foreach ((int column, string found) in Unreadable.OrderBy(each => each.Key))
         {
@@ -170,7 +173,9 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
             string? list = Lists.FirstOrDefault(each => each.Columns.Contains(column))?.Name;
             string name = list ?? NameOf(column);
             string expected = list is null ? Cells.Expected : "equally long lists of numbers";
-            throw InputException.At(Source, $"{found} in column {name}", $"{expected}; problem.drop: {name} removes the column").In(name);
+            bool isOnly = features?.Contains(column) == true && Array.TrueForAll(features, Unreadable.ContainsKey);
+            string cure = !isOnly ? $"; problem.drop: {name} removes the column" : list is null ? $"; {ListColumn.Cure}" : "";
+            throw InputException.At(Source, $"{found} in column {name}", expected + cure).In(name);
         }
     }
 
