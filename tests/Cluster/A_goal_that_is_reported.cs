@@ -106,6 +106,20 @@ public sealed class A_goal_that_is_reported : IDisposable
         Run($"{Problem}, whiten: true").StopReason.ShouldBe(StopReason.Goal);
     }
 
+    /// <summary>The penalty does not bound the curvature of the direction that a column shares with the intercept.</summary>
+    [Fact]
+    public void Does_not_trust_the_penalty_beside_a_free_intercept()
+    {
+        Random random = new(1);
+        IEnumerable<double> doses = Enumerable.Range(0, 120).Select(_ => random.NextDouble());
+        IEnumerable<string> lines = doses.Select(dose => $"{Key.Text(1e5 + dose)},{(dose > 0.6 * random.NextDouble() ? 1 : 0)}");
+        File.WriteAllLines(Path.Combine(_folder, "rows.csv"), lines.Prepend("dose,y"));
+        const string Problem = "data: rows.csv, loss: logistic, l2: 0.01, bias: true, free-intercept: true";
+
+        Run(Problem).StopReason.ShouldBe(StopReason.Time);
+        Run(Problem, "reading: 7").Advice!.ShouldContain("holds the run back");
+    }
+
     [Theory]
     [InlineData("logistic", "float64", 1e-9)]
     [InlineData("least-squares", "float64", 1e-9)]

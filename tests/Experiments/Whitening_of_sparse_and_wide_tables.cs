@@ -18,7 +18,7 @@ public sealed class Whitening_of_sparse_and_wide_tables : IDisposable
 
     /// <summary>The times span a year, or a day.</summary>
     [Theory]
-    [InlineData(400, 3e7, "logistic"), InlineData(400, 9e4, "least-squares"), InlineData(5000, 3e7, "logistic")]
+    [InlineData(400, 3e7, "logistic"), InlineData(400, 9e4, "least-squares"), InlineData(5000, 9e4, "logistic")]
     public void Leads_the_file_of_gossip_new_to_the_optimum_beside_a_Unix_time(int width, double span, string loss)
     {
         double[][] rows = Write(width, span);

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Measures;
 using Gossip.Methods.Linear;
 
@@ -10,11 +11,14 @@ internal static class SlowestCoordinate
     /// <summary>Gradients of coordinates that differ by this factor make the condition number a million.</summary>
     private const double UnlikeScales = 1e3;
 
+    /// <summary>The test of the coordinates is cautious, so a goal is in doubt only if that test misses it by this factor.</summary>
+    private const double Leeway = 100;
+
     /// <summary>The advice of a run, with that coordinate if the goal was missed, or an earlier edition claims it falsely.</summary>
     public static string? AddTo(string? advice, Setup setup, Outcome run)
     {
         Experiment experiment = setup.Experiment;
-        if (GoalOf(experiment) is not { } goal)
+        if (experiment.Stop.GoalOf(Column.Of(Columns.ExcessLoss)) is not { } goal)
             return advice;
         string? own =
             run.Last[Columns.ExcessLoss] <= goal ? Doubt(run.Lag, goal, setup)
@@ -30,22 +34,25 @@ internal static class SlowestCoordinate
         if (warning == "")
             return null;
         if (lag is not null)
-            return lag.Fraction * lag.Fraction > goal ? $"{Describe(lag, setup)}{warning}" : null;
-        bool isScaled = setup.Experiment.Problem is { Whiten: true } or { Standardise: true };
+            return lag.Excess > Leeway * goal ? $"the goal may not be reached: {Describe(lag, setup)}{warning}" : null;
+        bool isScaled = IsWhitened(setup) || setup.Experiment.Problem.Standardise;
         return isScaled ? null : $"the goal may not be reached if the coordinates differ much in scale{warning}";
     }
 
-    private static double? GoalOf(Experiment experiment) =>
-        experiment.Stop.Goals?.TryGetValue(Columns.ExcessLoss, out double goal) == true ? goal : null;
+    private static bool IsWhitened(Setup setup) =>
+        setup.Experiment.Problem.Whiten == true && Whitenings.WhyNot(setup.Experiment, setup.Features?.Width) is null;
 
     private static string Describe(CoordinateLag lag, Setup setup)
     {
         string slowest =
             $"{NameOf(lag.Slowest, setup)} holds the run back, "
             + $"since its pooled gradient is still {NumberFormat.Number(lag.Fraction)} of the nodes' own";
-        if (lag.RelativeScale * UnlikeScales > 1 || setup.Experiment.Problem.Whiten == true)
+        if (lag.RelativeScale * UnlikeScales > 1 || IsWhitened(setup))
             return slowest;
-        string cure = setup.Features is null ? "give the coordinates similar scales" : "set problem.whiten: true";
+        string cure =
+            setup.Features is null ? "give the coordinates similar scales"
+            : Whitenings.WhyNot(setup.Experiment, setup.Features.Width) is null ? "set problem.whiten: true"
+            : "set problem.standardise: true";
         return $"{slowest}, and {NameOf(lag.Steepest, setup)} has {NumberFormat.Number(1 / lag.RelativeScale)} times its scale: {cure}";
     }
 

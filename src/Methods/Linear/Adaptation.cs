@@ -15,6 +15,9 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     /// <summary>The objective's own μ; 0 where it has none.</summary>
     public double Mu { get; init; }
 
+    /// <summary>Whether that μ is only a guess, as beside a free intercept.</summary>
+    public bool IsMuGuessed { get; init; }
+
     /// <summary>The coordinates in which the method runs; null for the model's own.</summary>
     public Whitening? Whitening { get; init; }
 
@@ -22,7 +25,7 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     public bool IsSingle { get; init; }
 
     /// <summary>The relative error of a gradient, with that of its sum over the rows.</summary>
-    public double Rounding => IsSingle ? 1e-6 : 1e-13;
+    public double Rounding => IsSingle ? 1e-6 : Math.Max(1e-13, TestsCoordinates ? Whitening?.GradientError ?? 0 : 0);
 
     /// <summary>Whether <see cref="ExcessLoss"/> counts each coordinate of the gradient, and not only its length.</summary>
     public bool TestsCoordinates { get; init; } = true;

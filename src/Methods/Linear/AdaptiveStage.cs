@@ -90,8 +90,8 @@ internal sealed record AdaptiveStage
     /// <summary>A cautious estimate of the excess loss at its first point, as a fraction of that at the start of the run.</summary>
     public double Excess { get; init; }
 
-    /// <summary>The coordinate that is furthest from its optimum at the first point.</summary>
-    public CoordinateLag Lag { get; init; } = CoordinateLag.None;
+    /// <summary>The coordinate that is furthest from its optimum at the first point; null where that is not known.</summary>
+    public CoordinateLag? Lag { get; init; }
 
     /// <summary>Whether rounding explains the pooled gradient at its first point.</summary>
     public bool IsAtRest { get; init; }

@@ -23,6 +23,9 @@ internal static class ExcessLoss
     /// <summary>A first excess loss up to this size is no steep start. A perfect fit could else never reach a goal.</summary>
     private const double UsualFirstExcess = 1;
 
+    /// <summary>In float64, a coordinate passes at so many rounding errors. Those of float32 are too large for such a margin.</summary>
+    private const double RoundingsInCoordinate = 10;
+
     /// <summary>Where coordinates are not tested, a μ below this fraction of L counts as unknown.</summary>
     private const double LeastKnownMu = 1e-14;
 
@@ -30,8 +33,9 @@ internal static class ExcessLoss
     public static AdaptiveStage Judge(AdaptiveStage stage, PooledPoint at)
     {
         CoordinateLag lag = CoordinateLag.Of(at.PlainGradient.Span, at.Scales.Span);
-        double excess = at.Adaptation.TestsCoordinates ? ByBoth(stage, at, lag.Fraction) : ByLengthAlone(stage, at);
-        return stage with { Excess = excess, Lag = lag };
+        double byBoth = ByBoth(stage, at, lag.Fraction);
+        double excess = at.Adaptation.TestsCoordinates ? byBoth : ByLengthAlone(stage, at);
+        return stage with { Excess = excess, Lag = lag with { Excess = byBoth <= 1 ? byBoth : 1 } };
     }
 
     /// <summary>A bound on F − F* as a fraction of the first excess loss, which counts only up to a multiple of the present loss.</summary>
@@ -54,11 +58,13 @@ internal static class ExcessLoss
         double bound = Unexplained(isProven ? proven : assumed, stage, known);
         double byLength = FractionOf(bound, stage, counted: stage.IsAtRest ? double.PositiveInfinity : UsualFirstExcess);
 
+        // A column with a large offset and a free intercept share a direction that is far flatter than a guessed μ, unless it is centred.
+        bool isSure = isProven && !(known.IsMuGuessed && known.Whitening is null);
         // Rounding is measured by lengths too, so it explains every coordinate only where their scales are alike.
-        bool areAlike = isWhitened || (known.Whitening is null && known.Mu >= stage.L / HiddenCondition);
-        if (ρ <= known.Rounding || (stage.IsAtRest && areAlike))
+        bool areAlike = isWhitened || (isSure && known.Whitening is null && known.Mu >= stage.L / HiddenCondition);
+        if (ρ <= (known.IsSingle ? 1 : RoundingsInCoordinate) * known.Rounding || (stage.IsAtRest && areAlike))
             return byLength;
-        double κ = isWhitened || (isProven && bound > 0) ? 1 : HiddenCondition;
+        double κ = isWhitened || (isSure && bound > 0) ? 1 : HiddenCondition;
         return Math.Max(byLength, Math.Min(1, κ * ρ * ρ));
     }
 
@@ -91,7 +97,8 @@ internal static class ExcessLoss
 /// <param name="RelativeScale">The nodes' gradients in the slowest coordinate over those in the steepest, from 0 to 1.</param>
 internal sealed record CoordinateLag(int Slowest, double Fraction, int Steepest, double RelativeScale)
 {
-    public static CoordinateLag None { get; } = new(0, 0, 0, 1);
+    /// <summary>The estimate of <see cref="ExcessLoss"/> with the coordinates, also in editions that end without them.</summary>
+    public double Excess { get; init; }
 
     public static CoordinateLag Of(ReadOnlySpan<double> gradient, ReadOnlySpan<double> scales)
     {
@@ -108,6 +115,6 @@ internal sealed record CoordinateLag(int Slowest, double Fraction, int Steepest,
             if (scales[c] > scales[steepest])
                 steepest = c;
         }
-        return largest == 0 ? None : new(slowest, Math.Min(largest, 1), steepest, scales[slowest] / scales[steepest]);
+        return largest == 0 ? new(0, 0, 0, 1) : new(slowest, Math.Min(largest, 1), steepest, scales[slowest] / scales[steepest]);
     }
 }

@@ -82,10 +82,12 @@ internal static class StageNumbers
             ["loss-noise"] = stage.LossNoise,
             // An estimate that is no number must not turn into 0 on its way.
             ["excess"] = stage.Excess <= 1 ? stage.Excess : 1,
-            ["slowest-coordinate"] = stage.Lag.Slowest,
-            ["slowest-fraction"] = stage.Lag.Fraction,
-            ["steepest-coordinate"] = stage.Lag.Steepest,
-            ["relative-scale"] = stage.Lag.RelativeScale,
+            ["has-lag"] = stage.Lag is null ? 0 : 1,
+            ["slowest-coordinate"] = stage.Lag?.Slowest ?? 0,
+            ["slowest-fraction"] = stage.Lag?.Fraction ?? 0,
+            ["steepest-coordinate"] = stage.Lag?.Steepest ?? 0,
+            ["relative-scale"] = stage.Lag?.RelativeScale ?? 0,
+            ["excess-with-coordinates"] = stage.Lag?.Excess ?? 0,
         };
     }
 
@@ -110,8 +112,14 @@ internal static class StageNumbers
             GradientNoise = Number("gradient-noise"),
             LossNoise = Number("loss-noise"),
             Excess = Number("excess", 1),
-            Lag = new(Whole("slowest-coordinate"), Number("slowest-fraction"), Whole("steepest-coordinate"), Number("relative-scale", 1)),
+            Lag = Holds("has-lag") ? Lag() : null,
         };
+
+        CoordinateLag Lag() =>
+            new(Whole("slowest-coordinate"), Number("slowest-fraction"), Whole("steepest-coordinate"), Number("relative-scale"))
+            {
+                Excess = Number("excess-with-coordinates"),
+            };
 
         double Number(string name, double otherwise = 0) => named.GetValueOrDefault(name, otherwise);
 

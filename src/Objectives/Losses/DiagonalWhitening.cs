@@ -25,6 +25,7 @@ internal sealed class DiagonalWhitening : Whitening
             double rest = Math.Max(DiagonalAt(j) - Shifts[j] * product, Rounding * DiagonalAt(j));
             // An empty column without a penalty has no gradient, so any scale serves it.
             SquaredScales[j] = rest > 0 ? rest : 1;
+            Cancellation = Math.Max(Cancellation, Math.Sqrt(DiagonalAt(j) / SquaredScales[j]));
         }
 
         double DiagonalAt(int j) => curvature * sums[j] + PenaltyOf(objective, j);

@@ -32,7 +32,9 @@ internal sealed unsafe class FullWhitening : Whitening
     {
         _s = new(Width, Width);
         IsWhole = TryFactor(ridge: 0);
-        if (!IsWhole)
+        if (IsWhole)
+            Cancellation = Enumerable.Range(0, Width).Max(i => Math.Sqrt(DiagonalAt(i)) * _s[i][i]);
+        else
             TryFactor(Ridge * Enumerable.Range(0, Width).Max(DiagonalAt));
 
         double DiagonalAt(int i) => curvature * gram[PlaceOf(i, i)] + PenaltyOf(objective, i);

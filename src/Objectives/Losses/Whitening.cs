@@ -16,8 +16,25 @@ internal abstract class Whitening(IRowHessians objective)
 
     private const int PowerSteps = 30;
 
+    /// <summary>Rounding explains no gradient above this fraction, however much cancels.</summary>
+    private const double LargestError = 1e-7;
+
+    private readonly double _freedPenalty = FreeIntercepts.Of(objective).AreNone ? 0 : objective.L2;
+
     /// <summary>Whether all correlations are gone, and every column has digits of its own. Else some directions may stay flat.</summary>
     public abstract bool IsWhole { get; }
+
+    /// <summary>
+    /// How many times a column can be longer than its own part, which the others do not explain. A Unix time beside an intercept is mostly
+    /// offset. Its terms cancel in every score, so rounding errors grow by this factor.
+    /// </summary>
+    protected double Cancellation { get; init; } = 1;
+
+    /// <summary>
+    /// The relative error of a gradient in the coordinates u, in float64. A free intercept balances the offsets, and so is as large as the
+    /// cancellation. Its penalty is added and taken away again, which leaves a further error.
+    /// </summary>
+    public double GradientError => Math.Min(LargestError, 1e-15 * Cancellation * (1 + _freedPenalty * Cancellation));
 
     /// <summary>The number of columns.</summary>
     public int Width { get; } = objective.Width;

@@ -320,7 +320,8 @@ public sealed class GossipSetup : Setup
         double mu = curvature.Mu > 0 ? curvature.Mu : 0;
         if (method.Adaptation is { } adaptation)
         {
-            adaptation = adaptation with { TestsCoordinates = experiment.Follows(Editions.CoordinatesOfGoal) };
+            bool testsCoordinates = experiment.Follows(Editions.CoordinatesOfGoal);
+            adaptation = adaptation with { TestsCoordinates = testsCoordinates, IsMuGuessed = experiment.Problem.AssumesMu };
             method = method with { Adaptation = adaptation with { Mu = mu, Whitening = curvature.Whitening, IsSingle = isSingle } };
         }
         facts.RecordStep(options is Methods.Linear.GossipSgd sgd ? sgd.Damping : 1);

@@ -62,7 +62,7 @@ internal sealed class LobbyListener(LobbyHost host, ICluster cluster) : ClusterL
         Member self = Cluster.SelfMember;
         if (self.Status != MemberStatus.Up)
             return;
-        foreach (Member member in MemberRoles.Present(Cluster))
+        foreach (Member member in host.Register.Reached)
         {
             host.Remember(member.Address);
             if (!member.IsOlderThan(self) || MemberRoles.Of(member) is not { } roles)
