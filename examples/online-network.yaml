@@ -10,4 +10,5 @@ graph: ring:8
 method:
   name: sea-omd
   domain: { ball: 3 }
+  optimism: average
   mixing: adapt-then-combine

@@ -959,11 +959,23 @@ def design(places, **options):
 
 
 def _rated(command, graph, file, options):
-    said = _call(command, file, *(f"--{name.replace('_', '-')}={value}" for name, value in options.items()), "--json")
+    try:
+        said = _call(command, file, *(f"--{name.replace('_', '-')}={value}" for name, value in options.items()), "--json")
+    except Error as error:
+        raise Error(_with_arguments(str(error))) from None
     names = list(graph.nodes) if _is_network(graph) else said.get("names") or range(said.nodes)
     said["rates"] = {(names[edge["i"]], names[edge["j"]]): edge["rate"] for edge in said.edges}
     said.update({key: [(names[i], names[j]) for i, j in said[key]] for key in ("added", "removed") if key in said})
     return said
+
+
+def _with_arguments(message: str) -> str:
+    """A message of the command, with Python's arguments in the place of its options."""
+    def with_value(found: Any) -> str:
+        return f'{found[1]}="{found[2] or found[3]}"'
+
+    message = re.sub(r"(?<!\S)--(weight|columns|ends|decimal|part) (?:'([^']*)'|([^\s,;]+(?:,[^\s,;]+)*))", with_value, message)
+    return re.sub(r"(?<!\S)--([a-z][a-z-]*)", lambda found: found[1].replace("-", "_"), message)
 
 
 def forecast(experiment, set={}):

@@ -513,6 +513,7 @@ nodes:                      # simulated nodes; all keys but speed, overlap and a
   downtime:                 # absences, during which a node does nothing
     fraction: null          # the fraction of time that each node is away; default 0
     mean-duration: null     # (fraction) the mean duration of an absence; durations are exponential; default 10
+    file: null              # a table node,start,end of recorded absences, in the place of random ones
   attack:                   # nodes or clients that lie, to test a defence; results then refer to the others (docs/how-to/lying-nodes.md)
     kind: null              # constant | equivocating | inner-product | label-flip | little-is-enough | sign | silent | slow
     value: null             # constant: the number; default 10 | equivocating: the size of each coordinate; default 10

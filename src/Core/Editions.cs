@@ -308,6 +308,16 @@ internal static class Editions
         IsCorrection = true,
     };
 
+    public static readonly EditionRule WholeMatrices = new(
+        8,
+        "half a matrix of links, or one with other names in front than above",
+        "reads it by its shape",
+        "keeps all its nodes, or refuses it"
+    )
+    {
+        IsCorrection = true,
+    };
+
     public static readonly EditionRule ClearSeparators = new(
         7,
         "measurements of links such as `1,234`",
@@ -339,6 +349,23 @@ internal static class Editions
         "`sea-omd` on a file, without a `domain`, or with `map: diagonal`",
         "takes a box that grows, or on a graph a ball of radius 1",
         "learns the rows as it does live lines, and keeps all weights of `start.from`"
+    );
+
+    public static readonly EditionRule TrustedScores = new(
+        8,
+        "the probabilities of plain `sea-omd`, alone on a wide file",
+        "trusts the scores of new weights fully",
+        "learns how far to trust them"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule RegretOnFiles = new(
+        8,
+        "the regret of plain `sea-omd` on a file",
+        "may leave it out until `record.comparators` asks",
+        "measures it wherever that is cheap"
     );
 
     public static readonly EditionRule TrackedLearners = new(

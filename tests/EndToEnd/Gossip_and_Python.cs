@@ -80,6 +80,9 @@ public sealed class Gossip_and_Python : IDisposable
             plan = gossip.plan(graph)
             assert plan.names == ["north", "south"] and np.isclose(plan.value, 3 * 0.5 ** 0.5), plan    # one edge needs the rate √½
             assert set(gossip.plan(networkx.Graph([(2, 0), (0, 1)])).rates) == {(2, 0), (0, 1)}    # the graph's own order
+            try: gossip.plan(networkx.Graph([(0, 1, {"weight": 5}), (1, 2, {"weight": 7})]), objective="time")
+            except gossip.Error as error: advice = str(error)
+            assert 'weight="time" reads them' in advice and "--" not in advice, advice
             timed = [gossip.plan(networkx.Graph([(0, 1, {"rtt": rtt})]), objective="time").value for rtt in (30, "0.03 s")]
             assert np.isclose(*timed), timed
             places = pandas.DataFrame({"latitude": [0, 0, 0], "longitude": [179, -179, 170]}, index=["west", "east", "far"])

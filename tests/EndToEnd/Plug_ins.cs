@@ -212,6 +212,25 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
         Shell.Wait(process).ShouldBe(new(2, "", "error: New.cs: found no .NET 10 SDK, which compiles C# files; install it (https://dotnet.microsoft.com/download), or name a library (.dll) that was built elsewhere\n"));
     }
 
+    /// <summary>The centre of a star gets far more messages than it sends, so plain averaging would miss the mean.</summary>
+    [FullFact]
+    public void May_send_in_one_direction_as_push_sum_does()
+    {
+        const string Run = "problem: { loss: quadratic, data: q.csv }\ngraph: star:4\nstart: { from: starts.csv }\nstop: { time: 200 }\n";
+        _shell.Write("starts.csv", "1,0\n2,8\n4,0\n9,4\n");
+        _shell.Write("push.yaml", Run + "method: { name: z-push, step-size: 0 }\nrecord: { state: true }\n");
+        string source = File.ReadAllText(Repository.PathOf("examples/plugins/PushSum.cs"));
+        _shell.Write("Push.cs", source.Replace("\"push-sum\"", "\"z-push\"", StringComparison.Ordinal));
+
+        Finished finished = _shell.Inside("run", "push.yaml", "--plugin", "Push.cs", "--out", "pushed");
+
+        finished.Code.ShouldBe(0, finished.Error);
+        string[][] models = [.. File.ReadLines(_shell["pushed/state.csv"]).Select(line => line.Split(',')).Where(row => row[2] == "x")];
+        models.Length.ShouldBe(4);
+        foreach (string[] row in models)
+            row[3..].Select(Reference.Number).ShouldBe([4, 3], 1e-9);
+    }
+
     [Fact]
     public void Stand_on_the_page_about_them_as_they_are() =>
         File.ReadAllText(Repository.PathOf("docs/how-to/plug-ins.md")).ShouldContain($"```csharp\n{File.ReadAllText(Repository.PathOf("examples/plugins/LazySgd.cs"))}```");

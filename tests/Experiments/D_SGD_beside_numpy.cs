@@ -132,6 +132,7 @@ public sealed class D_SGD_beside_numpy : IDisposable
 
         Dictionary<string, double> own = summary.Groups.ToDictionary(group => group.Values["topology"], group => group.Final.Center);
         own.ShouldAllBe(each => Math.Abs(each.Value - numpy[each.Key]) < 0.03, string.Join(", ", numpy));
+        summary.Notes.ShouldNotContain(note => note.Text.Contains("far from the optimum"));
         own[better].ShouldBeGreaterThan(own[worse] + 0.02);
         File.ReadAllText(_temp["out/node-models.svg"]).ShouldContain("class=\"band c1\"");
     }

@@ -80,6 +80,7 @@ public sealed class Every_key_counts : IDisposable
         ["method.exp-concavity"] = "0.01", ["method.beta"] = "0.02", ["method.ridge"] = "7", ["method.mixing"] = "gradient-tracking", ["method.schedule"] = "asynchronous|synchronous", ["method.deviation"] = "shared",
         ["clients.count"] = "5", ["clients.round-times"] = "[0.2, 2, 1, 0.5]", ["clients.distribution"] = "exponential", ["clients.sigma"] = "1", ["clients.lost-updates"] = "0.5", ["clients.weights"] = "[0.4, 0.2, 0.2, 0.2]",
         ["messages.name"] = "dither", ["messages.levels"] = "7", ["messages.bits"] = "1", ["messages.codebooks"] = "2", ["start.kind"] = "gradient", ["start.from"] = "x0.csv", ["replay-events.file"] = "events.csv",
+        ["nodes.downtime.file"] = "away.csv",
         ["nodes.speed"] = "{ 0: 0.5 }", ["nodes.speed-correction"] = "true", ["nodes.overlap"] = "false", ["nodes.timed-gradients"] = "true", ["nodes.gradient-times"] = "exponential", ["nodes.sigma"] = "1", ["nodes.downtime.fraction"] = "0.5", ["nodes.downtime.mean-duration"] = "3", ["links.latency"] = "0.3", ["links.latencies"] = "edges.txt", ["links.gradient-ms"] = "3", ["links.timing"] = "cluster",
         ["privacy.epsilon"] = "2", ["privacy.noise"] = "3", ["privacy.delta"] = "1e-3", ["privacy.protects"] = "clients|rows", ["privacy.clip"] = "0.3", ["privacy.adaptive-clip"] = "true", ["privacy.generator"] = "system",
         ["method.aggregator.kind"] = "median", ["method.aggregator.liars"] = "0", ["method.aggregator.nearest-neighbour-mixing"] = "true", ["method.aggregator.clip"] = "0.01",
@@ -242,6 +243,7 @@ public sealed class Every_key_counts : IDisposable
         File.WriteAllText(_temp["x0.csv"], "1,0\n2,1\n1.5,3\n1,0\n");
         File.WriteAllText(_temp["edges.txt"], "0 1 0.55\n1 2 3\n2 3 2\n0 3 4\n");
         File.WriteAllText(_temp["nodes.txt"], "0 1.15\n1 9\n2 9\n3 9\n");
+        File.WriteAllText(_temp["away.csv"], "node,start,end\n0,0,3\n");
         File.WriteAllText(_temp["events.csv"], "time,event,i,j\n0.5,gradient,0,\n1,exchange,0,1\n");
     }
 }

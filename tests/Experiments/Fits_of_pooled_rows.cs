@@ -262,6 +262,8 @@ public sealed class Fits_of_pooled_rows : IDisposable
     [InlineData("method=dadao;stop.time=3", "the model is far from the optimum, whose loss is lower by")]
     [InlineData("method={ name: dadao, falling-mu: true };stop.time=3", "the model is far from the optimum")]
     [InlineData("method=dgd;record.optimum=never;method.step-size=1e-4;clients.weights=samples", "whose loss is lower by at least")]
+    [InlineData("method=dadao;stop.gradients=12", "the model is far from the optimum, whose loss is lower by")]
+    [InlineData("method=async-fedavg;method.local.step-size=1e-4;graph=null;clients.count=3;stop.rounds=4", "far from")]
     [InlineData("method=dgd;method.step-size=1e-4;clients=null", "this method has a bias")]
     public void Are_named_by_a_run_that_ends_far_from_its_optimum(string method, string advice)
     {

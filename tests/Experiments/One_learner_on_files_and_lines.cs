@@ -238,6 +238,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
 
         string report = File.ReadAllText(_bench["out/report.html"]);
         report.Contains("rows came repeatedly").ShouldBe(passes > 1);
+        report.Contains("while they were new").ShouldBe(passes > 1);
         report.Contains("may harm the model of start.from").ShouldBe(passes > 1);
     }
 
@@ -297,16 +298,74 @@ public sealed class One_learner_on_files_and_lines : IDisposable
     }
 
     [Theory, InlineData("seed=1"), InlineData("graph=ring:3")]
-    public void Measures_its_regret_only_on_request(string key)
+    public void Measures_its_regret_where_that_is_cheap(string key)
     {
         _bench.Write("rows.csv", string.Join('\n', Enumerable.Range(0, 300).Select(r => $"{r % 7},{2 * (r % 7)}").Prepend("a,y")));
         string[] keys = ["problem={ stream: { file: rows.csv, loss: least-squares } }", key];
 
-        _bench.Run(keys).Regret.ShouldBeNull();
-        Summary asked = _bench.Run([.. keys, "record.comparators=1"]);
+        _bench.Run([.. keys, "reading=7"]).Regret.ShouldBeNull();
+        Summary asked = _bench.Run(keys);
 
         // The best fixed point pays nothing.
         asked.Regret!.Value.ShouldBeInRange(0.5 * asked.Rounds!.Value * asked.Loss!.Value, 2 * asked.Rounds.Value * asked.Loss.Value);
+    }
+
+    [Theory, InlineData("seed=1"), InlineData("graph=ring:3")]
+    public void Writes_null_and_a_note_for_a_costly_regret(string key)
+    {
+        _bench.Write("rows.svm", string.Join('\n', Enumerable.Range(0, 600).Select(r => $"{r % 2} {1 + 9 * r}:1")));
+
+        _bench.Run("problem={ stream: { file: rows.svm, loss: logistic } }", key).Regret.ShouldBeNull();
+
+        JsonObject summary = JsonNode.Parse(File.ReadAllText(_bench["out/summary.json"]))!.AsObject();
+        summary.Where(each => each.Value is null).Select(each => each.Key).ShouldContain("regret");
+        File.ReadAllText(_bench["out/report.html"]).ShouldContain("regret is not measured");
+    }
+
+    /// <summary>Rows have some of 1,000 words, whose effects range from none to strong. Even seeds have three classes.</summary>
+    [Theory, MemberData(nameof(Seeds))]
+    public void Never_loses_to_the_base_rate_on_wide_rows(int seed)
+    {
+        Dice dice = new(seed);
+        int classes = seed % 2 == 0 ? 3 : 2;
+        double strength = ((double[])[0, 0.1, 0.4])[seed % 3];
+        double[] effects = [.. Enumerable.Range(0, 1001).Select(_ => strength * dice.Normal())];
+        int width = dice.Between(20, 60);
+        int[] known = WriteWords("rows.svm");
+        int[] later = WriteWords("later.svm");
+
+        Summary run = RunFirst("rows.svm", "");
+
+        double[] shares = [.. Enumerable.Range(0, classes).Select(label => (double)known.Count(label) / known.Length)];
+        run.Loss!.Value.ShouldBeLessThan(1.02 * known.Average(label => -Math.Log(shares[label])));
+        double ofModel = LossOf(ModelFile.Read(_bench["out/model.json"]), "later.svm");
+        ofModel.ShouldBeLessThan((strength > 0.2 ? 0.95 : 1.02) * later.Average(label => -Math.Log(shares[label])));
+
+        int[] WriteWords(string file)
+        {
+            (int Label, int[] Words)[] rows = [.. Enumerable.Range(0, 2000).Select(_ => Draw())];
+            _bench.Write(file, string.Join('\n', rows.Select(row => $"{row.Label} {string.Join(":1 ", row.Words)}:1")));
+            return [.. rows.Select(row => row.Label)];
+        }
+
+        (int, int[]) Draw()
+        {
+            int[] words = [.. Enumerable.Range(0, width).Select(_ => (int)dice.Scale(20, 1000)).Append(1000).Distinct().Order()];
+            bool isRare = dice.Chance(1 / (1 + Math.Exp(1.2 - words.Sum(word => effects[word]))));
+            return (isRare ? classes - 1 : dice.Between(0, classes - 2), words);
+        }
+    }
+
+    [Fact]
+    public void Warns_on_a_wide_file_while_it_trusts_its_scores_fully()
+    {
+        _bench.Write("rows.svm", "1 5:1\n0 900:1");
+
+        foreach (int edition in (int[])[7, 8])
+        {
+            using Setup setup = Setup.Of(_bench.Read("problem={ stream: { file: rows.svm, loss: logistic } }", $"reading={edition}"));
+            setup.Warnings.Any(note => note.Contains("which gives wrong results")).ShouldBe(edition == 7);
+        }
     }
 
     [Theory, InlineData("seed=1"), InlineData("graph=ring:3")]

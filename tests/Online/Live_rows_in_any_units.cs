@@ -18,6 +18,7 @@ public sealed class Live_rows_in_any_units
     public void Take_the_two_bounded_steps_of_the_manual(Expectation optimism, int steps)
     {
         SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(1, 1), hasBias: true, new SeaOmd { Optimism = optimism });
+        learner.LearnsTrust = false;
         learner.Learn([], [1], 1);
         double η = 0.5 / Math.Sqrt(0.1 + 1);
         Score(learner).ShouldBe(steps * 0.5 * η / (1 + η / 8), 1e-12);
@@ -35,7 +36,7 @@ public sealed class Live_rows_in_any_units
         (double Before, double Step) StepFor(double label)
         {
             SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(2, 1), hasBias: true, new SeaOmd());
-            learner.Model.IsAveraged = false;
+            learner.Model.IsAveraged = learner.LearnsTrust = false;
             for (int t = 0; t < 100; t++)
                 learner.Learn([Feature.Text(0), new(1, t % 2)], [t % 10 == 0 ? 1 : -1], 1);
             double hidden = learner.Model[learner.Model.TextKey(0)].Weights[0].Hidden;
@@ -76,7 +77,7 @@ public sealed class Live_rows_in_any_units
     {
         SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(2, 1), hasBias: true, new SeaOmd());
         SparseLearner last = new(new LogisticRowLoss(), Labels.Signs, new(2, 1), hasBias: true, new SeaOmd());
-        last.Model.IsAveraged = false;
+        last.Model.IsAveraged = last.LearnsTrust = false;
         double[][] probes = [.. Enumerable.Range(0, 300).Select(_ => (double[])[Noise(), Noise()])];
         for (int t = 1; t <= 40_000; t++)
         {
@@ -86,7 +87,7 @@ public sealed class Live_rows_in_any_units
         }
         // The mean loses its lead of 8, and then has no say.
         Enumerable.Range(0, 3000).Sum(_ => ExcessOfRow(slope: -1.5)).ShouldBeLessThan(8);
-        Point(learner).ShouldBe(Point(last), 0.1);
+        learner.Model.Predictor.Blend.ShouldBe(0);
 
         static double Chance(double score) => 1 / (1 + Math.Exp(-score));
 

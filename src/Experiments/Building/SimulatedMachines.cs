@@ -17,6 +17,8 @@ internal static class SimulatedMachines
     public static Machines Of(Experiment experiment, GraphFile[] files, TimeVaryingGraph schedule, int dimension)
     {
         DowntimeSettings downtime = experiment.Nodes.Downtime ?? new();
+        AbsenceTrace? trace = DowntimeFile.Read(experiment, schedule.Graphs[0].Graph);
+        (double share, double duration) = trace?.Means(experiment.Stop.Time) ?? (downtime.Fraction, downtime.MeanDuration);
         return new()
         {
             Speeds = Speeds(experiment, schedule.Graphs[0].Graph),
@@ -30,8 +32,9 @@ internal static class SimulatedMachines
             Bears = experiment is { Method: Dadao { HasLongSteps: true } dadao, Runtime.IsReal: false } ? dadao.IsTuned ? UnevenTolerance.Tuned : UnevenTolerance.Certified : null,
             Delays = (experiment.Method as Dadao)?.Delays ?? DelayTolerance.Usual,
             WeighsSteps = experiment.CorrectsSpeed,
-            AwayShare = downtime.Fraction,
-            AwayFor = downtime.MeanDuration,
+            AwayShare = share,
+            AwayFor = duration,
+            Trace = trace,
             Seed = experiment.Seed,
         };
 

@@ -305,6 +305,9 @@ public sealed record Summary
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Measures { get; init; }
 
+    /// <summary>Keys that are written as null where they have no value, with blanks between them.</summary>
+    internal string? KeptKeys { get; init; }
+
     /// <summary>One of <see cref="Measures"/>; null where it was not measured, or is no number.</summary>
     public double? MeasureOf(string column) => Measures?.GetValueOrDefault(column) is { ValueKind: JsonValueKind.Number } value ? value.GetDouble() : null;
 
@@ -312,7 +315,12 @@ public sealed record Summary
     internal static double? Known(double value) => double.IsNaN(value) ? null : value;
 
     /// <summary>As one JSON object.</summary>
-    public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Results.SummaryJson.Writing)!).ToJsonString(Results.SummaryJson.Writing);
+    public string ToJson()
+    {
+        JsonObject keys = JsonSerializer.SerializeToNode(this, Results.SummaryJson.Writing)!.AsObject();
+        foreach (string key in KeptKeys?.Split(' ') ?? []) keys.TryAdd(key, null);
+        return Renamed.Twice(keys).ToJsonString(Results.SummaryJson.Writing);
+    }
 
     /// <summary>Reads what <see cref="ToJson"/> wrote, in this version or an earlier one.</summary>
     public static Summary FromJson(string json) => JsonNode.Parse(json) is { } tree && Renamed.Once(tree).Deserialize<Summary>(Options) is { } read ? read : throw new JsonException("no object");

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Products;
+using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
@@ -39,7 +40,7 @@ internal static class FarFromOptimum
         if (setup.PredictExcess(time) is not var (first, least))
             return null;
         double loss = setup.Data!.Optimum.Value + least;
-        return IsFar(least, loss, first) ? $"the run will probably end far from the optimum; {Remedy(setup)}" : null;
+        return IsFar(least, loss, first) ? $"the run will probably end far from the optimum; {Remedy(setup, "time")}" : null;
     }
 
     /// <summary>A sentence if a run has ended far from the optimum; else null.</summary>
@@ -49,7 +50,7 @@ internal static class FarFromOptimum
             return $"{summary.Method} {FirstMethod.FarAim}";
         // The goal of adaptive constants is an estimate, which a known optimum can check.
         bool isEstimated = run.Reason == StopReason.Goal && setup.Experiment.Stop.Reached(run.Last) is { Name: Columns.ExcessLoss };
-        bool isJudged = run.Reason == StopReason.Time || (isEstimated && setup.KnowsOptimum);
+        bool isJudged = run.Reason == StopReason.Time || CountOf(setup, run) is not null || (isEstimated && setup.KnowsOptimum);
         if (!Applies(setup) || !isJudged || Shortfall(setup, run, summary, stop) is not { } shortfall)
             return null;
         if (isEstimated)
@@ -57,7 +58,7 @@ internal static class FarFromOptimum
         string remedy =
             run.Points[0]["relative_squared_distance"] > FarStart
                 ? "the model of start.from is much worse than none, as if its columns had other units; remove start.from"
-                : StaleUpdates.Remedy(setup.Experiment, run, Remedy(setup));
+                : StaleUpdates.Remedy(setup.Experiment, run, Remedy(setup, CountOf(setup, run)?.Key ?? "time"));
         return $"the model {shortfall}; {remedy}";
     }
 
@@ -67,14 +68,25 @@ internal static class FarFromOptimum
             ? $"may be far from the optimum, with up to {NumberFormat.Number(fraction)} of its first excess loss"
             : null;
 
+    /// <summary>The count of <c>stop</c> that has ended a run, such as its rounds; null where something else has.</summary>
+    private static Column? CountOf(Setup setup, Outcome run) =>
+        run.Reason == StopReason.Goal && setup.Experiment.Stop.Reached(run.Last) is { IsCount: true } count ? count : null;
+
     /// <summary>The excess loss of a model that is far; else null.</summary>
     private static string? Shortfall(Setup setup, Outcome run, Summary summary, CancellationToken stop)
     {
         if (!setup.KnowsOptimum && setup.Experiment.IsAdaptive)
             return ByEstimate(run.Last);
+        // Without a penalty, the least loss may belong to no model, or to one that overfits. So it is no aim unless somebody asks for it.
+        if (
+            setup.Experiment is { Record.Optimum: RecordSettings.Never, Problem.L2: null or 0 }
+            && !SideWork.SparesOptimum(setup.Experiment)
+        )
+            return null;
+        double length = CountOf(setup, run) is null ? summary.Time : Math.Max(summary.Time, summary.Rounds ?? 0);
         double excess =
             setup.KnowsOptimum ? summary.Suboptimality
-            : run.Witness is Runnable ended ? Excess(setup.Data!, ended.Model, summary.Time, stop)
+            : run.Witness is Runnable ended ? Excess(setup.Data!, ended.Model, length, stop)
             : double.NaN;
         double first = setup.KnowsOptimum ? run.Points[0]["suboptimality"] : 0;
         return IsFar(excess, summary.Loss ?? 0, first)
@@ -91,18 +103,19 @@ internal static class FarFromOptimum
 
     private static bool HasOtherAim(MethodProfile method) => method.Is(Traits.Averages) || method.Is(Traits.ChangesProblem);
 
-    private static string Remedy(Setup setup)
+    private static string Remedy(Setup setup, string limit)
     {
         MethodProfile method = setup.Experiment.Profile;
         if (setup.Experiment is { IsAdaptive: true, Problem.Program: not null })
-            return "raise stop.time, unless the loss has kinks: then take ad-psgd with a step-size and decay: 1";
+            return $"raise stop.{limit}, unless the loss has kinks: then take ad-psgd with a step-size and decay: 1";
         // whoever chose another method than the default, and does not ask for the pooled rows, measures that method
         bool wantsFit = setup.Experiment.Clients.CountsRows || setup.Experiment.Method is Methods.Linear.Dadao;
         if (!wantsFit || FamilyList.Alternative(setup.Experiment, setup.Dimension) is not { } fit)
             return method.Is(Traits.Biased)
-                    ? "raise stop.time, or lower the step size if the error has levelled off: this method has a bias, and dadao has none"
-                : method.HasServer ? "raise stop.time, or tune method.local.step-size"
-                : "raise stop.time";
+                    ? $"raise stop.{limit}, or lower the step size if the error has levelled off: "
+                        + "this method has a bias, and dadao has none"
+                : method.HasServer ? $"raise stop.{limit}, or tune method.local.step-size"
+                : $"raise stop.{limit}";
         string instead = method.HasServer ? $", with graph: star:{setup.Nodes} instead of clients," : "";
         return $"method: {fit}{instead} reaches the optimum of the pooled rows in few passes";
     }

@@ -129,7 +129,7 @@ internal static class IdentityParts
     /// <summary>Files whose names look like words. Stored identities have such a name as a setting, so the contents are a further part.</summary>
     private static IEnumerable<IdentityPart> OfBareFiles(Experiment experiment) =>
         from setting in AsWritten(experiment, KeyScope.Shared)
-        where setting is { Key: "graph" or "edge-rates" or "start" or "replay-events", IsDefault: false }
+        where setting is { Key: "graph" or "edge-rates" or "start" or "replay-events" or "nodes.downtime.file", IsDefault: false }
         where !setting.Value.AsSpan().ContainsAny('.', '/') && File.Exists(experiment.Locate(setting.Value))
         select new IdentityPart(PartKind.Built, setting.Key, new FileHashes().Of(experiment.Locate(setting.Value)) ?? "", "its file");
 

@@ -22,6 +22,9 @@ internal static class SideWork
     /// <summary>The time in which adaptive constants usually reach their goal. The time in their file is only a limit.</summary>
     private const double TimeToGoal = 500;
 
+    private const string SparedOptimum =
+        "the error is not measured: finding the optimum would take too long beside the training; record.optimum: always finds it";
+
     /// <summary>A measurement of a few milliseconds is taken in every unit of time.</summary>
     private const double SmallMeasurement = 1e7;
 
@@ -92,15 +95,16 @@ internal static class SideWork
         return Array.Find([power, 2 * power, 5 * power, 10 * power], round => round >= time);
     }
 
+    /// <summary>Whether the optimum is left out for its cost, and not because the user has said so.</summary>
+    public static bool SparesOptimum(Experiment experiment) => experiment.Choices.Contains(SparedOptimum);
+
     private static Experiment WithoutOptimum(Experiment experiment)
     {
         experiment.Source.Root.Child("record").Fill("optimum", RecordSettings.Never);
-        const string Note =
-            "the error is not measured: finding the optimum would take too long beside the training; record.optimum: always finds it";
         return experiment with
         {
             Record = experiment.Record with { Optimum = RecordSettings.Never },
-            Choices = [.. experiment.Choices, Note],
+            Choices = [.. experiment.Choices, SparedOptimum],
         };
     }
 

@@ -90,8 +90,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         return this with { OfProblem = [.. OfProblem, WhiteningOf(tables)], OfRun = [s_weights, method, stop, .. record] };
     }
 
-    /// <summary>The same with one pass, in which new rows count as much as those that a start has learned.</summary>
-    public FirstMethod InOnePass() => this with { Passes = 1 };
+    /// <summary>The same with another number of passes.</summary>
+    public FirstMethod InPasses(int passes) => this with { Passes = passes };
 
     /// <summary>The network of somebody who names none. It is empty for a learner of one file, which learns alone.</summary>
     public static string UsualNetwork(string? method, int nodes, bool hasFilePerNode = false) =>
@@ -222,16 +222,21 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         double radius =
             tables.Features.Classes.Count > 0 ? RadiusOfClasses : RadiusOfNumbers * (targets.Squares > 0 ? targets.Deviation : 1);
         radius = double.Parse(radius.ToString("G2", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+        Line plain = isAlone
+            ? ($"method: {method.Name}", keys)
+            : ($"method: {{ name: {method.Name}, optimism: average }}", "expects the mean of recent gradients, which has less noise");
         Line[] named =
             method is SeaOmd
-                ? [($"method: {method.Name}", keys)]
+                ? [plain]
                 :
                 [
                     ("method:", ""),
                     ($"  name: {method.Name}", keys),
                     ($"  domain: {{ ball: {Key.Text(radius)} }}", "the greatest length of the coefficients"),
                 ];
-        Line[] averaged = isAlone ? [("record: { average-from: 0.5 }", "the model is the mean of the later half of its points")] : [];
+        // sea-omd has its own mean for probabilities. This one would make a sparse row cost all columns.
+        bool needsMean = isAlone && (method is not SeaOmd || tables.Features.Classes.Count == 0 && tables.Nodes[0].Sparse is null);
+        Line[] averaged = needsMean ? [("record: { average-from: 0.5 }", "the model is the mean of the later half of its points")] : [];
         long passes = (LeastRounds + rows - 1) / rows;
         // Without a ball or a penalty, only an early stop keeps a learner from overfitting.
         if (method is SeaOmd)

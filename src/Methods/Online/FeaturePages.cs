@@ -16,6 +16,9 @@ internal enum FeatureKind
 
     /// <summary>A level for each output.</summary>
     Text,
+
+    /// <summary>Moments whose mean is the lead of the <see cref="ScoreTrust"/>, and its numbers for each output.</summary>
+    Trust,
 }
 
 /// <summary>Holds the states of features in pages of flat arrays. It grows by a page at a time, so no state ever moves.</summary>
@@ -31,7 +34,7 @@ internal sealed class FeaturePages(int outputs, int knownOutputs)
     private readonly List<FeaturePage> _pages = [];
 
     /// <summary>The number of the last page of each kind; −1 before the first.</summary>
-    private readonly int[] _last = [-1, -1, -1, -1];
+    private readonly int[] _last = [-1, -1, -1, -1, -1];
 
     public IEnumerable<FeatureState> States =>
         _pages.SelectMany(page => Enumerable.Range(0, page.Count).Select(index => new FeatureState(page, index)));
@@ -65,6 +68,8 @@ internal sealed class FeaturePages(int outputs, int knownOutputs)
 /// <summary>The arrays behind some <see cref="FeatureState"/>s of one kind.</summary>
 internal sealed class FeaturePage(FeatureKind kind, int capacity, int outputs, int knownOutputs)
 {
+    public FeatureKind Kind => kind;
+
     public int Outputs => outputs;
 
     public int KnownOutputs => knownOutputs;

@@ -33,6 +33,9 @@ internal readonly struct FeatureState(FeaturePage page, int index)
     /// <summary>For each output, what the feature adds by being there. A number then has its slope for each output.</summary>
     public Span<Weight> Weights => page.Weights.AsSpan(index * page.Width, page.Width);
 
+    /// <summary>What the state of <see cref="LiveModel.TrustKey"/> has in the place of weights.</summary>
+    public Span<Trust> Trusts => MemoryMarshal.Cast<Weight, Trust>(Weights);
+
     /// <summary>The array that holds its <see cref="Weights"/>, and the place of the first.</summary>
     public (Weight[] Array, int First) Location => (page.Weights, index * page.Width);
 
@@ -128,6 +131,9 @@ internal readonly struct FeatureState(FeaturePage page, int index)
             foreach (Weight weight in classes[..known])
                 (sum, isUsed) = (sum + weight.Played, isUsed || weight.Played != 0);
             double start = sum / known - (Key == LiveModel.Intercept && isUsed ? Rarity : 0);
+            // A small factor shrinks the distance of the intercept, so the offset makes up for it.
+            if (page.Kind == FeatureKind.Trust)
+                start += Rarity * Math.Min(0, Trusts[0].Excess);
             classes[known..].Fill(new() { Hidden = start, Played = start });
         }
     }
@@ -301,8 +307,8 @@ internal struct Weight
     [UnscopedRef]
     public ref double Lag => ref _ofLoss;
 
-    /// <summary>The weight that predicts, where its mean makes up a fraction.</summary>
-    public readonly double Blended(double blend) => Played + blend * _ofLoss;
+    /// <summary>The weight that predicts.</summary>
+    public readonly double In(Predictor predictor) => predictor.Factor * (Played + predictor.Blend * _ofLoss);
 
     public void Add(double change) => (Hidden, Played) = (Hidden + change, Played + change);
 

@@ -21,7 +21,7 @@ internal sealed class LiveModel(int slots, int outputs)
     private const int BlockBytes = 1 << 13;
 
     /// <summary>The place of each key's state in the pages; 0 where it has none.</summary>
-    private readonly int[] _places = new int[1 + 2 * outputs + 2 * slots];
+    private readonly int[] _places = new int[1 + 2 * outputs + 2 * slots + 1];
     private readonly KeyQueue _changed = new();
     private FeaturePages _pages = new(outputs, outputs);
 
@@ -35,8 +35,11 @@ internal sealed class LiveModel(int slots, int outputs)
     /// <summary>Whether it has a <see cref="WeightAverage"/>.</summary>
     public bool IsAveraged { get; set; }
 
-    /// <summary>The fraction of that mean in the weights that predict.</summary>
-    public double Blend => IsAveraged && Find(Lead) is { } lead ? WeightAverage.BlendAt(lead.Moments.Mean) : 0;
+    /// <summary>How its weights predict at present.</summary>
+    public Predictor Predictor => new(Blend, Find(TrustKey) is { } trust ? ScoreTrust.FactorOf(trust) : 1);
+
+    /// <summary>The key of the <see cref="ScoreTrust"/>. A model without that state trusts its scores fully.</summary>
+    public int TrustKey => TextKey(slots);
 
     public IEnumerable<FeatureState> States => _pages.States;
 
@@ -44,6 +47,8 @@ internal sealed class LiveModel(int slots, int outputs)
 
     /// <summary>The rows that all nodes have taught it.</summary>
     public long Rows => Find(Intercept)?.Rows ?? 0;
+
+    private double Blend => IsAveraged && Find(Lead) is { } lead ? WeightAverage.BlendAt(lead.Moments.Mean) : 0;
 
     /// <summary>The state of a key that has one.</summary>
     public FeatureState this[int key] => _pages[_places[key]];
@@ -88,10 +93,24 @@ internal sealed class LiveModel(int slots, int outputs)
         {
             ScoreLast(row, scores, lags, cuts: true);
             AddBlend(scores, lags);
+            Rescale(scores);
         }
     }
 
-    /// <summary>Turns the scores of the last point into those that predict.</summary>
+    /// <summary>What a prediction adds to the intercept of a score.</summary>
+    public double OffsetOf(int output) => Find(TrustKey) is { } trust ? ScoreTrust.OffsetOf(trust, output) : 0;
+
+    /// <summary>Turns blended scores into those that predict.</summary>
+    public void Rescale(Span<double> scores)
+    {
+        if (Find(TrustKey) is not { } trust)
+            return;
+        double factor = ScoreTrust.FactorOf(trust);
+        for (int output = 0; output < outputs; output++)
+            scores[output] = factor * scores[output] + ScoreTrust.OffsetOf(trust, output);
+    }
+
+    /// <summary>Blends the scores of the last point with those of the mean.</summary>
     public void AddBlend(Span<double> scores, ReadOnlySpan<double> lags)
     {
         double blend = Blend;
@@ -135,18 +154,16 @@ internal sealed class LiveModel(int slots, int outputs)
     public void WriteVector(Span<double> x, bool hasBias)
     {
         int width = slots + (hasBias ? 1 : 0);
-        double blend = Blend;
+        Predictor predictor = Predictor;
         for (int output = 0; output < outputs; output++)
         {
-            double intercept = Find(Intercept)?.Weights[output].Blended(blend) ?? 0;
+            double intercept = OffsetOf(output) + (Find(Intercept)?.Weights[output].In(predictor) ?? 0);
             for (int slot = 0; slot < slots; slot++)
             {
                 FeatureState? number = Find(NumberKey(slot));
-                double weight = number?.Weights[outputs + output].Blended(blend)
-                    ?? Find(TextKey(slot))?.Weights[output].Blended(blend)
-                    ?? 0;
+                double weight = number?.Weights[outputs + output].In(predictor) ?? Find(TextKey(slot))?.Weights[output].In(predictor) ?? 0;
                 x[output * width + slot] = weight;
-                intercept += number?.Weights[output].Blended(blend) - weight * number?.Moments.Mean ?? 0;
+                intercept += number?.Weights[output].In(predictor) - weight * number?.Moments.Mean ?? 0;
             }
             if (hasBias)
                 x[output * width + slots] = intercept;
@@ -256,8 +273,14 @@ internal sealed class LiveModel(int slots, int outputs)
     }
 
     private FeatureKind KindOf(int key) =>
-        key >= TextKey(0) ? FeatureKind.Text
+        key == TrustKey ? FeatureKind.Trust
+        : key >= TextKey(0) ? FeatureKind.Text
         : key >= NumberKey(0) ? FeatureKind.Number
         : key == Intercept ? FeatureKind.Intercept
         : FeatureKind.Target;
 }
+
+/// <summary>How the weights of a <see cref="LiveModel"/> predict.</summary>
+/// <param name="Blend">The fraction of their <see cref="WeightAverage"/>.</param>
+/// <param name="Factor">The factor of their <see cref="ScoreTrust"/>.</param>
+internal readonly record struct Predictor(double Blend, double Factor);

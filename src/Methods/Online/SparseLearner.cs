@@ -75,7 +75,9 @@ internal sealed class SparseLearner
     private readonly double[] _slopes;
     private readonly double[] _lags;
     private readonly double[] _blended;
+    private readonly double[] _trusted;
     private readonly WeightAverage _average;
+    private readonly ScoreTrust _trust;
 
     /// <summary>The levels of the row's numbers, as far as all rows have them. Those of a start may cancel most of its intercept.</summary>
     private readonly double[] _commonLevels;
@@ -104,6 +106,9 @@ internal sealed class SparseLearner
         };
         _lags = new double[_outputs];
         _blended = new double[_outputs];
+        _trusted = new double[_outputs];
+        _trust = new(loss, _outputs, hasBias);
+        LearnsTrust = HasProbabilities;
         Model = new(start.Slots, _outputs) { IsAveraged = HasProbabilities };
         _average = new(loss, Model);
         ReturnToStart();
@@ -115,6 +120,12 @@ internal sealed class SparseLearner
 
     /// <summary>Whether numbers come measured already, so that it keeps no moments and cuts none. Their ranges must be open.</summary>
     public bool HasFixedUnits { get; init; }
+
+    /// <summary>Whether it has a <see cref="ScoreTrust"/>.</summary>
+    public bool LearnsTrust { get; set; }
+
+    /// <summary>Whether it has learned the next rows before.</summary>
+    public bool RepeatsRows { get; set; }
 
     /// <summary>The rows that were left out lately, less the fraction that is allowed.</summary>
     public double Refuted { get; set; }
@@ -179,8 +190,10 @@ internal sealed class SparseLearner
         bool isBeyond = Model.ScoreLast(row, _predicted, _lags, cuts: true);
         _predicted.CopyTo(_blended, 0);
         Model.AddBlend(_blended, _lags);
+        _blended.CopyTo(_trusted, 0);
+        Model.Rescale(_trusted);
         if (weight < 2 / LargestNumber)
-            return _blended;
+            return _trusted;
         bool isBelieved = isBeyond && IsExplainedUncut(row, y);
         bool isOutlier = isBeyond && !isBelieved && Model.Rows >= YoungRows;
         Outliers += isOutlier ? 1 : 0;
@@ -188,7 +201,7 @@ internal sealed class SparseLearner
         if (isOutlier && Refuted < MostRefuted && HasSurprisingResidual(y))
         {
             Refuted++;
-            return _blended;
+            return _trusted;
         }
         Array.Clear(_slopes);
         if (!isBelieved)
@@ -206,8 +219,10 @@ internal sealed class SparseLearner
                 ReturnToStart();
             if (Model.IsAveraged)
                 FollowWithMean(y, paid, weight);
+            if (LearnsTrust)
+                _trust.Learn(CountRow(Model.TrustKey), _blended, y, weight, RepeatsRows);
         }
-        return _blended;
+        return _trusted;
     }
 
     /// <summary>Compares the mean of the weights with the last point on a row, and calibrates it.</summary>

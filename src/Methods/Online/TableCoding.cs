@@ -74,14 +74,14 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
         return model;
     }
 
-    /// <summary>Reads the bias and some coefficients x from a model. Played ones are blended with their mean, as in predictions.</summary>
+    /// <summary>Reads the bias and some coefficients x from a model. Played ones are those that predict.</summary>
     public void Read(LiveModel model, Iterate iterate, Span<double> x, ReadOnlySpan<int> places)
     {
-        double blend = model.Blend;
+        Predictor predictor = model.Predictor;
         for (int output = 0; output < model.Outputs; output++)
         {
             Span<double> coefficients = x.Slice(output * Width, Width);
-            double intercept = ValueOf(LiveModel.Intercept, output);
+            double intercept = ValueOf(LiveModel.Intercept, output) + (iterate == Iterate.Played ? model.OffsetOf(output) : 0);
             foreach (int k in places)
             {
                 ref readonly CodedColumn column = ref columns[k];
@@ -103,7 +103,7 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
         }
 
         double ValueOf(int key, int place) =>
-            iterate == Iterate.Hidden ? model[key].Weights[place].Hidden : model[key].Weights[place].Blended(blend);
+            iterate == Iterate.Hidden ? model[key].Weights[place].Hidden : model[key].Weights[place].In(predictor);
     }
 
     /// <summary>Writes the bias and some coefficients x into a model whose numbers all have the mean 0.</summary>

@@ -71,6 +71,7 @@ internal sealed class TableLearner : IOnlineLearner
     /// <summary>Learns the round's rows one by one. It finds their gradients itself.</summary>
     public void Learn(ReadOnlySpan<double> gradient)
     {
+        Sparse.RepeatsRows = Rows.IsPastFirstPass;
         for (int k = 0; k < Rows.Batch; k++)
             Sparse.Learn(FeaturesOf(k), Rows.Target(k), weight: 1);
         _isRead = false;

@@ -28,6 +28,14 @@ internal sealed class WeightAverage(RowLoss loss, LiveModel model)
     /// <summary>The mean's fraction of the blend.</summary>
     public static double BlendAt(double lead) => Math.Clamp((lead - LeastLead) / (FullLead - LeastLead), 0, 1);
 
+    /// <summary>A lead after a row of some weight, on which so much loss was saved.</summary>
+    public static double LeadAfter(double lead, double saved, double weight)
+    {
+        // A heavy row leaves a debt. Otherwise, light rows would soon make up for any loss on it.
+        double least = Math.Min(lead, -MostLead * Math.Max(0, weight - 1));
+        return Math.Clamp(lead + weight * saved, least, MostLead);
+    }
+
     /// <summary>The weight of a new point in the mean of a weight that so many of all rows have had.</summary>
     public static double RateOf(long rows, long allRows) => Math.Min(1, Math.Max(Recency, allRows / Memory) / rows);
 
@@ -51,9 +59,7 @@ internal sealed class WeightAverage(RowLoss loss, LiveModel model)
             _scores[output] = scores[output] + lags[output];
         Array.Clear(_slopes);
         double saved = paid - loss.AddGradient(_scores, [1], y, 1, _slopes);
-        // A heavy row leaves a debt. Otherwise, light rows would soon make up for any loss on it.
-        double least = Math.Min(lead, -MostLead * Math.Max(0, weight - 1));
-        return Math.Clamp(lead + weight * saved, least, MostLead);
+        return LeadAfter(lead, saved, weight);
     }
 
     /// <summary>

@@ -14,6 +14,9 @@ public sealed class TableStream : RowStream, IClippedRows
     private readonly TableOptions _options;
     private readonly int[] _rows, _starts;
     private readonly double[] _turned;
+
+    /// <summary>The compressed row that each place of a batch has a copy of.</summary>
+    private readonly int[] _copied;
     private double[]? _uses;
 
     /// <summary>A stream of the table's rows before its first round.</summary>
@@ -27,12 +30,14 @@ public sealed class TableStream : RowStream, IClippedRows
         for (int t = 0; t < Rounds; t++) _starts[t + 1] = checked(_starts[t] + options.Batches[t % options.Batches.Count]);
         _rows = options.LabelPeriods > 0 ? Shifted() : Ordered();
         _turned = new double[IsCopied ? checked(options.Batches.Max() * table.Width) : 0];
+        _copied = new int[options.Batches.Max()];
     }
 
     private TableStream(TableStream other) : base(other.Loss, other._table.Width)
     {
         (_table, _options, Rounds, _starts, _rows) = (other._table, other._options, other.Rounds, other._starts, other._rows);
         _turned = new double[other._turned.Length];
+        _copied = new int[other._copied.Length];
     }
 
     /// <inheritdoc/>
@@ -92,6 +97,9 @@ public sealed class TableStream : RowStream, IClippedRows
     /// <summary>The compressed rows; null where the rows are dense, or where a rotation fills them.</summary>
     internal Data.Tables.SparseRows? Sparse => _options.Turns > 0 ? null : _table.Sparse;
 
+    /// <summary>Whether the rounds before the present one had as many rows as the table.</summary>
+    internal bool IsPastFirstPass => _starts[Round - 1] >= _table.Rows;
+
     /// <summary>The columns in which the present round's k-th row has entries, if it is <see cref="Sparse"/>.</summary>
     internal ReadOnlySpan<int> ColumnsOf(int k) => Sparse!.ColumnsOf(Index(k));
 
@@ -117,10 +125,21 @@ public sealed class TableStream : RowStream, IClippedRows
         for (int b = 0; b < Batch; b++)
         {
             Span<double> to = _turned.AsSpan(b * Features, Features);
-            if (_table.Sparse is { } sparse) sparse.CopyRow(Index(b), to);
+            if (Sparse is { } compressed) Replace(compressed, ref _copied[b], Index(b), to);
+            else if (_table.Sparse is { } sparse) sparse.CopyRow(Index(b), to);
             else _table[Index(b)].CopyTo(to);
             for (int k = 0; k + 1 < Features && _options.Turns > 0; k += 2) (to[k], to[k + 1]) = (cos * to[k] - sin * to[k + 1], sin * to[k] + cos * to[k + 1]);
         }
+    }
+
+    /// <summary>Turns the copy of one compressed row into that of another, at the cost of their entries.</summary>
+    private static void Replace(Data.Tables.SparseRows rows, ref int copied, int row, Span<double> to)
+    {
+        foreach (int column in rows.ColumnsOf(copied)) to[column] = 0;
+        ReadOnlySpan<int> columns = rows.ColumnsOf(row);
+        ReadOnlySpan<double> values = rows.ValuesOf(row);
+        for (int e = 0; e < columns.Length; e++) to[columns[e]] = values[e];
+        copied = row;
     }
 
     private int[] Ordered()

@@ -14,6 +14,12 @@ internal sealed class LabelledMatrix(GraphText file, string corner, string[] col
     /// <summary>Whether some cells state a unit.</summary>
     public bool HasUnits => rows.Exists(row => row.Cells.Skip(1).Any(CellUnits.HasUnit));
 
+    /// <summary>Why its cells may stand in other columns than they belong to, and what would settle that; else null.</summary>
+    public (string Found, string Expected)? Doubt =>
+        rows[0].Cells.Length >= columns.Length && rows.Index().All(row => row.Item.Cells.Length == rows[0].Cells.Length - row.Index)
+            ? ("rows that get shorter by one cell each", "a cell for each column, also where it is blank")
+            : null;
+
     private IEnumerable<string> Labels => rows.Select(row => row.Cells[0]);
 
     /// <summary>A symmetric matrix without names and with a blank diagonal begins its rows and its columns with the same numbers.</summary>

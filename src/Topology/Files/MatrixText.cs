@@ -6,14 +6,13 @@ namespace Gossip.Topology.Files;
 [Choice("matrix", "an adjacency matrix as CSV, also of pandas with names above and in front")]
 internal sealed class MatrixText : GraphFormat
 {
-    public override bool Knows(GraphText file) => Square(file) is not null || LabelledMatrix.Of(file) is not null;
+    public override bool Knows(GraphText file) =>
+        Square(file) is not null || LabelledMatrix.Of(file) is not null
+        || (file.Reading.Follows(Editions.WholeMatrices) && Half(file) is not null);
 
     public override void Read(GraphText file, GraphDraft to)
     {
-        (LabelledMatrix? labelled, (string[]?, double[][])? square) = (LabelledMatrix.Of(file), Square(file));
-        bool goesByName = square is null || (labelled is { HasSameNames: true } && to.Follows(Editions.NamedMatrices));
-        (string[]? names, double[][] rows) = goesByName ? labelled!.Read(to.Reading.Weight) : square!.Value;
-        to.HasBandwidthUnit = to.Reading.Weight == LinkWeight.Bandwidth && goesByName && labelled!.HasUnits;
+        (string[]? names, double[][] rows) = Half(file) is { } half && to.Follows(Editions.WholeMatrices) ? half : Whole(file, to);
         to.Nodes(rows.Length, from: 0);
         if (names is not null)
             for (int node = 0; node < names.Length; node++) to.OfNode(node, "name", to.Labels[node] = names[node]);
@@ -21,9 +20,29 @@ internal sealed class MatrixText : GraphFormat
     }
 
     /// <summary>Whether a file is a matrix without names that has cells such as nan, which a reader of tables would take for a header.</summary>
-    internal static bool IsBareWithGaps(GraphText file) => Square(file) is (null, var rows) && !rows.All(row => row.All(double.IsFinite));
+    internal static bool IsBareWithGaps(GraphText file) =>
+        Square(file) is (null, _, var rows) && !rows.All(row => row.All(double.IsFinite))
+        || file.Reading.Follows(Editions.WholeMatrices) && HalfMatrix.Bare(file) is not null;
 
-    private static (string[]? Names, double[][] Rows)? Square(GraphText file)
+    private static (string[]? Names, double[][] Rows)? Half(GraphText file) =>
+        HalfMatrix.Bare(file) is { } rows ? (null, rows) : HalfMatrix.Atlas(file);
+
+    private static (string[]? Names, double[][] Rows) Whole(GraphText file, GraphDraft to)
+    {
+        LabelledMatrix? labelled = LabelledMatrix.Of(file);
+        Block? square = Square(file);
+        bool goesByName = square is null || (labelled is { HasSameNames: true } && to.Follows(Editions.NamedMatrices));
+        (string[]? names, double[][] rows) = goesByName ? labelled!.Read(to.Reading.Weight) : (square!.Above, square.Rows);
+        to.HasBandwidthUnit = to.Reading.Weight == LinkWeight.Bandwidth && goesByName && labelled!.HasUnits;
+        if ((goesByName ? labelled!.Doubt : square!.Doubt) is not var (found, expected))
+            return (names, rows);
+        if (to.Follows(Editions.WholeMatrices))
+            throw InputException.At(file.Name, found, expected);
+        to.Notes.Add($"the file has {found}{Editions.WholeMatrices.Warning(to.Reading.Edition)}");
+        return (names, rows);
+    }
+
+    private static Block? Square(GraphText file)
     {
         string[]? names = null;
         List<string> labels = [];
@@ -55,10 +74,43 @@ internal sealed class MatrixText : GraphFormat
         if (rows.Count > 1 && rows.Count == rows[0].Length + 1 && rows[0].Index().All(cell => cell.Item == cell.Index)) rows.RemoveAt(0);
         if (rows.Count < 2 || rows.Count != rows[0].Length) return null;
         bool isLabelled = names is not null && labels.SequenceEqual(names);
-        return isLabelled || (rows.Count > 2 && !MayBeEdges(rows)) ? (names, [.. rows]) : null;
+        return isLabelled || (rows.Count > 2 && !MayBeEdges(rows)) ? new(names, [.. labels], [.. rows]) : null;
     }
 
     /// <summary>Whether a small square may be an edge list: with whole numbers in front, and something else than 0 on the diagonal.</summary>
     private static bool MayBeEdges(List<double[]> rows) =>
         rows.Count < 5 && rows.Index().Any(row => row.Item[row.Index] != 0) && rows.All(row => double.IsInteger(row[0]) && double.IsInteger(row[1]));
+
+    /// <summary>A square of numbers, with the names that stand above it and in front of it, if any.</summary>
+    private sealed record Block(string[]? Above, string[] Front, double[][] Rows)
+    {
+        /// <summary>Why its k-th row and its k-th column may be different nodes, and what would settle that; else null.</summary>
+        public (string Found, string Expected)? Doubt
+        {
+            get
+            {
+                if (Above is not null && Front.SequenceEqual(Above))
+                    return null;
+                if (HalfMatrix.LacksNode(Rows))
+                    return ("a triangle with numbers on its diagonal", "a row and a column for each node, with 0 on the diagonal");
+                if (Above is null || Front.Length == 0 || AreSameNodes(Above))
+                    return null;
+                (string row, string column) = Front.Zip(Above).FirstOrDefault(pair => pair.Item1 != pair.Item2, ("", ""));
+                return ($"the row '{row}' in the place of the column '{column}'", "the same names above and in front, or a list of links");
+            }
+        }
+
+        /// <summary>R and pandas number a side that has no names. Other spellings of the same nodes show by an empty diagonal.</summary>
+        private bool AreSameNodes(string[] above)
+        {
+            bool hasEmptyDiagonal = !HalfMatrix.HasFullDiagonal(Rows);
+            bool isShifted = Front.Index().Any(name => Array.IndexOf(above, name.Item) is >= 0 and var place && place != name.Index);
+            bool isNumbered = AreNumbers(Front) || AreNumbers(above);
+            return isShifted ? isNumbered && hasEmptyDiagonal : isNumbered || hasEmptyDiagonal;
+        }
+
+        /// <summary>Whether names only count from 0 or 1, as V1, V2, … do.</summary>
+        private static bool AreNumbers(string[] names) =>
+            Enumerable.Range(0, 2).Any(first => names.Index().All(name => name.Item.TrimStart('V', 'X') == $"{first + name.Index}"));
+    }
 }

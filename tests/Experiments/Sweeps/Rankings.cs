@@ -28,8 +28,41 @@ public sealed class Rankings : IDisposable
 
         SweepSummary summary = SomeSweep.Run(SomeSweep.Of(sweep), _temp["out"]);
 
-        summary.RankedBy.ShouldEndWith("exchanges; a target that runs reach ranks by these)");
-        summary.Best!.Why.ShouldContain("exchanges; a target");
+        summary.Notes.ShouldContain(note => note.Text.StartsWith("the last values come after unequal exchanges"));
+        summary.Best!.Why.ShouldContain("but runs took unequal exchanges");
+    }
+
+    /// <summary>Rounds wait for absent nodes, so both runs end with the same model.</summary>
+    [Fact]
+    public void Put_the_same_value_after_a_longer_time_second_and_say_so()
+    {
+        string keys = "method: [d-sgd], stop: [{ time: 50 }], nodes.downtime.fraction: [0.8, 0]";
+
+        SweepSummary summary = Run(keys, seeds: 2);
+
+        summary.Best!.Values["nodes.downtime.fraction"].ShouldBe("0");
+        summary.Best.Why.ShouldContain("but runs took unequal simulated time, from 50 to");
+    }
+
+    /// <summary>Both reach the exact mean of 16 nodes in four rounds, in which each node sends one message.</summary>
+    [Fact]
+    public void Count_a_directed_message_as_half_an_exchange()
+    {
+        SweepSummary summary = Run("method: [{ name: d-sgd, step-size: 0 }], graph: [one-peer-exponential:16, 'base:16,1']");
+
+        summary.RankedBy.ShouldBe("bytes to the target");
+        summary.Ranking.Select(rank => rank.Estimate.Center).Distinct().ShouldHaveSingleItem().ShouldBePositive();
+    }
+
+    /// <summary>With two seeds, a combination far behind may have so wide an interval that it holds zero.</summary>
+    [Fact]
+    public void Never_give_the_first_rank_after_a_later_one()
+    {
+        const string Rates = "edge-rates.total: [20, 25, 30, 40, 50, 60, 80, 100, 150, 200, 300, 400]";
+
+        bool[] leads = [.. Run(Rates, seeds: 2).Ranking.Select(rank => rank.Leads)];
+
+        leads.ShouldBe(leads.OrderDescending());
     }
 
     /// <summary>On a ring, uniform rates are the optimal ones.</summary>

@@ -61,12 +61,14 @@ internal static class StoredEdition
             (Editions.SlowClients, experiment.Profile.KeepsLatestModels),
             (Editions.TrackedLearners, LearnerRules.NeedTracking(experiment)),
             (Editions.LiveLearnerOnFiles, LiveDefaults.WillLearnFile(experiment)),
+            (Editions.RegretOnFiles, LiveDefaults.WillLearnFile(experiment)),
             (Editions.NearTimes, experiment.Problem.OfRows is CoxLoss),
             (Editions.RemovedColumns, experiment.Problem.ParsedFormula is not null),
             (Editions.BothDirections, plansByFile),
             (Editions.LinkTimes, plansByFile),
             (Editions.NamedColumns, plansByFile),
             (Editions.RepeatedPings, plansByFile),
+            (Editions.WholeMatrices, plansByFile),
         ];
         return rules.Count(each => each.Matters && experiment.Follows(each.Rule));
     }

@@ -34,7 +34,15 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
 
     public double Chi2 => chi2();
 
-    public double Haste => experiment.Nodes.Downtime is { Fraction: > 0 } away ? (1 + away.MeanDuration / Chi2) / (1 - away.Fraction) : 1;
+    public double Haste => Absences() is ( > 0 and var share, var duration) ? (1 + duration / Chi2) / (1 - share) : 1;
+
+    private (double Share, double Duration) Absences() =>
+        experiment.Nodes.Downtime switch
+        {
+            { File: not null } => Inputs.DowntimeFile.Read(experiment, Networks.Graphs(experiment)[0].Graph)!.Means(experiment.Stop.Time),
+            { } random => (random.Fraction, random.MeanDuration),
+            null => (0, 0),
+        };
 
     public LaplacianRange Range => LaplacianRange.Of(weights!.Graphs);
 

@@ -73,6 +73,8 @@ internal static class Theories
         if (setup.Machines.Stretch is > 1 and var stretch)
             yield return $"{constants} may diverge beside a node below {(dadao.IsTuned ? "half" : "four fifths of")} the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
         if (dadao.IsCertified && setup.Machines.AwayShare > MostCertifiedDowntime) yield return "certified constants may diverge where nodes are away for more than a quarter of the time; take method.constants: tuned or paper";
+        else if (setup.Machines is { Trace: not null } machines && machines.AwayShare > machines.Bears?.AwayShare)
+            yield return $"{constants} may diverge with so much recorded downtime; method.constants: paper takes shorter steps";
         else if (setup.Machines.Presence < 1) yield return $"{constants} may diverge with so much downtime, so nodes that are there compute and exchange more often in a unit of time";
         else if (DowntimeAdvice.Note(setup, dadao) is { } advice) yield return advice;
         if (IsStochastic(setup)) yield return "stochastic gradients: the error levels off above zero, and the convergence proof does not apply";
@@ -96,6 +98,8 @@ internal static class Theories
         if (experiment.Method is DecentralizedSgd { Rate: not 0, Momentum: 0, LocalSteps: 1 }
             && experiment.Contrast(Editions.OwnDSgd) is [_, ..] contrast)
             yield return $"d-sgd steps before it averages{contrast}";
+        if (Inputs.DowntimeFile.Read(experiment, graph)?.Means(experiment.Stop.Time) is (0, _))
+            yield return "nodes.downtime has no absence before stop.time; its times count gradients from the start of the run";
         foreach (string note in SimulatedMachines.BiasNotes(experiment, graph)) yield return note;
     }
 

@@ -22,6 +22,9 @@ internal static class FileDefaults
     /// <summary>Rows that may drift keep their full steps on clocks, except in this last fraction of the rounds.</summary>
     private const double LateFading = 0.25;
 
+    /// <summary>With so many rows for each column, the noise of new weights hardly counts.</summary>
+    private const int RowsToTrustColumn = 20;
+
     /// <summary>The experiment with that default, which also goes into its resolved file.</summary>
     public static Experiment Applied(Experiment experiment)
     {
@@ -39,12 +42,16 @@ internal static class FileDefaults
     public static bool NeedsTargetScale(Experiment experiment) => experiment.Problem.Stream?.OfRows is Huber or { Labels: Labels.Counts };
 
     /// <summary>What the user should know of a file that the learner of live lines reads, a sentence each.</summary>
-    public static IEnumerable<string> Notes(Experiment experiment)
+    public static IEnumerable<string> Notes(Experiment experiment, TableReader? table)
     {
         if (!LiveDefaults.LearnsFile(experiment))
             yield break;
         if (experiment.Contrast(Editions.LiveLearnerOnFiles) is not "" and var earlier)
             yield return $"sea-omd learns the rows as it does live lines{earlier}";
+        bool isWide = table!.Table.Rows < RowsToTrustColumn * (long)table.Table.Width;
+        bool isConcerned = isWide && experiment.Graph.Specs.Count == 0 && table.Loss is LogisticRowLoss or SoftmaxRowLoss;
+        if (isConcerned && Editions.TrustedScores.Warning(experiment.Reading) is not "" and var warning)
+            yield return $"the table has few rows for its columns{warning}";
         if (experiment.Problem.Device is not (null or DeviceChoice.Cpu))
             yield return "sea-omd learns row by row on the CPU; it uses problem.device only with a method.domain";
     }
@@ -75,6 +82,7 @@ internal static class FileDefaults
             Options = method,
             StartsAtMean = needsMean || StartingPoints.AreAtMean(experiment),
             IsShared = isShared,
+            LearnsTrust = experiment.Follows(Editions.TrustedScores),
             ExpectsDrift = !cannotDrift,
             Fading =
                 cannotDrift ? 1

@@ -13,6 +13,10 @@ namespace Gossip.Experiments.Online;
 internal sealed class LearnerRun : Runnable
 {
     private const double Rounding = 1e-9;
+
+    /// <summary>The keys that the summary of a run on a file has, with a value or without.</summary>
+    private const string KeysOfFiles = "regret regret_hindsight dynamic_regret bound gradient_variance gradient_variation";
+
     private readonly OnlineSetup _setup;
     private readonly OnlineRun _run;
     private readonly VariationEstimator? _estimator;
@@ -161,6 +165,7 @@ internal sealed class LearnerRun : Runnable
             RoundsPerSecond = run.EventsPerSecond,
             SkippedLines = _live?.Skips,
             AveragedModel = _mean?.Value,
+            KeptKeys = _setup.Table is null ? null : KeysOfFiles,
             Advice = summary.Advice ?? FarFromPooled.Advice(_setup, run, Result, stop),
         };
     }

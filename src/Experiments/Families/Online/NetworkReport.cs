@@ -11,6 +11,10 @@ namespace Gossip.Experiments.Online;
 /// <summary>What is measured and told of learners on a graph, whoever runs them.</summary>
 internal static class NetworkReport
 {
+    /// <summary>The keys that the summary of a run on files has, with a value or without.</summary>
+    private const string KeysOfFiles =
+        "regret regret_hindsight dynamic_regret regret_min regret_max regret_without_gossip dynamic_regret_without_gossip";
+
     /// <summary>Measures learners at a time, after so many exchanges and bytes.</summary>
     public static Row Row(OnlineSetup setup, LearnerGroup learners, double time, long exchanges, long bytes) => setup.Columns.Row(
         ("time", time),
@@ -66,6 +70,7 @@ internal static class NetworkReport
             Chi2 = schedule.Chi2,
             TotalRate = schedule.Graphs[0].TotalRate,
             Rounds = roundsEach,
+            KeptKeys = setup.Table is null ? null : KeysOfFiles,
             RegretMin = Summary.Known(run.Last["regret_min"]),
             RegretMax = Summary.Known(run.Last["regret_max"]),
             RegretWithoutGossip = Summary.Known(run.Last["regret_without_gossip"]),

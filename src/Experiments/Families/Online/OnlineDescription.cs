@@ -13,7 +13,11 @@ internal sealed class OnlineDescription(OnlineSetup setup) : RunDescription
     public override string Ending(Outcome run, Summary summary)
     {
         string told = IsAlone ? LearnerReport.Told(run, summary) : NetworkReport.Told(run, summary);
-        return run.Reason == StopReason.Rounds && setup.RelearnsRows ? $"{told}; rows came repeatedly, so new rows may cost more" : told;
+        if (setup.RoundsOfPass is not { } pass || !(summary.Rounds > Math.Ceiling(pass)))
+            return told;
+        double first = run.Points.LastOrDefault(row => row.Count("rounds", "round") <= pass * setup.Nodes)?["loss"] ?? double.NaN;
+        string whileNew = double.IsNaN(first) ? "" : $": the mean loss was {NumberFormat.Number(first)} while they were new";
+        return $"{told}; rows came repeatedly, so new rows may cost more{whileNew}";
     }
 
     public override string Subtitle(Summary summary)

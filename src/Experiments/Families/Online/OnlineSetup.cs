@@ -33,10 +33,15 @@ internal sealed class OnlineSetup : Setup
 {
     private const long UsualRounds = 2000;
 
+    /// <summary>Without a domain, a short part may have no best point. Its search then takes about so many times longer.</summary>
+    private const double SlownessWithoutDomain = 40;
+
     private const string OfOne = "round,loss,regret,regret_hindsight,dynamic_regret,bound,linear_regret,path_bound,gradient_variance,gradient_variation",
         OfMany = "time,rounds,loss,regret,regret_min,regret_max,regret_without_gossip,dynamic_regret,dynamic_regret_without_gossip,consensus_distance,exchanges,bytes_sent";
 
     private const string Spared = "regret is not measured: finding the best fixed point would take longer than the learning; record.comparators: 1 finds it";
+
+    private const string Unasked = "regret is not measured under reading: 7; record.comparators: 1 measures it";
 
     private const string Recounted =
         "each pass counts the new rows again, which may harm the model of start.from; problem.stream.passes: 1 counts them once";
@@ -67,16 +72,18 @@ internal sealed class OnlineSetup : Setup
         if (experiment.Stop.Rounds is null && Rounds is { } rounds) experiment.Source.Derived.Add("stop.rounds", rounds);
         bool isSweptByRegret = experiment.Record.Measures.Any(measure => measure is "regret" or "dynamic-regret");
         bool isUnasked = experiment.Record.ComparedWith is null && !isSweptByRegret;
-        bool isCostly = table is not null && Method is not TableMethod && isUnasked && experiment.Follows(Editions.CheapMeasurements)
-            && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
-        SparesComparators = isCostly || (Method is TableMethod && isUnasked);
-        if (Method is TableMethod && isUnasked && stream is JointStream nodes) Stream = new JointStream(nodes.Parts) { IsMeasured = false };
+        double allowance = SideWork.Allowance / (Method is TableMethod ? SlownessWithoutDomain : 1);
+        bool isCostly = table is not null && isUnasked && experiment.Follows(Editions.CheapMeasurements)
+            && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > allowance;
+        SparesComparators = isCostly || (Method is TableMethod && isUnasked && !experiment.Follows(Editions.RegretOnFiles));
+        if (Method is TableMethod && SparesComparators && stream is JointStream nodes)
+            Stream = new JointStream(nodes.Parts) { IsMeasured = false };
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
         Warnings =
         [
-            .. experiment.Choices, .. FileDefaults.Notes(experiment),
-            .. isCostly && comparing is not null ? [Spared] : Array.Empty<string>(),
-            .. _model is not null && RelearnsRows ? [Recounted] : Array.Empty<string>(),
+            .. experiment.Choices, .. FileDefaults.Notes(experiment, table),
+            .. SparesComparators && comparing is not null ? [isCostly ? Spared : Unasked] : Array.Empty<string>(),
+            .. _model is not null && Method is TableMethod && Rounds > 1.5 * RoundsOfPass ? [Recounted] : Array.Empty<string>(),
             .. HalvedLoss.Notes(experiment), .. _model?.Notes ?? [], .. table?.Notes ?? [],
             .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [],
             .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows),
@@ -110,7 +117,7 @@ internal sealed class OnlineSetup : Setup
     /// <summary>With whom the learner is compared.</summary>
     public Comparators Comparators { get; private set; }
 
-    /// <summary>Whether regret and its bound are left out, since nobody has asked for them, and they are costly or prove nothing.</summary>
+    /// <summary>Whether regret and its bound are left out, since nobody has asked for them, and they are costly.</summary>
     public bool SparesComparators { get; }
 
     /// <summary>What dynamic regret is measured against, in words.</summary>
@@ -161,9 +168,8 @@ internal sealed class OnlineSetup : Setup
     /// <summary>The tables of the nodes, where each has its own file; else null.</summary>
     public NodeTables? Tables { get; }
 
-    /// <summary>Whether the learner of live lines passes over a file more than once.</summary>
-    public bool RelearnsRows =>
-        Method is TableMethod && Rounds * Nodes * Experiment.Problem.Stream!.Batches.Average() > 1.5 * (Tables?.Rows ?? _table!.Table.Rows);
+    /// <summary>The rounds of a node in which all nodes take as many rows as their files have; null for other streams.</summary>
+    public double? RoundsOfPass => (Tables?.Rows ?? _table?.Table.Rows) / (Nodes * Experiment.Problem.Stream!.Batches.Average());
 
     /// <summary>Whether predictions.csv is written.</summary>
     public bool WritesPredictions => Stream is RowStream && (Experiment.Record.Predictions ?? Stream is LiveStream);

@@ -12,7 +12,8 @@ namespace Gossip.Experiments.Products.Serving;
 internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOptions lines, ServiceLimits limits, CancellationToken stop)
 {
     /// <summary>Begins a saved state. Release 0.3.0 began with the <see cref="Kind"/>, and in the files of nodes with a mark before that.</summary>
-    private const string Mark = "gossip service 3";
+    private const string Mark = "gossip service 4";
+    private const string ThirdMark = "gossip service 3";
     private const string SecondMark = "gossip service 2";
     private const string FirstMark = "gossip service 1";
 
@@ -219,6 +220,8 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         foreach (BinaryReader from in parts)
         {
             string mark = from.ReadString();
+            // The third format only lacks the state of the trust.
+            mark = mark == ThirdMark ? Mark : mark;
             outputs = OutputsOf(mark is Mark or SecondMark or FirstMark ? from.ReadString() : mark, place);
             generation = mark is Mark or SecondMark ? from.ReadInt32() : 0;
             keepsSpelling = mark != Mark || from.ReadBoolean();

@@ -138,7 +138,8 @@ internal sealed class ServiceModel
     private TrainedModel Export(LiveModel model, bool keepsSpelling)
     {
         bool isHashed = Lines.HashBits is not null;
-        double[] intercepts = PlayedOf(model.Find(LiveModel.Intercept), first: 0);
+        Predictor predictor = model.Predictor;
+        double[] intercepts = [.. PlayedOf(model.Find(LiveModel.Intercept), first: 0).Select((level, k) => level + model.OffsetOf(k))];
         List<(string Name, double[] Coefficients)> columns = [];
         List<(string Name, double[] Coefficients)> gaps = [];
         Dictionary<string, double> fills = [];
@@ -165,7 +166,7 @@ internal sealed class ServiceModel
         return TrainedModel.Of(_stream.OfRows!, features, x);
 
         double[] PlayedOf(FeatureState? state, int first) =>
-            [.. Enumerable.Range(first, model.Outputs).Select(k => state?.Weights[k].Blended(model.Blend) ?? 0)];
+            [.. Enumerable.Range(first, model.Outputs).Select(k => state?.Weights[k].In(predictor) ?? 0)];
 
         void AddNumber(string name, FeatureState? number)
         {

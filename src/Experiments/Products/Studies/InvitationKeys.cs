@@ -66,7 +66,7 @@ internal static class InvitationKeys
         cluster: time-scale min-time-scale float32 checkpoint-every screening stable-after wait-to-start wait-for-return
         cluster.screening: longest jump exclude
         nodes: speed speed-correction gradient-times sigma downtime attack overlap timed-gradients
-        nodes.downtime: fraction mean-duration
+        nodes.downtime: fraction mean-duration file
         nodes.attack: kind value nodes factor
         links: latency gradient-ms bandwidth timing ends columns decimal
         stop: error time rounds

@@ -85,11 +85,15 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         Experiment plain = Experiment.Parse(TextOf(method), path);
         if (plain.IsAdaptive)
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
-        if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InOnePass();
-        string text = TextOf(method);
+        // In one pass, new rows count as much as those that a start has learned.
+        if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InPasses(1);
         if (asked is not null || Changes.Count > 0 || Purpose is not null)
-            Setup.Of(Experiment.Parse(text, path), new() { Predicts = false }).Dispose();
-        return (text, [.. problem.Decisions(loss), .. tables.Differences, .. hasEstimates ? purpose.Notes(problem) : []]);
+        {
+            using Setup setup = Setup.Of(Experiment.Parse(TextOf(method), path), new() { Predicts = false });
+            if (Families.Online.PassTrial.Best(setup) is { } passes)
+                method = method.InPasses(passes);
+        }
+        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. hasEstimates ? purpose.Notes(problem) : []]);
 
         string TextOf(FirstMethod chosen)
         {

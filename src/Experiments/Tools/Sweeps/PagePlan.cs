@@ -50,13 +50,16 @@ internal sealed class PagePlan
         int[] varied = [.. Enumerable.Range(0, axes.Count).Where(a => axes[a].Values.Count > 1)];
         int[] rivals = [.. varied.Except(Comparability.AxesOfProblem(sweep))];
         ComparesNetworks = hasExchanges && rivals.Length > 0 && rivals.All(a => IsOfNetwork(axes[a]));
+        // an exchange of a directed round carries one message, and any other two
+        differsInBytes |= ComparesNetworks
+            && groups.GroupBy(g => g.NameBy(axes, Comparability.AxesOfProblem(sweep))).Any(DifferInBytesOfExchange);
         SharesAxes = varied.Intersect(Others).All(a => IsOfNetwork(axes[a]));
         CountsRounds = sweep.Experiments.All(e => e is null or { Profile.IsInRounds: true });
         // rounds are the usual axis of methods that have them, and averaging takes no gradients
         string work = runs.All(r => r.Last.Gradients == 0) ? "time" : "gradients", progress = CountsRounds ? "time" : work;
         Against = Measure.Name.EndsWith("regret", StringComparison.Ordinal) ? [Of("time")]
             : hasSeconds ? [Of("simulated_seconds"), Of(differsInBytes ? "bytes" : "exchanges")]
-            : ComparesNetworks ? [Of("exchanges"), Of(hasOwnWall ? "simulated_time" : progress)]
+            : ComparesNetworks ? [Of(differsInBytes ? "bytes" : "exchanges"), Of(hasOwnWall ? "simulated_time" : progress)]
             : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
             : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")]
             : hasExchanges ? [Of(work), Of("exchanges")]
@@ -69,12 +72,18 @@ internal sealed class PagePlan
 
         static bool IsOfNetwork(Axis axis) => axis.Values.SelectMany(value => value.Changes).All(Sweep.IsOfNetwork);
 
+        static bool DifferInBytesOfExchange(IEnumerable<SweepGroup> rivals)
+        {
+            double[] sizes = [.. rivals.SelectMany(g => g.Runs).Select(r => r.Last.Bytes / r.Last.Communications).Where(double.IsFinite)];
+            return sizes.Length > 0 && sizes.Max() > 1.01 * sizes.Min();
+        }
+
         // without slow machines or links, a run lasts as long as its time, or as the gradients of a node
         static bool HasOwnWall(CellResult run) =>
             !double.IsNaN(run.Last.SimulatedTime) && run.Last.SimulatedTime != run.Last.Time
                 && run.Last.SimulatedTime != run.Last.Gradients / run.Summary.Nodes;
 
-        static Quantity Of(string name) => Quantity.All.First(q => q.Name == name);
+        static Quantity Of(string name) => Quantity.Named(name);
     }
 
     /// <summary>The axis whose values are curves; −1 where nothing but seeds is swept.</summary>

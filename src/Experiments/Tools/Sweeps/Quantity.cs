@@ -17,6 +17,9 @@ internal sealed record Quantity(string Name, string Title, Func<CurvePoint, doub
         new("simulated_seconds", "simulated seconds", p => p.Seconds),
     ];
 
+    /// <summary>The one of a name.</summary>
+    public static Quantity Named(string name) => All.First(quantity => quantity.Name == name);
+
     /// <summary>What a run needed: NaN where nobody knows, infinite where it did not get there.</summary>
     public double Needed(CellResult run) => run.Reached is { } reached ? Of(reached) : double.IsNaN(run.Target) || double.IsNaN(Of(run.Last)) ? double.NaN : double.PositiveInfinity;
 }

@@ -12,22 +12,27 @@ namespace Gossip.Experiments.Tools.Sweeps;
 /// </summary>
 internal sealed class Ranking
 {
+    /// <summary>Costs are unequal where they differ by more than this factor.</summary>
+    private const double Unequal = 1.5;
+
+    private static readonly Quantity s_duration = Quantity.Named("simulated_time");
+    private static readonly Quantity[] s_costs = [s_duration, Quantity.Named("exchanges"), Quantity.Named("bytes")];
+
     private readonly Column _measure;
     private readonly Quantity? _effort;
     private readonly double _confidence;
-    private readonly string _caveat;
 
     private Ranking(Sweep sweep, IReadOnlyList<SweepGroup> groups, Column measure, Quantity effort)
     {
         (_measure, _confidence) = (measure, sweep.Confidence);
         _effort = groups.Any(group => group.Reached > 0) ? effort : null;
-        _caveat = _effort is null && effort.Name == "exchanges" ? UnequalExchanges(groups) : "";
         double sign = measure.Kind == MeasureKind.Quality ? -1 : 1;
         int[] ofProblem = Comparability.AxesOfProblem(sweep);
         Within = [.. ofProblem.Select(axis => sweep.Axes[axis].Name)];
         SweepGroup[][] orders = [.. groups.GroupBy(group => group.NameBy(sweep.Axes, ofProblem)).Select(BestFirst)];
         Order = [.. orders.SelectMany(order => order)];
-        Leaders = [.. orders.SelectMany(order => order.Where(group => group == order[0] || IsWithinNoise(group, order[0])))];
+        Leaders = [.. orders.SelectMany(order => order.TakeWhile(group => group == order[0] || Ties(group, order[0])))];
+        UnequalCosts = _effort is null ? UnequalCostsOf(orders) : null;
 
         SweepGroup[] BestFirst(IEnumerable<SweepGroup> comparable) =>
             [
@@ -35,7 +40,8 @@ internal sealed class Ranking
                     .OrderByDescending(ShareReached)
                     .ThenBy(ShareDiverged)
                     .ThenBy(group => _effort is null ? 0 : Finite(ValueOf(group).Center))
-                    .ThenBy(group => Finite(sign * group.Final.Center)),
+                    .ThenBy(group => Finite(sign * group.Final.Center))
+                    .ThenBy(group => _effort is null ? Finite(Spent(group, s_duration)) : 0),
             ];
 
         static double Finite(double value) => double.IsFinite(value) ? value : double.PositiveInfinity;
@@ -47,11 +53,14 @@ internal sealed class Ranking
     /// <summary>All combinations, the best first among those of the same problem.</summary>
     public IReadOnlyList<SweepGroup> Order { get; }
 
-    /// <summary>The first combination of each problem, and those that the seeds cannot tell from it.</summary>
+    /// <summary>The first combination of each problem, and the next ones as long as the seeds cannot tell them from it.</summary>
     public IReadOnlyList<SweepGroup> Leaders { get; }
 
+    /// <summary>The first cost that differs among combinations that are ranked by their last values, in words; else null.</summary>
+    public string? UnequalCosts { get; }
+
     /// <summary>What decides the order, such as "exchanges to the target".</summary>
-    public string Criterion => _effort is null ? $"{_measure.Title} at the end{_caveat}" : $"{_effort.Title} to the target";
+    public string Criterion => _effort is null ? $"{_measure.Title} at the end" : $"{_effort.Title} to the target";
 
     /// <summary>Null where there is nothing to compare, or the combinations have different measures.</summary>
     public static Ranking? Of(Sweep sweep, IReadOnlyList<SweepGroup> groups, Quantity effort)
@@ -69,25 +78,38 @@ internal sealed class Ranking
     {
         string value = Display.Number(ValueOf(group).Center);
         if (_effort is null)
-            return $"{_measure.Title} {value} at the end{_caveat}";
+            return $"{_measure.Title} {value} at the end{(UnequalCosts is null ? "" : $", but runs took {UnequalCosts}")}";
         string share = group.Reached < group.Rows.Count ? $", reached by {group.Reached} of {group.Rows.Count} runs" : "";
         return $"{value} {_effort.Title} to {_measure.Title} {Display.Number(group.Target)}{share}";
     }
 
-    /// <summary>Default rates give a poor graph more exchanges in the same time, so last values alone can favour it.</summary>
-    private static string UnequalExchanges(IReadOnlyList<SweepGroup> groups)
+    /// <summary>Last values favour whoever has spent more: a poor graph gets more exchanges, and rounds wait for absent nodes.</summary>
+    private static string? UnequalCostsOf(SweepGroup[][] problems)
     {
-        double[] exchanges = [.. groups.SelectMany(group => group.Runs).Select(run => run.Last.Communications)];
-        return exchanges.Max() > 2 * exchanges.Min()
-            ? $" (after {Display.Number(exchanges.Min())} to {Display.Number(exchanges.Max())} exchanges; a target that runs reach ranks by these)"
-            : "";
+        foreach (Quantity cost in s_costs)
+        foreach (SweepGroup[] rivals in problems)
+        {
+            double[] spent = [.. rivals.Select(group => Spent(group, cost)).Where(amount => amount > 0)];
+            if (spent.Length > 0 && spent.Max() > Unequal * spent.Min())
+                return $"unequal {cost.Title}, from {Display.Number(spent.Min())} to {Display.Number(spent.Max())}";
+        }
+        return null;
     }
+
+    /// <summary>The mean cost of the runs of a combination that did not diverge; NaN where it is not known.</summary>
+    private static double Spent(SweepGroup group, Quantity cost) =>
+        group.Runs.Where(run => !HasDiverged(run)).Select(run => cost.Of(run.Last)).DefaultIfEmpty(double.NaN).Average();
+
+    private static bool HasDiverged(CellResult run) => run.Summary.StopReason == StopReason.Diverged;
 
     private static double ShareReached(SweepGroup group) => (double)group.Reached / group.Rows.Count;
 
     /// <summary>The accuracy of a model does not show that its coefficients have grown without bound.</summary>
-    private static double ShareDiverged(SweepGroup group) =>
-        (double)group.Runs.Count(run => run.Summary.StopReason == StopReason.Diverged) / group.Rows.Count;
+    private static double ShareDiverged(SweepGroup group) => (double)group.Runs.Count(HasDiverged) / group.Rows.Count;
+
+    /// <summary>The same last value after a much longer time is worse.</summary>
+    private bool Ties(SweepGroup group, SweepGroup first) =>
+        IsWithinNoise(group, first) && !(_effort is null && Spent(group, s_duration) > Unequal * Spent(first, s_duration));
 
     /// <summary>Whether the t-interval of the differences, seed by seed, holds zero. One seed shows no noise, so only equal numbers tie then.</summary>
     private bool IsWithinNoise(SweepGroup group, SweepGroup first)

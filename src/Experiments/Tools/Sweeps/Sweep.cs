@@ -143,7 +143,7 @@ public sealed class Sweep
         RefuseClashes(read, root, sweep, variants, experiments);
         if (baseline.Count > 0) read.Pair = PairOf(read.Axes, pair, baseline);
         read.Experiments = SweepCheck.Of(read);
-        // The live learner has no regret unless it is asked for, and all cells need one measure.
+        // The live learner may lack a regret unless it is asked for, and all cells need one measure.
         if (read.Experiments.Any(e => e is { Record.ComparedWith: null } && LiveDefaults.WillLearnFile(e)))
             read.Measure ??= Column.Of("loss");
         read.Seeds = seeds ?? SeedsFrom(read.Experiments.First(e => e is not null)!.Seed, count);

@@ -70,8 +70,16 @@ internal static class SweepOutput
     private static SweepSummary Ranked(SweepSummary summary, SweepGroup[] groups, Ranking ranking)
     {
         Dictionary<SweepGroup, IReadOnlyDictionary<string, string>> values = groups.Zip(summary.Groups).ToDictionary(pair => pair.First, pair => pair.Second.Values);
+        SweepSummary.Note unequal = new()
+        {
+            Kind = SweepSummary.Note.OfRun,
+            Text = $"the last values come after {ranking.UnequalCosts}; with a target that the runs reach, the sweep ranks by its cost",
+            Concerns = "all cells",
+            Values = [.. values.Values],
+        };
         return summary with
         {
+            Notes = ranking.UnequalCosts is null ? summary.Notes : [.. summary.Notes.Append(unequal)],
             Best = ranking.Leaders is [var best] ? new(values[best], ranking.Why(best)) : null,
             RankedBy = ranking.Criterion,
             RankedWithin = ranking.Within,

@@ -49,6 +49,9 @@ public sealed record Machines
     /// <summary>The mean length of a spell away; spells, and the times between them, are exponential.</summary>
     public double AwayFor { get; init; } = 1;
 
+    /// <summary>The absences that replace random ones, whose means <see cref="AwayShare"/> and <see cref="AwayFor"/> then are.</summary>
+    internal AbsenceTrace? Trace { get; init; }
+
     /// <summary>The root seed of times and absences.</summary>
     public required ulong Seed { get; init; }
 
@@ -70,8 +73,8 @@ public sealed record Machines
     /// <summary>The factor by which a unit grows, so that the slowest node takes <see cref="UnevenTolerance.LeastRate"/> gradients in it. No node takes more than one.</summary>
     internal double Stretch => Bears is not null && !TimesGradients ? Math.Max(1, Bears.LeastRate / Speeds.Min()) : 1;
 
-    /// <summary>The share of time that a node is there, where clocks tick faster to make up for the rest; else 1.</summary>
-    internal double Presence => AwayShare > Bears?.AwayShare ? 1 - AwayShare : 1;
+    /// <summary>The share of time that a node is there, where clocks tick faster to make up for random absences; else 1.</summary>
+    internal double Presence => Trace is null && AwayShare > Bears?.AwayShare ? 1 - AwayShare : 1;
 
     /// <summary>The units that each node's gradients would last on a cluster with ordered events; null where <see cref="UnitRule"/> says it.</summary>
     internal double[]? Spans { get; init; }
@@ -85,8 +88,11 @@ public sealed record Machines
     /// <summary>Whether it changes which events happen.</summary>
     public bool ChangesEvents => IsUneven || TimesGradients || PlannedRounds is not null;
 
+    /// <summary>Whether some nodes are away at times.</summary>
+    internal bool HasAbsences => AwayShare > 0 || Trace is not null;
+
     /// <summary>Whether some nodes are slow or away.</summary>
-    internal bool IsUneven => AwayShare > 0 || Speeds.Any(s => s != 1);
+    internal bool IsUneven => HasAbsences || Speeds.Any(s => s != 1);
 
     /// <summary>The ticks of each node's gradient clock in a unit of time.</summary>
     internal double[] GradientRates()

@@ -4,24 +4,28 @@ using Gossip.Core;
 namespace Gossip.Nodes.Simulated;
 
 /// <summary>
-/// When each node is away: spells of exponential length, with exponential times between them, a stream of its own for each node.
-/// A node must be asked for times that never fall.
+/// When each node is away: as a trace says, or for spells of exponential length, with exponential times between them and a stream of its
+/// own for each node. A node must be asked for times that never fall.
 /// </summary>
 internal sealed class OutageModel
 {
     private readonly Draws[] _draws;
     private readonly (double From, double To)[] _spell;
     private readonly double _present, _away;
+    private readonly AbsenceTrace? _trace;
+    private readonly int[] _replayed;
 
     public OutageModel(Machines machines, int nodes)
     {
+        _trace = machines.Trace;
+        _replayed = new int[nodes];
         _away = machines.AwayShare > 0 ? machines.AwayFor : 0;
         _present = machines.AwayFor * (1 - machines.AwayShare) / machines.AwayShare;
         (_draws, _spell) = (new Draws[nodes], new (double, double)[nodes]);
         for (int i = 0; i < nodes; i++)
         {
             _draws[i] = new CounterStream(machines.Seed, RandomStreamId.Absence, i).From();
-            _spell[i] = _away > 0 ? Next(i, 0) : (double.PositiveInfinity, double.PositiveInfinity);
+            _spell[i] = _away > 0 || _trace is not null ? Next(i, 0) : (double.PositiveInfinity, double.PositiveInfinity);
         }
     }
 
@@ -35,6 +39,7 @@ internal sealed class OutageModel
 
     private (double, double) Next(int node, double since)
     {
+        if (_trace is not null) return _trace.Spell(node, _replayed[node]++);
         double from = since - _present * Log(ref _draws[node]);
         return (from, from - _away * Log(ref _draws[node]));
     }

@@ -41,5 +41,5 @@ internal static class EventSources
     }
 
     private static IEventSource Attended(PoissonSource all, ClockTable clocks, Machines? machines) =>
-        machines is { AwayShare: > 0 } ? new AvailableEvents(all, clocks, machines) : all;
+        machines is { HasAbsences: true } ? new AvailableEvents(all, clocks, machines) : all;
 }
