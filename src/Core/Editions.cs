@@ -462,7 +462,7 @@ internal static class Editions
         8,
         "`whiten` on a sparse table, or on more than 4,096 columns",
         "takes the whole Gram matrix up to 4,096 columns, and nothing beyond",
-        "scales and centres each column"
+        "scales and centres each column, and leaves empty ones alone"
     );
 
     public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");

@@ -121,6 +121,23 @@ public sealed class A_goal_that_is_reported : IDisposable
     }
 
     [Theory]
+    [InlineData(0, "reached")]
+    [InlineData(1, "the column 'copy' is almost a combination of the columns before it")]
+    public void Whitening_bears_an_empty_column_beside_a_time_stamp_and_names_a_repeated_one(int copies, string words)
+    {
+        Random random = new(1);
+        IEnumerable<string> lines = Enumerable
+            .Range(0, 120)
+            .Select(_ => (Time: 1.7e9 + random.Next(30_000_000), Dose: random.Next(10)))
+            .Select(row => FormattableString.Invariant($"{row.Time},{copies * row.Time},{row.Dose},{row.Dose + random.Next(2)}"));
+        File.WriteAllLines(Path.Combine(_folder, "rows.csv"), lines.Prepend("time,copy,dose,y"));
+
+        Summary run = Run("data: rows.csv, loss: least-squares, bias: true, whiten: true");
+
+        $"{run.Outcome} {run.Advice}".ShouldContain(words);
+    }
+
+    [Theory]
     [InlineData("logistic", "float64", 1e-9)]
     [InlineData("least-squares", "float64", 1e-9)]
     [InlineData("least-squares", "float32", 1e-6)]

@@ -24,6 +24,19 @@ public sealed class Overlapping_absences
             lacking.ShouldBe([1]);
         });
 
+    /// <summary>The nodes have met, but the members have not: they must not wait for a first arrival once the register gives up.</summary>
+    [Fact]
+    public Task Give_up_a_node_that_is_lost_before_the_first_roll_call() => World.Each(20, async world =>
+        {
+            world.CableOf = (_, _) => new(Delay: 0.05);
+            Fleet fleet = new(world, "graph: ring:4\nmethod: dadao\nstop: { time: 20 }\ncluster: { wait-for-return: 8 }", 4, isJob: true);
+            await fleet.All[0].Tells("membership: 4 of 4");
+
+            fleet.All[3].Kill();
+
+            await fleet.Ends(seconds: 60);
+        });
+
     [Fact]
     public async Task Leave_the_optimum_of_the_nodes_that_the_result_claims()
     {

@@ -46,9 +46,10 @@ internal static class Whitenings
             here = RowsOf(experiment, whole());
         int outputs = here[0].Dimension / here[0].Width;
         double typical = problem.OfRows!.Labels is Labels.Signs or Labels.Classes ? Math.Min(OfClasses, OfAllClasses / outputs) : OfNumbers;
+        bool skipsEmpty = experiment.Follows(Editions.DiagonalWhitening);
         Whitening whitening = IsDiagonal(experiment, here[0])
             ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, here[0])
-            : new FullWhitening(SiteSums.Total(sites, Topic, () => FullWhitening.GramOf(here)), typical / nodes, here[0]);
+            : new FullWhitening(SiteSums.Total(sites, Topic, () => FullWhitening.GramOf(here)), typical / nodes, here[0], skipsEmpty);
         // Adaptive constants need no L.
         double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
         return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });

@@ -47,6 +47,9 @@ internal static class SlowestCoordinate
         string slowest =
             $"{NameOf(lag.Slowest, setup)} holds the run back, "
             + $"since its pooled gradient is still {NumberFormat.Number(lag.Fraction)} of the nodes' own";
+        if (lag.Dependent is { } dependent)
+            return $"{slowest}, and {NameOf(dependent, setup)} is almost a combination of the columns before it: "
+                + "set problem.standardise: true, or drop a column that repeats others";
         if (lag.RelativeScale * UnlikeScales > 1 || IsWhitened(setup))
             return slowest;
         string cure =

@@ -35,7 +35,11 @@ internal static class ExcessLoss
         CoordinateLag lag = CoordinateLag.Of(at.PlainGradient.Span, at.Scales.Span);
         double byBoth = ByBoth(stage, at, lag.Fraction);
         double excess = at.Adaptation.TestsCoordinates ? byBoth : ByLengthAlone(stage, at);
-        return stage with { Excess = excess, Lag = lag with { Excess = byBoth <= 1 ? byBoth : 1 } };
+        return stage with
+        {
+            Excess = excess,
+            Lag = lag with { Excess = byBoth <= 1 ? byBoth : 1, Dependent = at.Adaptation.Whitening?.Dependent },
+        };
     }
 
     /// <summary>A bound on F − F* as a fraction of the first excess loss, which counts only up to a multiple of the present loss.</summary>
@@ -99,6 +103,9 @@ internal sealed record CoordinateLag(int Slowest, double Fraction, int Steepest,
 {
     /// <summary>The estimate of <see cref="ExcessLoss"/> with the coordinates, also in editions that end without them.</summary>
     public double Excess { get; init; }
+
+    /// <inheritdoc cref="Objectives.Losses.Whitening.Dependent"/>
+    public int? Dependent { get; init; }
 
     public static CoordinateLag Of(ReadOnlySpan<double> gradient, ReadOnlySpan<double> scales)
     {

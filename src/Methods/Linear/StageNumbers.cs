@@ -88,6 +88,7 @@ internal static class StageNumbers
             ["steepest-coordinate"] = stage.Lag?.Steepest ?? 0,
             ["relative-scale"] = stage.Lag?.RelativeScale ?? 0,
             ["excess-with-coordinates"] = stage.Lag?.Excess ?? 0,
+            ["dependent-column"] = stage.Lag?.Dependent ?? -1,
         };
     }
 
@@ -119,6 +120,7 @@ internal static class StageNumbers
             new(Whole("slowest-coordinate"), Number("slowest-fraction"), Whole("steepest-coordinate"), Number("relative-scale"))
             {
                 Excess = Number("excess-with-coordinates"),
+                Dependent = Number("dependent-column", -1) > -0.5 ? Whole("dependent-column") : null,
             };
 
         double Number(string name, double otherwise = 0) => named.GetValueOrDefault(name, otherwise);

@@ -27,34 +27,38 @@ internal sealed unsafe class FullWhitening : Whitening
     /// <param name="gram">The lower triangle of G, row after row.</param>
     /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
     /// <param name="objective">One of the nodes' objectives, for its shape and its penalty.</param>
-    public FullWhitening(double[] gram, double curvature, IRowHessians objective)
+    /// <param name="skipsEmpty">Whether a column of zeros without a penalty is left alone. Else it needs the ridge.</param>
+    public FullWhitening(double[] gram, double curvature, IRowHessians objective, bool skipsEmpty = true)
         : base(objective)
     {
         _s = new(Width, Width);
-        IsWhole = TryFactor(ridge: 0);
+        Dependent = Factor(ridge: 0);
         if (IsWhole)
             Cancellation = Enumerable.Range(0, Width).Max(i => Math.Sqrt(DiagonalAt(i)) * _s[i][i]);
         else
-            TryFactor(Ridge * Enumerable.Range(0, Width).Max(DiagonalAt));
+            Factor(Ridge * Enumerable.Range(0, Width).Max(DiagonalAt));
 
         double DiagonalAt(int i) => curvature * gram[PlaceOf(i, i)] + PenaltyOf(objective, i);
 
-        bool TryFactor(double ridge)
+        // Returns the first column without digits of its own, at which it stops; null for none.
+        int? Factor(double ridge)
         {
             double[] column = new double[_s.Stride];
             for (int i = 0; i < Width; i++)
             {
                 for (int j = 0; j < i; j++)
                     column[j] = curvature * gram[PlaceOf(i, j)];
-                double rest = AddRow(i, column, DiagonalAt(i) + ridge, ridge);
-                if (ridge == 0 && !(rest > Rounding * DiagonalAt(i)))
-                    return false;
+                // An empty column has no gradient, so any scale serves it.
+                double diagonal = skipsEmpty && DiagonalAt(i) == 0 ? 1 : DiagonalAt(i);
+                double rest = AddRow(i, column, diagonal + ridge, ridge);
+                if (ridge == 0 && !(rest > Rounding * diagonal))
+                    return i;
             }
-            return true;
+            return null;
         }
     }
 
-    public override bool IsWhole { get; }
+    public override bool IsWhole => Dependent is null;
 
     /// <summary>The lower triangle of Σ w·AᵀA/rows over some nodes, where w is a node's weight.</summary>
     public static double[] GramOf(IReadOnlyList<IRowHessians> nodes)

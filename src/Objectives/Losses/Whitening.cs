@@ -36,6 +36,9 @@ internal abstract class Whitening(IRowHessians objective)
     /// </summary>
     public double GradientError => Math.Min(LargestError, 1e-15 * Cancellation * (1 + _freedPenalty * Cancellation));
 
+    /// <summary>The first column that the earlier ones explain up to rounding; null where none is known.</summary>
+    public int? Dependent { get; protected init; }
+
     /// <summary>The number of columns.</summary>
     public int Width { get; } = objective.Width;
 
