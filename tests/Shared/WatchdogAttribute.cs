@@ -19,8 +19,11 @@ internal sealed class WatchdogAttribute : BeforeAfterTestAttribute
     public override void After(MethodInfo methodUnderTest, IXunitTest test)
     {
         s_running.TryRemove(test, out _);
-        s_timer.Change(s_limit, Timeout.InfiniteTimeSpan);
+        Reset();
     }
+
+    /// <summary>A test of many seeds calls this after each, so that it may last longer than the limit.</summary>
+    public static void Reset() => s_timer.Change(s_limit, Timeout.InfiniteTimeSpan);
 
     private static void EndProgram() =>
         Environment.FailFast($"no test has ended for {s_limit.TotalMinutes} minutes; running: {string.Join(", ", s_running.Values)}");

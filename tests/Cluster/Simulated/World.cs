@@ -83,6 +83,7 @@ internal sealed class World : IDisposable
         try
         {
             await test(world);
+            WatchdogAttribute.Reset();
         }
         catch (Exception failure)
         {
