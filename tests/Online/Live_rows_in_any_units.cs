@@ -88,6 +88,7 @@ public sealed class Live_rows_in_any_units
         // The mean loses its lead of 8, and then has no say.
         Enumerable.Range(0, 3000).Sum(_ => ExcessOfRow(slope: -1.5)).ShouldBeLessThan(8);
         learner.Model.Predictor.Blend.ShouldBe(0);
+        (probes.Sum(a => Chance(Score(learner, a))) / probes.Sum(a => Chance(Score(last, a)))).ShouldBeInRange(0.7, 1.4);
 
         static double Chance(double score) => 1 / (1 + Math.Exp(-score));
 

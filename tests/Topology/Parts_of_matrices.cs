@@ -77,7 +77,17 @@ public class Parts_of_matrices
         earlier.Notes.ShouldContain(note => note.Contains(doubt) && note.Contains("which gives wrong results"));
     }
 
+    [Fact]
+    public void Are_named_to_an_earlier_edition_that_loses_a_node()
+    {
+        string text = ",,,,|12,,,,|25,18,,,|80,71,64,,|95,88,79,16,".Replace('|', '\n');
+
+        GraphFile.Parse(text, "net.csv", s_times).Graph.Nodes.ShouldBe(5);
+        GraphFile.Parse(text, "net.csv", s_times with { Edition = 7 }).Notes.ShouldContain(note => note.Contains("gives wrong results"));
+    }
+
     [Theory]
+    [InlineData(",1,2,3|0,,5,2|1,5,,6|2,2,6,")]
     [InlineData(",V1,V2,V3|1,0,5,2|2,5,0,6|3,2,6,0")]
     [InlineData(",FRA,LIM,OSL|Frankfurt,0,5,2|Lima,5,0,6|Oslo,2,6,0")]
     public void May_spell_the_same_nodes_differently_in_front_and_above(string lines) =>

@@ -80,6 +80,7 @@ internal static class FarFromOptimum
         // Without a penalty, the least loss may belong to no model, or to one that overfits. So it is no aim unless somebody asks for it.
         if (
             setup.Experiment is { Record.Optimum: RecordSettings.Never, Problem.L2: null or 0 }
+            && Objectives.Privacy.PrivateGradient.L2Of(setup.Data!.Objectives[0]) == 0
             && !SideWork.SparesOptimum(setup.Experiment)
         )
             return null;

@@ -151,7 +151,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     {
         long rows = tables.Nodes.Sum(table => (long)table.Rows);
         if (asked is not null)
-            return Of(asked, rows, tables, network, time);
+            return Of(asked, draft.Problem.Loss, rows, tables, network, time);
         if (HasServer(network))
             return WithServer(rows, time);
         if (isSingle)
@@ -172,7 +172,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         return fit with { SuitsEstimates = name == "newton" };
     }
 
-    private static FirstMethod Of(MethodOptions method, long rows, PreparedTables tables, string network, double time)
+    private static FirstMethod Of(MethodOptions method, string? loss, long rows, PreparedTables tables, string network, double time)
     {
         int nodes = tables.Nodes.Count;
         const string OfTime = "every node takes about one gradient in a time of 1";
@@ -196,7 +196,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         {
             FitOptions => WithSums(rows, method.Name, keys, time),
             Dadao => WithClocks(rows, "any graph", time),
-            LearnerOptions => OfLearner(method, keys, rows, tables, isAlone: network == ""),
+            LearnerOptions => OfLearner(method, loss, keys, rows, tables, isAlone: network == ""),
             PeerMethod => new(("  model: mlp", "a small neural network"), [], [named, (Stop(time), OfTime)]),
             ServerOptions => new(
                 L2Of(rows),
@@ -216,7 +216,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     }
 
     /// <summary><c>sea-omd</c> needs no domain. Other learners get a ball in the units of the target.</summary>
-    private static FirstMethod OfLearner(MethodOptions method, string keys, long rows, PreparedTables tables, bool isAlone)
+    private static FirstMethod OfLearner(MethodOptions method, string? loss, string keys, long rows, PreparedTables tables, bool isAlone)
     {
         ColumnSums targets = ColumnSums.Of(tables.Nodes.SelectMany(table => table.Targets));
         double radius =
@@ -235,7 +235,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                     ($"  domain: {{ ball: {Key.Text(radius)} }}", "the greatest length of the coefficients"),
                 ];
         // sea-omd has its own mean for probabilities. This one would make a sparse row cost all columns.
-        bool needsMean = isAlone && (method is not SeaOmd || tables.Features.Classes.Count == 0 && tables.Nodes[0].Sparse is null);
+        bool needsMean = isAlone && (method is not SeaOmd || loss is not ("logistic" or "softmax") && tables.Nodes[0].Sparse is null);
         Line[] averaged = needsMean ? [("record: { average-from: 0.5 }", "the model is the mean of the later half of its points")] : [];
         long passes = (LeastRounds + rows - 1) / rows;
         // Without a ball or a penalty, only an early stop keeps a learner from overfitting.

@@ -13,6 +13,7 @@ internal static class HalfMatrix
             return null;
         string[] front = [.. grid.Skip(1).Select(row => row[0])];
         bool mayBeNames = !front.Any(IsBlank) && front.Order().SequenceEqual(head[1..].Order());
+        mayBeNames |= AreCounted(front) && AreCounted(head[1..]);
         bool hasBlankDiagonal = grid.Index().All(row => IsBlank(row.Item.ElementAtOrDefault(row.Index) ?? ""));
         return hasBlankDiagonal && !mayBeNames ? Numbers(grid, skipped: 0) : null;
     }
@@ -47,6 +48,10 @@ internal static class HalfMatrix
 
     private static bool IsEmptyBeyondDiagonal(double[][] rows, bool isLower) =>
         rows.Index().All(row => (isLower ? row.Item[(row.Index + 1)..] : row.Item[..row.Index]).All(IsNothing));
+
+    /// <summary>Whether some cells count from 0 or from 1, as R and pandas number a side without names.</summary>
+    private static bool AreCounted(string[] cells) =>
+        GraphText.Number(cells[0]) is (0 or 1) and var first && cells.Index().All(cell => GraphText.Number(cell.Item) == first + cell.Index);
 
     private static bool IsNothing(double number) => number is 0 or double.NaN;
 

@@ -34,7 +34,10 @@ internal sealed class MatrixText : GraphFormat
         bool goesByName = square is null || (labelled is { HasSameNames: true } && to.Follows(Editions.NamedMatrices));
         (string[]? names, double[][] rows) = goesByName ? labelled!.Read(to.Reading.Weight) : (square!.Above, square.Rows);
         to.HasBandwidthUnit = to.Reading.Weight == LinkWeight.Bandwidth && goesByName && labelled!.HasUnits;
-        if ((goesByName ? labelled!.Doubt : square!.Doubt) is not var (found, expected))
+        (string, string)? doubt = goesByName ? labelled!.Doubt : square!.Doubt;
+        if (Half(file) is { } half && half.Rows.Length != rows.Length)
+            doubt ??= ($"a matrix of {half.Rows.Length} nodes, whose blank cells hide one", "0 on the diagonal");
+        if (doubt is not var (found, expected))
             return (names, rows);
         if (to.Follows(Editions.WholeMatrices))
             throw InputException.At(file.Name, found, expected);

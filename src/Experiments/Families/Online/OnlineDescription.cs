@@ -16,7 +16,9 @@ internal sealed class OnlineDescription(OnlineSetup setup) : RunDescription
         if (setup.RoundsOfPass is not { } pass || !(summary.Rounds > Math.Ceiling(pass)))
             return told;
         double first = run.Points.LastOrDefault(row => row.Count("rounds", "round") <= pass * setup.Nodes)?["loss"] ?? double.NaN;
-        string whileNew = double.IsNaN(first) ? "" : $": the mean loss was {NumberFormat.Number(first)} while they were new";
+        // A small node, or a rare class under a label shift, repeats its rows before a pass is over.
+        bool wereAllNew = setup is { Nodes: 1, Experiment.Problem.Stream.LabelShiftPeriods: 0 };
+        string whileNew = double.IsNaN(first) || !wereAllNew ? "" : $": the mean loss was {NumberFormat.Number(first)} while they were new";
         return $"{told}; rows came repeatedly, so new rows may cost more{whileNew}";
     }
 

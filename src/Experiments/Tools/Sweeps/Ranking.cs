@@ -35,14 +35,21 @@ internal sealed class Ranking
         UnequalCosts = _effort is null ? UnequalCostsOf(orders) : null;
 
         SweepGroup[] BestFirst(IEnumerable<SweepGroup> comparable) =>
-            [
+            TiesFirst([
                 .. comparable
                     .OrderByDescending(ShareReached)
                     .ThenBy(ShareDiverged)
                     .ThenBy(group => _effort is null ? 0 : Finite(ValueOf(group).Center))
                     .ThenBy(group => Finite(sign * group.Final.Center))
                     .ThenBy(group => _effort is null ? Finite(Spent(group, s_duration)) : 0),
-            ];
+            ]);
+
+        // A slow combination within the noise must not cut off the fast ones behind it.
+        SweepGroup[] TiesFirst(SweepGroup[] order)
+        {
+            SweepGroup[] alike = [.. order.TakeWhile(group => group == order[0] || IsWithinNoise(group, order[0]))];
+            return [.. alike.OrderBy(group => group != order[0] && !Ties(group, order[0])), .. order[alike.Length..]];
+        }
 
         static double Finite(double value) => double.IsFinite(value) ? value : double.PositiveInfinity;
     }
