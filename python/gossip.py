@@ -1006,8 +1006,9 @@ class Model:
     training. A row that cannot be predicted gets NaN, or None among texts, and a warning counts such rows. A model of classes has their
     sorted labels in `classes_`."""
 
-    def __init__(self, path: str, plugins: List[str]) -> None:
+    def __init__(self, path: str, plugins: List[str], digest: str = "") -> None:
         self._path, self._plugins, self._lock = path, plugins, threading.Lock()
+        self._digest = digest or _digest_of_model(path)
         description = self._open()
         self._has_probabilities = description["has_probabilities"]
         if description["classes"]:
@@ -1015,7 +1016,7 @@ class Model:
             self.classes_ = np.sort(self._labels)
 
     def __reduce__(self) -> Any:
-        return Model, (self._path, self._plugins)
+        return Model, (self._path, self._plugins, self._digest)
 
     def predict(self, rows: Any) -> Any:
         """The class or the number of each row; with several targets, a row of numbers."""
@@ -1034,6 +1035,8 @@ class Model:
         return (np.hstack([1 - scores, scores]) if scores.shape[1] == 1 else scores)[:, np.argsort(self._labels)]
 
     def _open(self) -> Any:
+        if _digest_of_model(self._path) != self._digest:
+            raise Error(f"{self._path}: found another model than was loaded, expected the same; load it again")
         words = ["predictor", self._path, *(f"--plugin={plugin}" for plugin in self._plugins)]
         self._process, self._owner = _start(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE), os.getpid()
         self._close = weakref.finalize(self, _end, self._process, self._owner)
@@ -1085,6 +1088,21 @@ class Model:
                 # After Ctrl-C, half a message may be left in the pipes.
                 self._close()
                 raise
+
+
+def _digest_of_model(path: str) -> str:
+    """A hash of the files that hold a model. A later run may replace them, while a pickle or a fork knows only their path."""
+    import hashlib
+
+    files = [path]
+    if os.path.isdir(path):
+        files = [os.path.join(path, name) for name in sorted(os.listdir(path)) if name.startswith(("model", "parameters"))]
+    digest = hashlib.sha256()
+    for file in filter(os.path.isfile, files):
+        with open(file, "rb") as stream:
+            for block in iter(lambda: stream.read(1 << 20), b""):
+                digest.update(block)
+    return digest.hexdigest()
 
 
 def _end(process: Any, owner: int) -> None:

@@ -131,6 +131,8 @@ public sealed class New_rows : IDisposable
 
     [Theory]
     [InlineData("train-0 train-1 test", "data: \"data/*train*\"", "test: data/test.csv")]
+    [InlineData("Training Testing", "data: data/Training.csv", "test: data/Testing.csv")]
+    [InlineData("train validation test", "data: data/train.csv", "test: data/test.csv")]
     [InlineData("train test-0 test-1", "data: data/train.csv", "test: \"data/*test*\"")]
     [InlineData("part-0", "data: data/part-0.csv", "ring:8")]
     [InlineData("part-0-empty part-1 part-2", "data: data", "complete:2")]

@@ -37,7 +37,8 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
             throw InputException.At(data.Source, $"{data.Width} features", $"{count} as in training");
         return new(numbers, places, $"columns are taken in their order; predictions are compared with column {string.Join(", ", places.Select(data.NameOf))}");
 
-        bool IsNoLabel(double cell) => Math.Abs(cell % 1) > 0 && !map.Classes.Any(label => label.Contains('.'));
+        bool IsNoLabel(double cell) =>
+            Math.Abs(cell % 1) > 0 && !map.Reading.AdmitsProportions && !map.Classes.Any(label => label.Contains('.'));
     }
 
     /// <summary>The same for rows that are only predicted. Without names, they must have the features and nothing else.</summary>

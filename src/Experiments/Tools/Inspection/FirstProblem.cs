@@ -148,14 +148,18 @@ internal sealed partial class FirstProblem
         string[] names = [.. found.Files.Select(file => Path.GetFileName(file))];
         string[] tests = [.. names.Where(name => NameOfTest().IsMatch(name))];
         bool isFolder = Directory.Exists(keys.Locate(data)) && found.Files.All(file => Path.GetDirectoryName(file) == found.Folder);
+        string[] trains = [.. names.Except(tests).Where(name => NameOfTraining().IsMatch(name))];
         bool hasSplits =
-            tests.Length > 0 && tests.Length < names.Length && names.All(name => name.Contains("train") != tests.Contains(name));
+            tests.Length > 0
+            && trains.Length > 0
+            && !tests.Any(NameOfTraining().IsMatch)
+            && names.Except(tests).Except(trains).All(NameOfValidation().IsMatch);
         string? test = null;
         if (isFolder && hasSplits && !changes.Any(IsOfTest))
         {
             string folder = Path.TrimEndingDirectorySeparator(data);
-            test = $"{folder}/{(tests is [var one] ? one : "*test*")}";
-            data = $"{folder}/*train*";
+            test = $"{folder}/{(tests is [var one] ? one : PatternOf(tests, "test"))}";
+            data = $"{folder}/{PatternOf(trains, "train")}";
             found = keys.FindData(data);
         }
         if (found is not { PerNode: true, Files: [var only] })
@@ -163,8 +167,23 @@ internal sealed partial class FirstProblem
         return (DataSource.Find(only), Path.GetRelativePath(keys.Locate("."), only).Replace('\\', '/'), test);
     }
 
-    [GeneratedRegex(@"(^|[\W_])test[\W_]")]
+    /// <summary>The pattern of files whose names have a word, as the first of them spells it.</summary>
+    private static string PatternOf(string[] names, string word)
+    {
+        string spelt = names[0].Substring(names[0].IndexOf(word, StringComparison.OrdinalIgnoreCase), word.Length);
+        return names.FirstOrDefault(name => !name.Contains(spelt)) is { } other
+            ? throw InputException.At(other, $"another spelling of '{spelt}' than in {names[0]}", "the same spelling in all these names")
+            : $"*{spelt}*";
+    }
+
+    [GeneratedRegex(@"(^|[\W_])test(ing)?[\W_]", RegexOptions.IgnoreCase)]
     private static partial Regex NameOfTest();
+
+    [GeneratedRegex("train", RegexOptions.IgnoreCase)]
+    private static partial Regex NameOfTraining();
+
+    [GeneratedRegex(@"(^|[\W_])(val|valid|validation|dev)[\W_]", RegexOptions.IgnoreCase)]
+    private static partial Regex NameOfValidation();
 
     /// <summary>Two codings of an outcome look like three classes, or like counts. Asking which is meant would hide that.</summary>
     private void RequireOneCoding()

@@ -18,6 +18,8 @@ internal static class SeenRows
         HashSet<string> sources = [.. training.Select(table => Path.GetFullPath(table.Source))];
         string[] seen = [.. tests.Select(test => test.Source).Where(source => sources.Contains(Path.GetFullPath(source)))];
         string edition = seen.Length > 0 ? Editions.UnseenTestRows.Warning(options.Edition) : "";
+        if (seen.Length == 0 && tests.Count > 1)
+            seen = [.. tests.Where(test => AreCopies(training, [test])).Select(test => test.Source)];
         if (seen.Length == 0 && AreCopies(training, tests))
             seen = [.. tests.Select(test => test.Source)];
         string names = WordList.Of([.. seen.Select(source => Path.GetFileName(source)).Distinct()], 3);
