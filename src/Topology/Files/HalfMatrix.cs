@@ -51,7 +51,8 @@ internal static class HalfMatrix
 
     /// <summary>Whether some cells count from 0 or from 1, as R and pandas number a side without names.</summary>
     private static bool AreCounted(string[] cells) =>
-        GraphText.Number(cells[0]) is (0 or 1) and var first && cells.Index().All(cell => GraphText.Number(cell.Item) == first + cell.Index);
+        GraphText.Number(cells[0]) is (0 or 1) and var first
+        && cells.Index().All(cell => GraphText.Number(cell.Item) == first + cell.Index);
 
     private static bool IsNothing(double number) => number is 0 or double.NaN;
 

@@ -41,7 +41,7 @@ internal sealed class OnlineSetup : Setup
 
     private const string Spared = "regret is not measured: finding the best fixed point would take longer than the learning; record.comparators: 1 finds it";
 
-    private const string Unasked = "regret is not measured under reading: 7; record.comparators: 1 measures it";
+    private const string Unasked = "regret is not measured in this edition, unless record.comparators: 1 asks for it";
 
     private const string Recounted =
         "each pass counts the new rows again, which may harm the model of start.from; problem.stream.passes: 1 counts them once";
