@@ -217,7 +217,10 @@ public sealed class Every_key_counts : IDisposable
         Support.SupportTable.Require(experiment, RunsOn.OneProcess);
         using Setup setup = Setup.Of(experiment, new() { Predicts = false });
         using Session session = new(setup);
-        return Summaries.Of(setup, session.Outcome(session.Run(stop), stop), "", stop);
+        Summary summary = Summaries.Of(setup, session.Outcome(session.Run(stop), stop), "", stop);
+        // Only the data tell whether DADAO measures stop.excess-loss, so that note comes with the setup.
+        string? note = setup.Warnings.FirstOrDefault(each => each.Contains("stop.excess-loss gives way", StringComparison.Ordinal));
+        return note is null ? summary : summary with { Advice = note };
     }
 
     /// <summary>The same with the names of the files that a run leaves, and what its tables hold.</summary>
