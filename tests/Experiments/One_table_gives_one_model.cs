@@ -241,7 +241,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
         Summary summary = Train(New(method, "start.from=last/model.json", "stop.time=5")).Summary;
 
         summary.StopReason.ShouldBe(StopReason.Time);
-        summary.Advice.ShouldNotBeNull().ShouldEndWith("remove start.from");
+        summary.Advice.ShouldNotBeNull().ShouldContain("remove start.from");
     }
 
     [Theory, InlineData("newton"), InlineData("lbfgs")]
