@@ -263,7 +263,7 @@ public sealed class Fits_of_pooled_rows : IDisposable
     [InlineData("method={ name: dadao, falling-mu: true };stop.time=3", "the model is far from the optimum")]
     [InlineData("method=dgd;record.optimum=never;method.step-size=1e-4;clients.weights=samples", "whose loss is lower by at least")]
     [InlineData("method=dadao;stop.gradients=12", "the model is far from the optimum, whose loss is lower by")]
-    [InlineData("method=async-fedavg;method.local.step-size=1e-4;graph=null;clients.count=3;stop.rounds=4", "far from")]
+    [InlineData("method=async-fedavg;method.local.step-size=1e-4;clients.count=3;stop.rounds=4;graph=null", "raise stop.rounds")]
     [InlineData("method=dgd;method.step-size=1e-4;clients=null", "this method has a bias")]
     public void Are_named_by_a_run_that_ends_far_from_its_optimum(string method, string advice)
     {
@@ -273,7 +273,7 @@ public sealed class Fits_of_pooled_rows : IDisposable
 
         far.Advice!.ShouldContain(advice);
         far.Advice!.Contains("method: newton reaches the optimum", StringComparison.Ordinal)
-            .ShouldBe(!method.EndsWith("=null", StringComparison.Ordinal));
+            .ShouldBe(!method.EndsWith("=null", StringComparison.Ordinal), far.Advice);
         Run(plain).StopReason.ShouldBe(StopReason.Error);
         Run($"{plain};method=dadao;problem.l2=0.1;stop.time=400").Advice.ShouldBeNull();
     }
