@@ -64,12 +64,17 @@ internal static class Binder
         List<object> chosen = section.Document.Chosen;
         if (facts.For is { } family && !chosen.Any(family.IsInstanceOfType)) return $"method: one of {string.Join(", ", Catalogue.Of(family).Select(choice => choice.Name))} as well";
         if (facts.Not is { } other && chosen.Any(other.IsInstanceOfType)) return $"no {told}: {other.GetCustomAttribute<ChoiceAttribute>()!.Name} {other.GetCustomAttribute<ChoiceAttribute>()!.Meaning}";
-        if (facts.Beside?.Split(" | ") is { } needed && !needed.Any(Stands)) return $"{string.Join(" or ", needed)} as well";
+        if (facts.Beside?.Split(" | ") is { } needed && !needed.Any(each => Stands(each) && !IsDisplaced(each)))
+            return $"{string.Join(" or ", needed)} as well";
         return facts.Without?.Split(" | ").FirstOrDefault(each => Stands(each) && !IsWrittenDefault(each)) is { } clash ? $"no {told} with {clash}" : null;
 
         // a resolved file has the default of a key beside this one, unless that key excludes this one too
         bool IsWrittenDefault(string name) => entry.Keys.FirstOrDefault(each => each.Name == name) is { Usual: { } usual } written
             && section.Word(name) == usual && written.Facts.Without?.Split(" | ").Contains(key.Name) != true;
+
+        // such a default says nothing where another key has taken its place
+        bool IsDisplaced(string name) => IsWrittenDefault(name)
+            && entry.Keys.Any(other => section.Has(other.Name) && other.Facts.Without?.Split(" | ").Contains(name) == true);
 
         bool Stands(string condition) => condition.Split(": ") is [var name, var word]
             ? (section.Word(name) ?? entry.Keys.First(each => each.Name == name).Usual) == word : section.Has(condition);
