@@ -7,7 +7,7 @@ namespace Gossip.Methods.Kernels;
 
 /// <summary>
 /// A linear method compiled for vectors of one length: one fused pass over memory per event, with the method's zeros
-/// left out and its constants inside the code. All runtimes call these same functions, which compute coordinate by
+/// left out. All runtimes call these same functions, which compute coordinate by
 /// coordinate in one fixed order; that is why their results agree to the last bit.
 /// <para>
 /// A node's rows lie one after another, <see cref="Stride"/> doubles apart, 64-byte aligned. Flow entries come as

@@ -1,12 +1,15 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.Intrinsics;
+using System.Text;
 
 namespace Gossip.Methods.Kernels;
 
 /// <summary>
 /// A small assembler for one loop over the processor's widest registers. Arguments are pointers to doubles, taken at the
 /// loop's running offset. Each coordinate is computed by itself, so all widths give the same bits.
+/// Loops that differ only in their constants share their machine code, so a method that changes its constants compiles once.
 /// </summary>
 internal sealed class VectorCode
 {
@@ -23,22 +26,37 @@ internal sealed class VectorCode
     private static readonly MethodInfo FusedMethod = Find(nameof(Vector512.FusedMultiplyAdd), 3);
     private static readonly MethodInfo CreateMethod = Find(nameof(Vector512.Create), 1);
 
+    private static readonly ConcurrentDictionary<string, DynamicMethod> Compiled = new();
+
+    /// <summary>Names every operation with its operands, but for the values of constants.</summary>
+    private readonly StringBuilder _shape = new();
+
+    /// <summary>The first is unused: it gives a loop without constants an address to take.</summary>
+    private readonly List<double> _constants = [0];
+
     private readonly DynamicMethod _method;
     private readonly ILGenerator _il;
-    private readonly LocalBuilder _offset;
+    private readonly LocalBuilder _offset, _firstConstant;
 
     public VectorCode(string name, int arguments)
     {
-        Type[] types = [.. Enumerable.Repeat(typeof(double*), arguments)];
+        Type[] types = [typeof(double[]), .. Enumerable.Repeat(typeof(double*), arguments)];
         _method = new DynamicMethod(name, typeof(void), types, typeof(VectorCode).Module, skipVisibility: true);
         _il = _method.GetILGenerator();
         _offset = _il.DeclareLocal(typeof(nint));
+        _firstConstant = _il.DeclareLocal(typeof(double).MakeByRefType());
+        _shape.Append(arguments);
     }
 
     /// <summary>Emits <paramref name="body"/> once, to run for every block of the first <paramref name="length"/> doubles.</summary>
     public void Loop(int length, Action body)
     {
         Label top = _il.DefineLabel();
+        Note('n', length);
+        _il.Emit(OpCodes.Ldarg_0);
+        _il.Emit(OpCodes.Ldc_I4_0);
+        _il.Emit(OpCodes.Ldelema, typeof(double));
+        _il.Emit(OpCodes.Stloc, _firstConstant);
         _il.Emit(OpCodes.Ldc_I4_0);
         _il.Emit(OpCodes.Conv_I);
         _il.Emit(OpCodes.Stloc, _offset);
@@ -54,7 +72,8 @@ internal sealed class VectorCode
         _il.Emit(OpCodes.Ret);
     }
 
-    public TDelegate Finish<TDelegate>() where TDelegate : Delegate => _method.CreateDelegate<TDelegate>();
+    public TDelegate Finish<TDelegate>() where TDelegate : Delegate =>
+        Compiled.GetOrAdd(_shape.ToString(), _method).CreateDelegate<TDelegate>(_constants.ToArray());
 
     public LocalBuilder LoadVector(int argument) => LoadRow(argument, 0);
 
@@ -62,7 +81,7 @@ internal sealed class VectorCode
     public LocalBuilder LoadRow(int argument, int start)
     {
         Address(argument, start);
-        _il.Emit(OpCodes.Call, LoadVectorMethod);
+        Call(LoadVectorMethod);
         return Keep();
     }
 
@@ -70,18 +89,18 @@ internal sealed class VectorCode
 
     public void StoreRow(int argument, int start, LocalBuilder value)
     {
-        _il.Emit(OpCodes.Ldloc, value);
+        Push(value);
         Address(argument, start);
-        _il.Emit(OpCodes.Call, StoreVectorMethod);
+        Call(StoreVectorMethod);
     }
 
     /// <summary>sum + entry·row, with flow entry k read from memory and spread over all lanes.</summary>
     public LocalBuilder AddEntryTimes(LocalBuilder? sum, int entriesArgument, int k, LocalBuilder row)
     {
-        _il.Emit(OpCodes.Ldarg, (short)entriesArgument);
+        PushArgument(entriesArgument);
         Offset(k * Vector512<double>.Count);
         _il.Emit(OpCodes.Ldind_R8);
-        _il.Emit(OpCodes.Call, CreateMethod);
+        Call(CreateMethod);
         return TimesPlus(row, sum);
     }
 
@@ -110,29 +129,32 @@ internal sealed class VectorCode
 
     public LocalBuilder Subtract(LocalBuilder a, LocalBuilder b)
     {
-        _il.Emit(OpCodes.Ldloc, a);
-        _il.Emit(OpCodes.Ldloc, b);
-        _il.Emit(OpCodes.Call, SubtractMethod);
+        Push(a);
+        Push(b);
+        Call(SubtractMethod);
         return Keep();
     }
 
     private LocalBuilder TimesPlus(LocalBuilder row, LocalBuilder? sum)
     {
-        _il.Emit(OpCodes.Ldloc, row);
-        if (sum is not null) _il.Emit(OpCodes.Ldloc, sum);
-        _il.Emit(OpCodes.Call, sum is null ? MultiplyMethod : FusedMethod);
+        Push(row);
+        if (sum is not null) Push(sum);
+        Call(sum is null ? MultiplyMethod : FusedMethod);
         return Keep();
     }
 
     private void Constant(double value)
     {
-        _il.Emit(OpCodes.Ldc_R8, value);
-        _il.Emit(OpCodes.Call, CreateMethod);
+        _il.Emit(OpCodes.Ldloc, _firstConstant);
+        Offset(_constants.Count);
+        _il.Emit(OpCodes.Ldind_R8);
+        _constants.Add(value);
+        Call(CreateMethod);
     }
 
     private void Address(int argument, int start)
     {
-        _il.Emit(OpCodes.Ldarg, (short)argument);
+        PushArgument(argument);
         _il.Emit(OpCodes.Ldloc, _offset);
         _il.Emit(OpCodes.Add);
         Offset(start);
@@ -140,11 +162,33 @@ internal sealed class VectorCode
 
     private void Offset(int doubles)
     {
+        Note('+', doubles);
         if (doubles == 0) return;
         _il.Emit(OpCodes.Ldc_I8, (long)doubles * sizeof(double));
         _il.Emit(OpCodes.Conv_I);
         _il.Emit(OpCodes.Add);
     }
+
+    private void Push(LocalBuilder local)
+    {
+        Note('l', local.LocalIndex);
+        _il.Emit(OpCodes.Ldloc, local);
+    }
+
+    /// <summary>The caller's arguments come after the constants, to which the delegate is bound.</summary>
+    private void PushArgument(int argument)
+    {
+        Note('a', argument);
+        _il.Emit(OpCodes.Ldarg, (short)(argument + 1));
+    }
+
+    private void Call(MethodInfo operation)
+    {
+        _shape.Append(operation.Name);
+        _il.Emit(OpCodes.Call, operation);
+    }
+
+    private void Note(char kind, int operand) => _shape.Append(kind).Append(operand);
 
     private LocalBuilder Keep()
     {
