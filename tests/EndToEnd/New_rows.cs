@@ -39,6 +39,13 @@ public sealed class New_rows : IDisposable
             runs.Add(run);
         }
 
+        foreach (string kind in s_kinds)
+        {
+            string data = $"problem: {{ data: {kind}-remarks.csv, target: y, l2: 0.1, standardise: true }}";
+            _shell.Write("bare.yaml", $"{data}\ngraph: path:2\nmethod: newton");
+            CountCuredRuns("run bare.yaml --out bare --set problem.loss=least-squares").ShouldBeGreaterThan(3);
+        }
+
         RunPython(library, [script, "check", library, .. runs]);
     }
 
@@ -88,6 +95,33 @@ public sealed class New_rows : IDisposable
         JsonArray counts = JsonNode.Parse(scored.Out)!["confusion_matrix"]?.AsArray() ?? [];
         counts.Sum(row => row!.AsArray().Sum(count => (int)count!)).ShouldBe(measured);
         scored.Error.Contains($"{4 - measured} of 4 rows have a label that is none of the classes 0, 1").ShouldBe(measured < 4);
+    }
+
+    [Theory]
+    [InlineData("-1 1", "0 1", 3), InlineData("-1 -1", "1 1", 4), InlineData("-1 -1", "0 0", 2)]
+    public void Have_one_meaning_of_minus_one_in_all_files(string first, string second, int measured)
+    {
+        WriteTable("t.csv", "a,y", 20, row => $"{Number()},{row % 2}");
+        WriteTable("new/a.csv", "a,y", 2, row => $"{Number()},{first.Split(' ')[row]}");
+        WriteTable("new/b.csv", "a,y", 2, row => $"{Number()},{second.Split(' ')[row]}");
+        Fit("data: t.csv, loss: logistic, l2: 1");
+
+        JsonArray counts = JsonNode.Parse(Well("score out new --json").Out)!["confusion_matrix"]!.AsArray();
+
+        counts.Sum(row => row!.AsArray().Sum(count => (int)count!)).ShouldBe(measured);
+    }
+
+    [Theory]
+    [InlineData("no yes|no yes|N Y", "recode the column at s2"), InlineData("0 1|0 1|1 2|0 0", "recode the column at s2")]
+    [InlineData("no yes|no yes|nein ja", "sites share no class")]
+    public void Come_from_sites_with_one_coding_of_their_classes(string codings, string said)
+    {
+        string[] sites = codings.Split('|');
+        foreach ((int k, string labels) in sites.Index())
+            WriteTable($"sites/s{k}.csv", "a,y", 30, row => $"{Number()},{labels.Split(' ')[row % 2]}");
+        _shell.Write("e.yaml", $"problem: {{ data: sites, loss: softmax, l2: 1 }}\ngraph: path:{sites.Length}\nstop: {{ time: 1 }}");
+
+        Command("run e.yaml --set method=dadao").Error.ShouldContain(said);
     }
 
     [Fact]
@@ -214,6 +248,24 @@ public sealed class New_rows : IDisposable
         _shell.Write("one.yaml", "problem: { data: one, loss: least-squares }\ngraph: ring:4\nmethod: newton");
         Command("run one.yaml").Error.ShouldContain("let problem.data name part-0.csv");
         Well("run one.yaml --set problem.data=one/part-0.csv");
+    }
+
+    /// <summary>Follows every value that a refusal offers for a key, and so on, until each way ends well. Returns the number of ways.</summary>
+    private int CountCuredRuns(string line)
+    {
+        Finished finished = Command(line);
+        if (finished.Code == 0)
+            return 1;
+        string[] cures =
+        [
+            .. from cure in Regex.Matches(finished.Error, @"(problem\.[a-z]+): ((?:[a-z]+(?:, | or )?)+) ")
+            from value in Regex.Split(cure.Groups[2].Value, ", | or ")
+            select $" --set {cure.Groups[1]}={value}",
+        ];
+        finished.Code.ShouldBe(2, finished.Error);
+        cures.ShouldNotBeEmpty($"{line}: {finished.Error}");
+        cures.ShouldAllBe(cure => !line.Contains(cure), $"{line}: {finished.Error}");
+        return cures.Sum(cure => CountCuredRuns(line + cure));
     }
 
     private string Number() => Key.Text(Math.Round(1 + _random.NextDouble(), 6));

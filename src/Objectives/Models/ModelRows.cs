@@ -19,8 +19,8 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     /// <summary>The column of each value for whose lack a row is left out.</summary>
     private IReadOnlyList<string> Lacking { get; init; } = [];
 
-    /// <summary>The label of each row whose class the model does not have.</summary>
-    private IReadOnlyList<string> UnknownLabels { get; init; } = [];
+    /// <summary>Each of <see cref="Rows"/> whose class the model does not have, with its label.</summary>
+    private IReadOnlyList<(int Row, string Label)> UnknownLabels { get; init; } = [];
 
     /// <summary>Reads a file, or all files of a folder; mistakes are <see cref="InputException"/>s.</summary>
     /// <param name="path">The file, a folder or a file name with wildcards.</param>
@@ -53,10 +53,11 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
 
     private static ModelRows Joined(ModelRows[] parts, IPredictor model)
     {
+        if (SpellNegativeOtherwise(parts, model)) parts = Array.ConvertAll(parts, part => part.WithUnknownAsNegative());
         Table? labelled = Array.Find(parts, part => part.IsLabelled)?.Rows;
         Table rows = HeldOut.Joined([.. parts.Select(part => part.IsLabelled || labelled is null ? part.Rows : part.Rows.WithUnknownTargets(labelled.Outputs))]);
         bool[] isKept = [.. parts.SelectMany(part => part.IsKept)];
-        string[] labels = [.. parts.SelectMany(part => part.UnknownLabels)];
+        string[] labels = [.. parts.SelectMany(part => part.UnknownLabels).Select(each => each.Label)];
         List<string> notes = [.. parts.SelectMany(part => part.Notes).Distinct()];
         if (rows.Rows < isKept.Length)
         {
@@ -64,7 +65,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
             notes.Add(
                 $"{isKept.Length - rows.Rows} of {isKept.Length} rows get no prediction, since they lack a usable value in "
                     + Counted(parts.SelectMany(part => part.Lacking))
-                    + (fills ? "" : "; train with problem.missing: mean to fill gaps")
+                    + (fills ? "" : "; fill these in, as a new training with problem.missing: mean does unless it is private or sparse")
             );
         }
         if (labels.Length > 0)
@@ -78,6 +79,26 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
 
         static string Counted(IEnumerable<string> words) =>
             WordList.Of([.. words.CountBy(word => word).OrderBy(each => -each.Value).Select(each => $"{each.Key} ({each.Value})")]);
+    }
+
+    /// <summary>
+    /// Whether all files together have only 1 and −1 for a model of 0 and 1, or the reverse. Beside both classes, −1 marks unknown labels.
+    /// </summary>
+    private static bool SpellNegativeOtherwise(ModelRows[] parts, IPredictor model)
+    {
+        IEnumerable<string> unknown = parts.SelectMany(part => part.UnknownLabels).Select(each => each.Label).Distinct();
+        IEnumerable<double> known = parts.Where(part => part.IsLabelled)
+            .SelectMany(part => part.Rows.Targets.Where((target, k) => k % part.Rows.Outputs == 0 && !double.IsNaN(target)));
+        return model is { Loss.Labels: Labels.Signs, Features.Classes: ["0" or "-1", "1"] }
+            && unknown.Take(2).ToArray() is ["0" or "-1"]
+            && known.Distinct().ToArray() is [1];
+    }
+
+    /// <summary>The same with the negative class for each unknown label. Beside the times of Cox's model, that class is 0.</summary>
+    private ModelRows WithUnknownAsNegative()
+    {
+        foreach ((int row, _) in UnknownLabels) Rows.Targets[row * Rows.Outputs] = Rows.Outputs == 1 ? -1 : 0;
+        return this with { IsLabelled = IsLabelled || UnknownLabels.Count > 0, UnknownLabels = [] };
     }
 
     /// <summary>The rows that can be predicted. <paramref name="labels"/> has the unknown label of each row, if it has one.</summary>
@@ -94,10 +115,10 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
             lacking = [.. others.SelectMany(row => Gaps.Lacking(rows, row).Select(k => origins[k].Column).Distinct())];
             rows = rows.Part(kept);
         }
-        string[] unknown = labels is null ? [] : [.. kept.Select(row => labels[row]).OfType<string>()];
+        (int, string)[] unknown = [.. kept.Index().Where(each => labels?[each.Item] is not null).Select(each => (each.Index, labels![each.Item]!))];
         bool isLabelled = hasTargets && Gaps.WholeRows(rows, isFeatureNeeded: false).Length > 0;
         if (hasTargets && !isLabelled && unknown.Length < kept.Length) notes.Add("no row has an outcome: nothing is measured");
-        return new(isLabelled || !hasTargets ? rows : rows.WithUnknownTargets(1), isLabelled, notes)
+        return new(isLabelled || !hasTargets || unknown.Length > 0 ? rows : rows.WithUnknownTargets(1), isLabelled, notes)
         {
             IsKept = isKept,
             Lacking = lacking,
@@ -263,11 +284,8 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         string?[] labels = [.. data.CellsOf(column).Select(LabelOf)];
         IEnumerable<string> different = spelt.Values.OfType<string>().Distinct();
         Dictionary<string, int> places = different.ToDictionary(label => label, label => PlaceOf(classes, label));
-        // Beside 1 alone, the negative class may be 0 or −1.
-        bool hasTwoSigns = isSigned && classes is ["0" or "-1", "1"] && places.Count == 2 && places.ContainsValue(1);
         bool isOneAgainstRest = isSigned && classes[0] == $"not {classes[1]}";
-        foreach (string label in places.Keys.Where(label => places[label] < 0).ToList())
-            if (isOneAgainstRest || hasTwoSigns && label is "0" or "-1") places[label] = 0;
+        foreach (string label in places.Keys.Where(label => isOneAgainstRest && places[label] < 0).ToList()) places[label] = 0;
         return ([.. labels.Select(TargetOf)], [.. labels.Select(label => label is not null && places[label] < 0 ? label : null)]);
 
         string? LabelOf(double cell)

@@ -123,6 +123,10 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
                 $"sites have other codes in column '{column}' ({Listed(told)}){Editions.OneCodingOfClasses.Warning(options.Table.Edition)}",
             ];
         int classes = told.SelectMany(site => site.Value.Values).Distinct().Count();
+        // Two sets of classes that share none may be shards, or one outcome in two languages.
+        if (options.Targets != Objectives.Labels.Signs && MayConflict([.. told.Select(site => site.Value)], options)
+            && classes == 2 * told.Max(site => site.Value.Values.Count))
+            return [$"sites share no class in column '{column}' ({Listed(told)}); recode it if these mean the same, or set problem.classes"];
         // Of two classes, a site may well have only one.
         bool areTwo = classes <= 2 && told.All(site => site.Value.Values.Count > 0);
         if (options.Targets != Objectives.Labels.Signs || areTwo || told.All(site => site.Value.Values.Count == classes))
@@ -163,8 +167,15 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
         if (all.Length <= 2 || most == all.Length)
             return false;
         if (options.Targets != Objectives.Labels.Signs)
-            return options.Classes is null && most > 1 && sites.DistinctBy(site => string.Join('\n', site.Values)).Count() == 2;
+            return options.Classes is null && most > 1 && CountWhole(sites) == 2;
         return options.Table.IsOfFit || all.Length <= Math.Max(FewClasses, most + 1) || !all.All(label => double.IsFinite(ValueOf(label)));
+    }
+
+    /// <summary>The number of different codings, without those that are only a part of another.</summary>
+    private static int CountWhole(Coding[] sites)
+    {
+        Coding[] different = [.. sites.DistinctBy(site => string.Join('\n', site.Values))];
+        return different.Count(site => !different.Any(other => other != site && !site.Values.Except(other.Values).Any()));
     }
 
     /// <summary>
@@ -179,10 +190,17 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
         bool isShifted = IsShifted(a, b) || IsShifted(b, a);
         bool isRespelt = a.Count == b.Count && !a.Except(b, StringComparer.OrdinalIgnoreCase).Any();
         if (options.Targets != Objectives.Labels.Signs)
-            return isRespelt || (isShifted && a.Count == b.Count);
+            return isRespelt || (a.Count == b.Count && (isShifted || Abbreviates(a, b) || Abbreviates(b, a)));
         return isShifted
             ? one.Exceeds(other) || other.Exceeds(one)
             : (isRespelt || a.Intersect(b).Count() < 2) && one.Exceeds(other) && other.Exceeds(one);
+    }
+
+    /// <summary>Whether each text begins another of the longer ones, as N and Y do of no and yes.</summary>
+    private static bool Abbreviates(IReadOnlyList<string> texts, IReadOnlyList<string> longer)
+    {
+        string?[] begun = [.. texts.Select(text => longer.FirstOrDefault(each => each.StartsWith(text, StringComparison.OrdinalIgnoreCase)))];
+        return texts.All(text => double.IsNaN(ValueOf(text))) && begun.OfType<string>().Distinct().Count() == texts.Count;
     }
 
     /// <summary>

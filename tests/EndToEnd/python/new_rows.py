@@ -47,7 +47,9 @@ def draw_all(seed: int) -> None:
     for kind, classes in KINDS.items():
         gapped = random.choice(NUMBERS + TEXTS, 2, replace=False).tolist()
         ids = np.sort(random.choice(500, 400, replace=False)).tolist()
-        write(f"{kind}.csv", {"id": ids, **draw(random, 400, classes, gapped)})
+        table = draw(random, 400, classes, gapped)
+        write(f"{kind}.csv", {"id": ids, **table})
+        write(f"{kind}-remarks.csv", {"remark": [f"seen by {k}" for k in ids], **table})
         new = {"id": [f"{k:04}" for k in range(60)], **draw(random, 60, classes, NUMBERS + TEXTS)}
         new["ward"][:3] = ["south", "7", None]
         write(f"{kind}-new.csv", {name: new[name] for name in random.permutation(list(new)).tolist()})
@@ -132,6 +134,15 @@ def check_mistakes(run: str) -> None:
         else:
             raise AssertionError(rows)
     assert len(model.predict(row)) == 1
+    # A pickle knows only the path of its model, and must notice another one there.
+    with open(f"{run}/model.json", "a") as file:
+        file.write("\n")
+    try:
+        pickle.loads(pickle.dumps(model))
+    except gossip.Error as error:
+        assert "another model" in str(error), error
+    else:
+        raise AssertionError(run)
 
 
 if sys.argv[1] == "draw":
