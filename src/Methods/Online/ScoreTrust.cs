@@ -12,7 +12,7 @@ internal sealed class ScoreTrust(RowLoss loss, int outputs, bool hasOffsets)
 {
     /// <summary>The curvatures that the factor and an offset have without any row.</summary>
     private const double PriorOfFactor = 1;
-    private const double PriorOfOffset = 0.5;
+    private const double PriorOfOffset = 0.25;
 
     /// <summary>The curvatures fade over so many rows.</summary>
     private const double Memory = 2000;
@@ -25,6 +25,9 @@ internal sealed class ScoreTrust(RowLoss loss, int outputs, bool hasOffsets)
 
     /// <summary>Classes that can be separated would drive the factor up for ever.</summary>
     private const double LargestFactor = 4;
+
+    /// <summary>The factor may grow by 1 in so many rows. Before a rare class has come, all scores seem to be too timid.</summary>
+    private const double RowsToGrow = 1000;
 
     private readonly double[] _slopes = new double[outputs];
     private readonly double[] _rescaled = new double[outputs];
@@ -53,7 +56,7 @@ internal sealed class ScoreTrust(RowLoss loss, int outputs, bool hasOffsets)
         Array.Clear(_slopes);
         double saved = loss.Value(scores, [1], y) - loss.AddGradient(_rescaled, [1], y, 1, _slopes);
         lead = WeightAverage.LeadAfter(lead, saved, weight);
-        Step(terms, scores, y, weight, isRepeated ? 1 : LargestFactor);
+        Step(terms, scores, y, weight, isRepeated ? 1 : Math.Min(LargestFactor, 1 + state.Rows / RowsToGrow));
     }
 
     private void Step(Span<Trust> terms, ReadOnlySpan<double> scores, ReadOnlySpan<double> y, double weight, double largest)
