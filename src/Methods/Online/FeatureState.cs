@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics.X86;
 
 namespace Gossip.Methods.Online;
 
@@ -42,6 +43,7 @@ internal readonly struct FeatureState(FeaturePage page, int index)
     /// <summary>The rows that had the feature, at all nodes.</summary>
     public long Rows
     {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get
         {
             long sum = 0;
@@ -65,6 +67,17 @@ internal readonly struct FeatureState(FeaturePage page, int index)
 
     /// <summary>Its moments, or nothing.</summary>
     private Span<RunningMoments> AnyMoments => page.Moments.Length == 0 ? [] : page.Moments.AsSpan(index, 1);
+
+    /// <summary>Asks for its numbers to be fetched into the cache. They are only hints, so it does no harm if the arrays move.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public unsafe void Prefetch()
+    {
+        if (!Sse.IsSupported || page.Width == 0 || page.Versions is not [var (_, rows), ..])
+            return;
+        Sse.Prefetch0(Unsafe.AsPointer(ref page.Weights[index * page.Width]));
+        Sse.Prefetch0(Unsafe.AsPointer(ref page.Headers[index]));
+        Sse.Prefetch0(Unsafe.AsPointer(ref rows[index]));
+    }
 
     /// <summary>Counts rows that a node has learned at a time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -82,6 +82,14 @@ internal sealed class LiveModel(int slots, int outputs)
         return this[key];
     }
 
+    /// <summary>Fetches the states of a row all at once. One after another, each would wait for the memory.</summary>
+    public void Prefetch(ReadOnlySpan<Feature> row)
+    {
+        foreach (Feature feature in row)
+            if (_places[KeyOf(feature)] is not 0 and var place)
+                _pages[place].Prefetch();
+    }
+
     /// <summary>The keys that have changed since the last call.</summary>
     public int[] TakeChanged() => _changed.TakeAll();
 

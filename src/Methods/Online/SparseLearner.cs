@@ -87,6 +87,9 @@ internal sealed class SparseLearner
     /// <summary>The rows of the model, with the present one.</summary>
     private long _rows;
 
+    /// <summary>See <see cref="WeightAverage.RecencyAfter"/>; 0 where there is no mean.</summary>
+    private double _recency;
+
     /// <summary>A learner before its first round.</summary>
     /// <param name="loss">The loss of a row.</param>
     /// <param name="labels">What its targets are.</param>
@@ -187,6 +190,7 @@ internal sealed class SparseLearner
     /// <summary>Plays a round on a row with its targets, whose loss has a weight. Returns the scores before that, until the next call.</summary>
     public double[] Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
     {
+        Model.Prefetch(row);
         bool isBeyond = Model.ScoreLast(row, _predicted, _lags, cuts: true);
         _predicted.CopyTo(_blended, 0);
         Model.AddBlend(_blended, _lags);
@@ -268,6 +272,7 @@ internal sealed class SparseLearner
     {
         _termCount = 0;
         _rows = intercept.Rows;
+        _recency = Model.IsAveraged ? WeightAverage.RecencyAfter(_rows) : 0;
         if (_terms.Length <= 2 * row.Length)
             _terms = new Term[2 * row.Length + 1];
         Array.Clear(_commonLevels);
@@ -335,7 +340,7 @@ internal sealed class SparseLearner
         (Weight[] weights, int offset) = state.Location;
         (term.Weights, term.First, term.Z, term.Unit, term.Pace) = (weights, offset + first, z, unit, pace);
         term.Key = state.Key;
-        term.MeanRate = Model.IsAveraged ? WeightAverage.RateOf(state.Rows, _rows) : 0;
+        term.MeanRate = WeightAverage.RateAt(state.Rows, _recency);
     }
 
     /// <summary>Whether an effect on a numeric target stands out from the residuals.</summary>

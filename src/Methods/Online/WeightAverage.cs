@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Methods.Online;
@@ -37,7 +38,14 @@ internal sealed class WeightAverage(RowLoss loss, LiveModel model)
     }
 
     /// <summary>The weight of a new point in the mean of a weight that so many of all rows have had.</summary>
-    public static double RateOf(long rows, long allRows) => Math.Min(1, Math.Max(Recency, allRows / Memory) / rows);
+    public static double RateOf(long rows, long allRows) => RateAt(rows, RecencyAfter(allRows));
+
+    /// <summary>What the n-th value of a weight counts after so many rows in all, times n.</summary>
+    public static double RecencyAfter(long allRows) => Math.Max(Recency, allRows / Memory);
+
+    /// <inheritdoc cref="RateOf"/>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static double RateAt(long rows, double recency) => double.MinNative(1, recency / rows);
 
     /// <summary>Returns the lead after a row, on which the last point had some scores and a loss.</summary>
     /// <param name="lead">The lead before the row.</param>

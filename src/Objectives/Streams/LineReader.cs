@@ -230,17 +230,34 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         if (IsMissing(ref json))
             return;
         if (IsText(ref json))
-            features.Add(Feature.Text(FeatureHash.Slot(FeatureHash.WithText(hash, Spelled(TextOf(ref json))), bits)));
+            features.Add(HashedText(hash, TextOf(ref json), bits));
         else if (json.TokenType == JsonTokenType.StartObject)
             AddMembers(ref json, FeatureHash.Add(hash, "."u8), features, place);
         else if (json.TokenType != JsonTokenType.StartArray)
             features.Add(new(FeatureHash.Slot(hash, bits), Number(ref json, name, place)));
         else
             for (int k = 1; json.Read() && json.TokenType != JsonTokenType.EndArray; k++)
-                AddHashed(ref json, name, IsText(ref json) ? hash : FeatureHash.Add(FeatureHash.Add(hash, "."u8), k), features, place);
+            {
+                if (!IsText(ref json))
+                    AddHashed(ref json, name, FeatureHash.Add(FeatureHash.Add(hash, "."u8), k), features, place);
+                else if (!IsMissing(ref json))
+                    features.Add(HashedText(hash, TextOf(ref json), bits));
+            }
     }
 
-    private ReadOnlySpan<byte> Spelled(ReadOnlySpan<byte> text) => KeepsSpelling || Ascii.IsValid(text) ? text : SameText.Compose(text);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Feature HashedText(uint name, ReadOnlySpan<byte> text, int bits) =>
+        Feature.Text(FeatureHash.Slot(FeatureHash.WithText(name, Spelled(text)), bits));
+
+    /// <summary>Most texts are a few bytes long, so a loop is quicker than a call.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ReadOnlySpan<byte> Spelled(ReadOnlySpan<byte> text)
+    {
+        int bits = 0;
+        foreach (byte each in text)
+            bits |= each;
+        return KeepsSpelling || bits < 0x80 ? text : SameText.Compose(text);
+    }
 
     /// <summary>The slots of listed names, as they are written and with composed accents.</summary>
     private static Dictionary<string, int> SlotsOf(IReadOnlyList<string> names)

@@ -8,8 +8,8 @@ public abstract class LineSource : IDisposable
 {
     private const int Ahead = 4096, CharactersAhead = 64_000_000;
     private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(100);
-    private readonly Channel<string> _lines = Channel.CreateBounded<string>(new BoundedChannelOptions(Ahead) { SingleReader = true });
-    private long _number, _ahead;
+    private readonly Channel<string> _lines = Channel.CreateUnbounded<string>(new UnboundedChannelOptions { SingleReader = true });
+    private long _number, _linesAhead, _charactersAhead;
     private bool _isClosed;
 
     /// <summary>Where the lines come from, for messages.</summary>
@@ -31,7 +31,7 @@ public abstract class LineSource : IDisposable
             if (_lines.Reader.TryRead(out string? line))
             {
                 _number++;
-                Account(-line.Length);
+                Leave(line);
                 return line;
             }
             using CancellationTokenSource soon = new(s_patience);
@@ -94,16 +94,8 @@ public abstract class LineSource : IDisposable
     /// <summary>Puts a line behind the others, when there is room; false once nobody reads any more.</summary>
     private protected bool TryAdd(string line)
     {
-        Account(line.Length);
-        try
-        {
-            _lines.Writer.WriteAsync(line).AsTask().GetAwaiter().GetResult();
-            return true;
-        }
-        catch (ChannelClosedException)
-        {
-            return false;
-        }
+        Enter(line);
+        return _lines.Writer.TryWrite(line);
     }
 
     /// <summary>No line comes after those that are there; who reads on is told of an error.</summary>
@@ -125,14 +117,28 @@ public abstract class LineSource : IDisposable
         return count;
     }
 
-    /// <summary>Long lines wait until those before them have been taken.</summary>
-    private void Account(int characters)
+    /// <summary>A full queue waits until half of it is free. To wake the writer for each line would cost as much as reading it.</summary>
+    private void Enter(string line)
     {
         lock (_lines)
         {
-            while (characters > 0 && _ahead > CharactersAhead && !_isClosed) Monitor.Wait(_lines);
-            _ahead += characters;
-            if (characters < 0) Monitor.Pulse(_lines);
+            bool isFull = _linesAhead >= Ahead || _charactersAhead > CharactersAhead;
+            while (isFull && !IsHalfFree && !_isClosed) Monitor.Wait(_lines);
+            _linesAhead++;
+            _charactersAhead += line.Length;
         }
     }
+
+    private void Leave(string line)
+    {
+        lock (_lines)
+        {
+            bool wasHalfFree = IsHalfFree;
+            _linesAhead--;
+            _charactersAhead -= line.Length;
+            if (IsHalfFree && !wasHalfFree) Monitor.PulseAll(_lines);
+        }
+    }
+
+    private bool IsHalfFree => _linesAhead <= Ahead / 2 && _charactersAhead <= CharactersAhead / 2;
 }
