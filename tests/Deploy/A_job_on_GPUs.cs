@@ -63,6 +63,11 @@ public sealed class A_job_on_GPUs
     public void Refuses_values_with_which_it_could_not_start(string values, string told) =>
         Chart.Refusal("--set", $"mode=job,gpu.count=1,{values}").ShouldContain(told);
 
+    [Theory]
+    [InlineData("gpu.count=1", "cuda:0"), InlineData("gpu.count=4", "round-robin"), InlineData("gpu.count=4,gpu.device=cuda:2", "cuda:2")]
+    public void Computes_on_all_its_cards_unless_one_is_named(string values, string device) =>
+        Chart.Manifests("--set", values).Variable("GOSSIP_DEVICE").ShouldBe(device);
+
     [Fact]
     public void Takes_a_placement_of_its_own_for_that()
     {

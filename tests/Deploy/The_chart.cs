@@ -74,7 +74,7 @@ public sealed class The_chart
         Manifests all = Chart.Manifests(Everything);
         all.Container.Image.ShouldBe("gossip:0.7.0-cuda");
         all.Container.Resources.Limits["nvidia.com/gpu"].ToString().ShouldBe("2");
-        all.Variable("GOSSIP_DEVICE").ShouldBe("cuda:0");
+        all.Variable("GOSSIP_DEVICE").ShouldBe("round-robin");
         all.Variable("GOSSIP_CERTIFICATE_KEY").ShouldBe("/var/run/secrets/gossip-tls/tls.key");
         all.Container.Args.ShouldBe(["node", "/etc/gossip/experiment.yaml", "--set", "cluster.checkpoint-every=10"]);
         V1VolumeMount data = all.Container.VolumeMounts.Single(m => m.Name == "data");

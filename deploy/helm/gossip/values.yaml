@@ -106,7 +106,8 @@ checkpoints:
 gpu:
   count: 0
   resource: nvidia.com/gpu
-  device: "cuda:0"
+  # Where a pod computes. Empty takes all its GPUs: cuda:0 for one, and round-robin for several.
+  device: ""
 
 model:
   # The numbers in one model, such as 11000000 for ResNet-18. Memory that is `auto` grows with them.

@@ -196,7 +196,7 @@ volumeMounts:
 - { name: GOSSIP_DRAIN_SECONDS, value: "{{ include "gossip.drain" . }}" }
 {{- end }}
 {{- if gt (int .Values.gpu.count) 0 }}
-- { name: GOSSIP_DEVICE, value: "{{ .Values.gpu.device }}" }
+- { name: GOSSIP_DEVICE, value: "{{ .Values.gpu.device | default (ternary "round-robin" "cuda:0" (gt (int .Values.gpu.count) 1)) }}" }
 {{- end }}
 {{- with .Values.otlpEndpoint }}
 - { name: OTEL_EXPORTER_OTLP_ENDPOINT, value: {{ . | quote }} }
