@@ -17,6 +17,7 @@ internal sealed class NodeProcess : IDisposable
 
     private readonly Process _process;
     private readonly TaskCompletionSource<NodeReady> _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _spokeAt = Stopwatch.GetTimestamp();
 
     public NodeProcess(string name, IReadOnlyList<string> command, IReadOnlyDictionary<string, string> environment, Action<string> told)
     {
@@ -39,6 +40,7 @@ internal sealed class NodeProcess : IDisposable
         {
             if (line.Data is not { Length: > 0 } text) return;
             LastLine = text;
+            Volatile.Write(ref _spokeAt, Stopwatch.GetTimestamp());
             if (text.StartsWith("error: ", StringComparison.Ordinal)) Error = text["error: ".Length..];
             told($"{name}: {text}");
         };
@@ -61,6 +63,9 @@ internal sealed class NodeProcess : IDisposable
 
     /// <summary>What it said last to people.</summary>
     public string LastLine { get; private set; } = "";
+
+    /// <summary>The time since it last said a line, or since its start.</summary>
+    public TimeSpan Silence => Stopwatch.GetElapsedTime(Volatile.Read(ref _spokeAt));
 
     /// <summary>The exception that it ends with; null without one.</summary>
     public string? Fault { get; private set; }

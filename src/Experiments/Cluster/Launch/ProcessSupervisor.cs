@@ -144,16 +144,17 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         if (!_isLeaving) launch.Told(line);
     }
 
+    /// <summary>A process that builds its nodes tells its progress at least once a minute, so only its silence counts.</summary>
     private static async Task Await(SupervisedProcess supervised, CancellationToken stop)
     {
-        try
+        NodeProcess process = supervised.Process!;
+        while (!process.Ready.IsCompleted && StartPatience - process.Silence is { Ticks: > 0 } left)
         {
-            supervised.Ready = await supervised.Process!.Ready.WaitAsync(StartPatience, stop).ConfigureAwait(false);
+            await Task.WhenAny(process.Ready, Task.Delay(left, stop)).ConfigureAwait(false);
+            stop.ThrowIfCancellationRequested();
         }
-        catch (TimeoutException)
-        {
-            throw new InputException($"{supervised.Name}: process {supervised.Process!.Id} was not ready within {StartPatience.TotalSeconds:0} s");
-        }
+        supervised.Ready = process.Ready.IsCompleted ? await process.Ready.ConfigureAwait(false)
+            : throw new InputException($"{supervised.Name}: process {process.Id} is not ready, and has told no progress for {StartPatience.TotalSeconds:0} s");
     }
 
     private bool WillReturn(SupervisedProcess supervised) =>
