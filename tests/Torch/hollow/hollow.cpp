@@ -62,7 +62,7 @@ Card& card() {
 
 void* const handle = reinterpret_cast<void*>(&card);  // stands for any object that is never looked into
 thread_local cudaError_t last_error = cudaSuccess;
-thread_local dim3 next_grid;
+thread_local cudaLaunchConfig_t next_launch;
 
 cudaError_t FailIf(bool fails, cudaError_t error) { return fails ? last_error = error : cudaSuccess; }
 
@@ -204,8 +204,18 @@ void __cudaRegisterFunction(void**, const char* kernel, char*, const char* name)
   if (strstr(name, "fmha_cutlassB")) card().attention_kernels.insert(kernel);
 }
 
-unsigned __cudaPushCallConfiguration(dim3 grid) { return next_grid = grid, 0; }
-int __cudaPopCallConfiguration(dim3* grid) { return *grid = next_grid, 0; }
+unsigned __cudaPushCallConfiguration(dim3 grid, dim3 block, size_t shared, cudaStream_t stream) {
+  next_launch = {grid, block, shared, stream};
+  return 0;
+}
+
+int __cudaPopCallConfiguration(dim3* grid, dim3* block, size_t* shared, cudaStream_t* stream) {
+  *grid = next_launch.gridDim;
+  *block = next_launch.blockDim;
+  *shared = next_launch.dynamicSmemBytes;
+  *stream = next_launch.stream;
+  return 0;
+}
 
 cudaError_t cudaLaunchKernel(const void* kernel, dim3 grid, dim3, void**, size_t, cudaStream_t stream) {
   card().counts.launches_aside += stream != nullptr;
