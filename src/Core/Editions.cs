@@ -465,6 +465,16 @@ internal static class Editions
         "scales and centres each column, and leaves empty ones alone"
     );
 
+    public static readonly EditionRule WhitenedFits = new(
+        8,
+        "`lbfgs` with `whiten`, or beside a sparse column far from 0",
+        "ignores the key, and may end far from the optimum",
+        "whitens the columns, and centres such a column"
+    )
+    {
+        IsCorrection = true,
+    };
+
     public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");
 
     public static readonly EditionRule StaleAdvice = new(

@@ -292,6 +292,57 @@ public sealed class Fits_of_pooled_rows : IDisposable
         (summary.Advice is not null).ShouldBe(isFar);
     }
 
+    /// <summary>Each column repeats most of the one before it.</summary>
+    [Theory, InlineData("least-squares", 4), InlineData("logistic", 30), InlineData("softmax", 40), InlineData("poisson", 30)]
+    public void Take_few_passes_of_lbfgs_on_whitened_columns(string loss, int most)
+    {
+        Random random = new(1);
+        File.WriteAllLines(_bench["near.csv"], Enumerable.Range(0, 600).Select(_ => Row()));
+        string keys = $"problem={{ data: near.csv, loss: {loss}, l2: 1.0e-5, bias: true, free-intercept: true }}";
+        double best = Run($"{keys};method=newton").Loss!.Value;
+
+        Summary whitened = Run($"{keys};method=lbfgs;problem.whiten=true");
+
+        whitened.Loss!.Value.ShouldBe(best, 1e-4);
+        whitened.Fit!.Passes.ShouldBeLessThanOrEqualTo(most);
+        // Several outputs have a Gram matrix in any case.
+        if (loss != "softmax")
+            Run($"{keys};method=lbfgs").Fit!.Passes.ShouldBeGreaterThan(2 * most);
+
+        string Row()
+        {
+            double[] own = [.. Enumerable.Range(0, 40).Select(_ => random.NextDouble() - 0.5)];
+            IEnumerable<double> cells = own.Select((_, k) => own[..(k + 1)].Select((each, j) => each / (1 + j * j / 8.0)).Sum());
+            int y = (int)Math.Clamp(1 + own[0] + own[20] + 2 * (random.NextDouble() - 0.5), 0, loss == "logistic" ? 1 : 2);
+            return string.Join(',', cells.Append(y).Select(cell => Key.Text(cell)));
+        }
+    }
+
+    /// <summary>The label follows the hour of one day, and the fit of the same times without their offset is the reference.</summary>
+    [Theory, InlineData("logistic"), InlineData("softmax")]
+    public void Reach_the_optimum_by_lbfgs_beside_sparse_Unix_times(string loss)
+    {
+        double best = Fit(offset: -43_200).Loss!.Value;
+
+        Fit(offset: 1.7e9).Loss!.Value.ShouldBe(best, 1e-4);
+        using Setup earlier = Setup.Of(_bench.Read($"{Keys(loss)};reading=7".Split(';')));
+        earlier.Warnings.ShouldContain(note => note.Contains("does not centre x1") && note.Contains("gives wrong results"));
+
+        static string Keys(string loss) =>
+            $"problem={{ data: times.svm, loss: {loss}, l2: 0.01, bias: true, free-intercept: true }};method=lbfgs";
+
+        Summary Fit(double offset)
+        {
+            Random random = new(1);
+            IEnumerable<string> lines =
+                from second in Enumerable.Range(0, 500).Select(_ => random.Next(86_400))
+                let label = second / 86_400.0 + random.NextDouble() > 1 ? 1 : 0
+                select $"{label} 1:{Key.Text(offset + second)} {random.Next(2, 400)}:1 400:{random.Next(1, 3)}";
+            File.WriteAllLines(_bench["times.svm"], lines);
+            return Run(Keys(loss));
+        }
+    }
+
     private static void ShouldMatch(JsonNode? expected, FitFacts fit, Func<FitCoefficient, double?> found, double tolerance = 1e-4)
     {
         foreach ((string label, JsonNode? value) in expected?.AsObject() ?? [])

@@ -4,6 +4,7 @@ using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Fits;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Losses;
@@ -21,13 +22,6 @@ internal static class Whitenings
     /// <summary>The topic in which they add up the sums of a diagonal scaling instead.</summary>
     private const string TopicOfDiagonal = "sums of squares of features";
 
-    /// <summary>Typical second derivatives of a row's loss. A good classifier is sure of most rows, where its loss is flat.</summary>
-    private const double OfNumbers = 2,
-        OfClasses = 0.01;
-
-    /// <summary>The same summed over many classes. A row's doubt concerns only a few of them, so a single class has less of it.</summary>
-    private const double OfAllClasses = 0.1;
-
     /// <summary>The problem whose curvature has the whitening, and for a method with a server the L that belongs to it.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="problem">The problem of this process's nodes.</param>
@@ -44,12 +38,12 @@ internal static class Whitenings
         ISites? sites = hasAll || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is null ? null : options.Sites;
         if (!hasAll && sites is null)
             here = RowsOf(experiment, whole());
-        int outputs = here[0].Dimension / here[0].Width;
-        double typical = problem.OfRows!.Labels is Labels.Signs or Labels.Classes ? Math.Min(OfClasses, OfAllClasses / outputs) : OfNumbers;
+        WhitenedModel model = WhitenedModel.Of(here[0]);
+        double typical = Whitening.TypicalCurvature(problem.OfRows!.Labels is Labels.Signs or Labels.Classes, model.Outputs);
         bool skipsEmpty = experiment.Follows(Editions.DiagonalWhitening);
         Whitening whitening = IsDiagonal(experiment, here[0])
-            ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, here[0])
-            : new FullWhitening(SiteSums.Total(sites, Topic, () => FullWhitening.GramOf(here)), typical / nodes, here[0], skipsEmpty);
+            ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, model)
+            : new FullWhitening(SiteSums.Total(sites, Topic, () => FullWhitening.GramOf(here)), typical / nodes, model, skipsEmpty);
         // Adaptive constants need no L.
         double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
         return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });
@@ -66,21 +60,33 @@ internal static class Whitenings
     /// <summary>Whitening changes no result, so a run that cannot take it only says so.</summary>
     public static IEnumerable<string> Notes(Experiment experiment, Problem problem)
     {
-        if (experiment.Problem.Whiten == true && WhyNot(experiment, problem.Features?.Width) is { } why)
-            yield return $"problem.whiten has no effect {why}";
+        if (NoteOfNoEffect(experiment, problem.Features?.Width) is { } note)
+            yield return note;
         if (problem.Curvature.Whitening is DiagonalWhitening && experiment.Contrast(Editions.DiagonalWhitening) is [_, ..] contrast)
             yield return $"problem.whiten only scales the columns of this sparse or wide table{contrast}";
     }
+
+    /// <summary>Says why the key does nothing for so many columns; null where it does, or is not set.</summary>
+    public static string? NoteOfNoEffect(Experiment experiment, int? columns) =>
+        experiment.Problem.Whiten == true && WhyNot(experiment, columns) is { } why ? $"problem.whiten has no effect {why}" : null;
 
     /// <summary>Whether a run sums the products of its columns, unless its table is too wide.</summary>
     public static bool IsAsked(Experiment experiment) => experiment.Problem.Whiten == true && WhyNot(experiment, columns: null) is null;
 
     /// <summary>Why a run with so many columns cannot be whitened; null where it can.</summary>
     public static string? WhyNot(Experiment experiment, int? columns) =>
-        !(experiment.IsAdaptive || experiment.Method is AsyncFedAvg) ? "here; it serves dadao with adaptive constants, and async-fedavg"
+        experiment.Method is LbfgsOptions ? WhyNotOfFit(experiment)
+        : !(experiment.IsAdaptive || experiment.Method is AsyncFedAvg)
+            ? "here; it serves dadao with adaptive constants, async-fedavg and lbfgs"
         : KeyOfLengths(experiment) is { } key ? $"with {key}"
         : columns > FullWhitening.MostColumns && !experiment.Follows(Editions.DiagonalWhitening)
             ? $"on more than {FullWhitening.MostColumns} columns; reading: {Editions.DiagonalWhitening.Since} scales them"
+        : null;
+
+    private static string? WhyNotOfFit(Experiment experiment) =>
+        !experiment.Follows(Editions.WhitenedFits) ? $"on lbfgs before reading: {Editions.WhitenedFits.Since}"
+        : experiment.Problem.OfRows is CoxLoss ? "with the loss cox"
+        : Terms.KeyOf(experiment) is { } key ? $"with {key}"
         : null;
 
     /// <summary>Whether the whole matrix would cost far more than a gradient. All sites hold their rows in the same form.</summary>

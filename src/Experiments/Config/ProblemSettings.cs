@@ -50,7 +50,7 @@ public sealed record ProblemSettings(
     public bool? FreeIntercept { get; init; }
 
     /// <summary>Whether the method runs in the coordinates that whiten the pooled columns; null for no.</summary>
-    [Key("true runs dadao or async-fedavg on decorrelated columns, often many times faster; the model stays the same",
+    [Key("true runs dadao, async-fedavg or lbfgs on decorrelated columns, often many times faster; the model stays the same",
         Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process", Not = typeof(LearnerOptions))]
     public bool? Whiten { get; init; }
 

@@ -168,7 +168,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             name == "newton"
                 ? $"{coefficients} coefficients are few enough for Hessians: about ten passes, with standard errors"
                 : $"{coefficients} coefficients are too many for Hessians: it sends only gradients";
-        FirstMethod fit = WithSums(rows, name, why, time);
+        FirstMethod fit = WithSums(rows, name, why, time).Whitened(name, draft.Problem.Loss, rows, tables);
         return fit with { SuitsEstimates = name == "newton" };
     }
 
@@ -194,7 +194,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         );
         return method switch
         {
-            FitOptions => WithSums(rows, method.Name, keys, time),
+            FitOptions => WithSums(rows, method.Name, keys, time).Whitened(method.Name, loss, rows, tables),
             Dadao => WithClocks(rows, "any graph", time),
             LearnerOptions => OfLearner(method, loss, keys, rows, tables, isAlone: network == ""),
             PeerMethod => new(("  model: mlp", "a small neural network"), [], [named, (Stop(time), OfTime)]),
@@ -254,6 +254,15 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             OfGraph = "a fit is the same on any edges; they matter for 'gossip new --method dadao'",
             IsFit = true,
         };
+
+    /// <summary>The same with whitening, where it spares <c>lbfgs</c> more passes than its Gram matrix costs.</summary>
+    private FirstMethod Whitened(string name, string? loss, long rows, PreparedTables tables) =>
+        name == "lbfgs" && loss != "cox" && tables.Nodes[0].Sparse is null && tables.Features.Width <= Math.Min(rows, FullWhitening.MostColumns)
+            ? this with
+            {
+                OfProblem = [.. OfProblem, s_whiten],
+            }
+            : this;
 
     /// <summary>The same with R's problem. A penalty biases the estimates, so it admits no p-values.</summary>
     public FirstMethod ForInference() =>

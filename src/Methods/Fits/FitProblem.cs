@@ -14,4 +14,16 @@ internal sealed record FitProblem(GlmFamily Family, ModelShape Shape, bool HasIn
 
     /// <summary>The parameters of a model of other rows; null for none. They become the <see cref="Start"/> if they are better than it.</summary>
     public double[]? Guess { get; init; }
+
+    /// <summary>Whether gradients are preconditioned by the whitening of the columns.</summary>
+    public bool Whitens { get; init; }
+
+    /// <summary>The columns that nearly repeat the free intercept, and that could not be centred in the rows.</summary>
+    public IReadOnlyList<FarColumn> FarColumns { get; init; } = [];
 }
+
+/// <summary>A column whose mean lies many deviations from 0, as that of Unix times does.</summary>
+/// <param name="Place">Its place among the parameters of an output.</param>
+/// <param name="Mean">Its mean.</param>
+/// <param name="Deviations">That mean in standard deviations.</param>
+internal readonly record struct FarColumn(int Place, double Mean, double Deviations);

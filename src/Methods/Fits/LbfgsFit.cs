@@ -57,7 +57,7 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
             double decrement = Direct(preconditioner);
             if (Ends(decrement))
                 yield break;
-            bool refreshes = step == Refresh && !Problem.Family.IsQuadratic;
+            bool refreshes = step == Refresh && !Problem.Family.IsQuadratic && !Problem.Whitens;
             Wanted wanted = Wanted.Gradient | (refreshes ? curvature : ForCertificate());
             // The first step promises no more than the whole loss.
             double size = _pairs.Count == 0 && Problem.Family.IsNonnegative ? Math.Min(reach, 2 * Value / decrement) : reach;

@@ -11,9 +11,9 @@ internal sealed class DiagonalWhitening : Whitening
 {
     /// <param name="sums">The sums of <see cref="SumsOf"/>.</param>
     /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
-    /// <param name="objective">One of the nodes' objectives, for its shape and its penalty.</param>
-    public DiagonalWhitening(double[] sums, double curvature, IRowHessians objective)
-        : base(objective)
+    /// <param name="model">The shape and the penalty of the model.</param>
+    public DiagonalWhitening(double[] sums, double curvature, WhitenedModel model)
+        : base(model)
     {
         Shifts = new double[Width];
         SquaredScales = new double[Width];
@@ -28,7 +28,7 @@ internal sealed class DiagonalWhitening : Whitening
             Cancellation = Math.Max(Cancellation, Math.Sqrt(DiagonalAt(j) / SquaredScales[j]));
         }
 
-        double DiagonalAt(int j) => curvature * sums[j] + PenaltyOf(objective, j);
+        double DiagonalAt(int j) => curvature * sums[j] + model.Penalties[j];
     }
 
     /// <summary>m, whose last entry is 0.</summary>

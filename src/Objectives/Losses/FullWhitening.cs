@@ -26,10 +26,10 @@ internal sealed unsafe class FullWhitening : Whitening
 
     /// <param name="gram">The lower triangle of G, row after row.</param>
     /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
-    /// <param name="objective">One of the nodes' objectives, for its shape and its penalty.</param>
+    /// <param name="model">The shape and the penalty of the model.</param>
     /// <param name="skipsEmpty">Whether a column of zeros without a penalty is left alone. Else it needs the ridge.</param>
-    public FullWhitening(double[] gram, double curvature, IRowHessians objective, bool skipsEmpty = true)
-        : base(objective)
+    public FullWhitening(double[] gram, double curvature, WhitenedModel model, bool skipsEmpty = true)
+        : base(model)
     {
         _s = new(Width, Width);
         Dependent = Factor(ridge: 0);
@@ -38,7 +38,7 @@ internal sealed unsafe class FullWhitening : Whitening
         else
             Factor(Ridge * Enumerable.Range(0, Width).Max(DiagonalAt));
 
-        double DiagonalAt(int i) => curvature * gram[PlaceOf(i, i)] + PenaltyOf(objective, i);
+        double DiagonalAt(int i) => curvature * gram[PlaceOf(i, i)] + model.Penalties[i];
 
         // Returns the first column without digits of its own, at which it stops; null for none.
         int? Factor(double ridge)

@@ -8,8 +8,8 @@ namespace Gossip.Objectives.Losses;
 /// M = c·G + the penalty's Hessian, and G is the Gram matrix or a part of it. The steps of a method are linear in its vectors. So it runs
 /// in u if it keeps x and takes M⁻¹∇f for the gradient. Then models, measures and checkpoints need no conversion.
 /// </summary>
-/// <param name="objective">One of the nodes' objectives, for its shape.</param>
-internal abstract class Whitening(IRowHessians objective)
+/// <param name="model">The shape and the penalty of the model.</param>
+internal abstract class Whitening(WhitenedModel model)
 {
     /// <summary>A column of which the others leave a smaller fraction has no digits of its own.</summary>
     protected const double Rounding = 1e-12;
@@ -19,7 +19,12 @@ internal abstract class Whitening(IRowHessians objective)
     /// <summary>Rounding explains no gradient above this fraction, however much cancels.</summary>
     private const double LargestError = 1e-7;
 
-    private readonly double _freedPenalty = FreeIntercepts.Of(objective).AreNone ? 0 : objective.L2;
+    /// <summary>Typical second derivatives of a row's loss. A good classifier is sure of most rows, where its loss is flat.</summary>
+    private const double OfNumbers = 2,
+        OfClasses = 0.01;
+
+    /// <summary>The same summed over many classes. A row's doubt concerns only a few of them, so a single class has less of it.</summary>
+    private const double OfAllClasses = 0.1;
 
     /// <summary>Whether all correlations are gone, and every column has digits of its own. Else some directions may stay flat.</summary>
     public abstract bool IsWhole { get; }
@@ -34,16 +39,20 @@ internal abstract class Whitening(IRowHessians objective)
     /// The relative error of a gradient in the coordinates u, in float64. A free intercept balances the offsets, and so is as large as the
     /// cancellation. Its penalty is added and taken away again, which leaves a further error.
     /// </summary>
-    public double GradientError => Math.Min(LargestError, 1e-15 * Cancellation * (1 + _freedPenalty * Cancellation));
+    public double GradientError => Math.Min(LargestError, 1e-15 * Cancellation * (1 + model.FreedPenalty * Cancellation));
 
     /// <summary>The first column that the earlier ones explain up to rounding; null where none is known.</summary>
     public int? Dependent { get; protected init; }
 
     /// <summary>The number of columns.</summary>
-    public int Width { get; } = objective.Width;
+    public int Width => model.Penalties.Length;
 
     /// <summary>The model's outputs, which share the matrix.</summary>
-    public int Outputs { get; } = objective.Dimension / objective.Width;
+    public int Outputs => model.Outputs;
+
+    /// <summary>c, for one of so many outputs.</summary>
+    public static double TypicalCurvature(bool hasClasses, int outputs) =>
+        hasClasses ? Math.Min(OfClasses, OfAllClasses / outputs) : OfNumbers;
 
     /// <summary>g ← M⁻¹g.</summary>
     public abstract void Precondition(Span<double> g);
@@ -73,9 +82,6 @@ internal abstract class Whitening(IRowHessians objective)
         return l;
     }
 
-    protected static double PenaltyOf(IRowHessians objective, int column) =>
-        column == objective.Width - 1 && !FreeIntercepts.Of(objective).AreNone ? 0 : objective.L2;
-
     /// <summary>The compressed rows of a node; null for dense ones.</summary>
     protected static SparseRows? SparseRowsOf(IRowHessians node) => (WeightedRows.Split(node).Plain as SparseModel)?.A;
 
@@ -86,9 +92,9 @@ internal abstract class Whitening(IRowHessians objective)
     protected abstract void PreconditionOutput(Span<double> g);
 
     /// <summary>Hv for one output, where every row has the greatest curvature of its loss. Both vectors are padded.</summary>
-    private static unsafe double[] SteepestHessianTimes(IRowHessians node, double[] v)
+    private unsafe double[] SteepestHessianTimes(IRowHessians node, double[] v)
     {
-        double[] product = [.. v.Select((entry, i) => PenaltyOf(node, i) * entry)];
+        double[] product = [.. v.Select((entry, i) => i < Width ? model.Penalties[i] * entry : 0)];
         double scale = node.MaxCurvature / node.Rows;
         if (SparseRowsOf(node) is { } sparse)
         {
@@ -116,6 +122,21 @@ internal abstract class Whitening(IRowHessians objective)
             }
         }
         return product;
+    }
+}
+
+/// <summary>What a <see cref="Whitening"/> needs to know of a linear model.</summary>
+/// <param name="Penalties">The factor of x²/2 for each column.</param>
+/// <param name="Outputs">The number of outputs.</param>
+/// <param name="FreedPenalty">The penalty that a gradient adds to a free intercept, and takes away again.</param>
+internal sealed record WhitenedModel(double[] Penalties, int Outputs, double FreedPenalty = 0)
+{
+    public static WhitenedModel Of(IRowHessians objective)
+    {
+        double[] penalties = [.. Enumerable.Repeat(objective.L2, objective.Width)];
+        double freed = FreeIntercepts.Of(objective).AreNone ? 0 : objective.L2;
+        penalties[^1] -= freed;
+        return new(penalties, objective.Dimension / objective.Width, freed);
     }
 }
 

@@ -11,6 +11,9 @@ namespace Gossip.Experiments.Products.Studies;
 /// </summary>
 internal sealed class FitCentres
 {
+    /// <summary>A mean of so many deviations hides a column behind the intercept.</summary>
+    private const double Far = 100;
+
     private readonly double[] _byFeature;
     private readonly FitColumns _columns;
 
@@ -26,7 +29,7 @@ internal sealed class FitCentres
     /// <param name="all">What the sites have told of their rows; null where all rows are here.</param>
     public static FitCentres? Of(FitProblem problem, FitColumns columns, IReadOnlyList<Table> tables, AllSums? all)
     {
-        bool isAbsorbed = problem.Family is CoxFamily || (problem.HasIntercept && problem.Penalty.L2[^1] == 0);
+        bool isAbsorbed = problem.Family is CoxFamily || HasFreeIntercept(problem);
         bool areUnknown = all is not null && (all.OmitsZeros || columns.Features.Matrix is not null);
         if (!isAbsorbed || areUnknown || tables[0].Sparse is { FullColumns: [] })
             return null;
@@ -43,6 +46,26 @@ internal sealed class FitCentres
         return new(centres, columns);
     }
 
+    /// <summary>The columns of compressed rows that are still far from 0, since they keep their zeros.</summary>
+    /// <inheritdoc cref="Of"/>
+    public static FarColumn[] FarColumns(FitProblem problem, FitColumns columns, IReadOnlyList<Table> tables, AllSums? all)
+    {
+        FeatureMap features = columns.Features;
+        bool isKnown = all is null || features.Matrix is null;
+        if (!HasFreeIntercept(problem) || problem.Penalty.Kinks is not null || tables[0].Sparse is not { } rows || !isKnown)
+            return [];
+        Standardisation moments = all?.Standard(features, 1, features.Reading.Edition) ?? SparseScaling.MomentsOf(tables);
+        HashSet<int> centred = [.. rows.FullColumns];
+        return
+        [
+            .. from kept in columns.Kept.SkipLast(1).Index()
+            let k = kept.Item
+            let deviations = moments.Means[k] * moments.Factors[k]
+            where Math.Abs(deviations) > Far && !centred.Contains(k)
+            select new FarColumn(kept.Index, moments.Means[k] * (all is null ? 1 : features.Factors[k]), deviations),
+        ];
+    }
+
     /// <summary>Subtracts the means, in place.</summary>
     public void Centre(IReadOnlyList<Table> tables) =>
         Preparation.Standardise(tables, new Standardisation(_byFeature, [.. _byFeature.Select(_ => 1.0)], []));
@@ -55,4 +78,6 @@ internal sealed class FitCentres
             outer[(k / kept.Length + 1) * kept.Length - 1] -= x[k] * _byFeature[kept[k % kept.Length]];
         return outer;
     }
+
+    private static bool HasFreeIntercept(FitProblem problem) => problem.HasIntercept && problem.Penalty.L2[^1] == 0;
 }

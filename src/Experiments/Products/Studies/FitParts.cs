@@ -10,6 +10,7 @@ using Gossip.Objectives;
 using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Shares;
 using Gossip.Topology;
 
@@ -45,6 +46,14 @@ internal sealed class FitParts
         if (CheckWidth(experiment, shape.Dimension) is { } tooWide)
             throw tooWide;
         Problem = new(GlmFamily.Of(Loss)!, shape, tables.Features.HasBias, FitPenalty.Of(experiment, Graph, Columns, outputs));
+        bool isLbfgs = experiment.Method is LbfgsOptions;
+        FarColumn[] far = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables.Nodes, sums) : [];
+        Problem = Problem with
+        {
+            // Other tables have the Hessian's diagonal for their scaling.
+            Whitens = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape.Width <= FullWhitening.MostColumns,
+            FarColumns = experiment.Follows(Editions.WhitenedFits) ? far : [],
+        };
         Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables.Nodes, sums);
         Start = ModelStart.Of(experiment, Loss) is { } model ? Columns.ParametersOf(model, outputs, k => Centres?[k] ?? 0) : null;
         // Checkpoints know the rows as they were prepared.
@@ -56,7 +65,15 @@ internal sealed class FitParts
         long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
         Threads = devices is null or { IsCpu: true } ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
         (_described, OwnFirstTable) = (tables.Described, tables.OwnFirstTable);
-        Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? []];
+        Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? [], .. isLbfgs ? NotesOfSteps() : []];
+
+        IEnumerable<string> NotesOfSteps()
+        {
+            if (Whitenings.NoteOfNoEffect(experiment, shape.Width) is { } note)
+                yield return note;
+            if (far is [var column, ..] && Editions.WhitenedFits.Warning(experiment.Reading) is [_, ..] warning)
+                yield return $"lbfgs does not centre {tables.Features.Columns[Columns.Kept[column.Place]]}, whose mean is far from 0{warning}";
+        }
 
         Likelihood[] NodesOn(ILinearDevices? holders)
         {
