@@ -356,6 +356,31 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         }
     }
 
+    /// <summary>The targets are noise around 5, so nothing beats their mean.</summary>
+    [Theory, InlineData("least-squares"), InlineData("huber"), InlineData("poisson")]
+    public void Never_loses_to_the_mean_on_wide_rows(string loss)
+    {
+        Dice dice = new(1);
+        double mean = WriteWords("rows.svm").Average();
+        int[] later = WriteWords("later.svm");
+
+        RunFirst("rows.svm", "", $"problem.stream.loss={loss}");
+
+        TrainedModel model = ModelFile.Read(_bench["out/model.json"]);
+        IEnumerable<double> scores = model.Predict(ModelRows.Read(_bench["later.svm"], model).Rows).Select(row => row[0]);
+        double error = scores.Zip(later, (score, y) => Math.Pow((loss == "poisson" ? Math.Exp(score) : score) - y, 2)).Average();
+        error.ShouldBeLessThan(1.02 * later.Average(y => Math.Pow(mean - y, 2)));
+
+        int[] WriteWords(string file)
+        {
+            int[] targets = [.. Enumerable.Range(0, 2000).Select(_ => Enumerable.Range(0, 50).Count(_ => dice.Chance(0.1)))];
+            _bench.Write(file, string.Join('\n', targets.Select(y => $"{y} {string.Join(":1 ", Words())}:1")));
+            return targets;
+        }
+
+        IEnumerable<int> Words() => Enumerable.Range(0, 40).Select(_ => (int)dice.Scale(20, 1000)).Append(1000).Distinct().Order();
+    }
+
     [Fact]
     public void Warns_on_a_wide_file_while_it_trusts_its_scores_fully()
     {

@@ -238,9 +238,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         bool needsMean = isAlone && (method is not SeaOmd || loss is not ("logistic" or "softmax") && tables.Nodes[0].Sparse is null);
         Line[] averaged = needsMean ? [("record: { average-from: 0.5 }", "the model is the mean of the later half of its points")] : [];
         long passes = (LeastRounds + rows - 1) / rows;
-        // Without a ball or a penalty, only an early stop keeps a learner from overfitting.
+        // Without a ball or a penalty, only an early stop keeps a learner from overfitting. A single one then tries its passes.
         if (method is SeaOmd)
-            passes = Math.Min(passes, Math.Max(PassesOfWideTables, rows / tables.Features.Width));
+            passes = Math.Min(passes, Math.Max(isAlone ? PassesOfWideTables : 1, rows / tables.Features.Width));
         return new(default, [s_centred], [.. named, .. averaged]) { Passes = passes };
     }
 

@@ -3,19 +3,19 @@ using Gossip.Objectives.Streams;
 namespace Gossip.Methods.Online;
 
 /// <summary>
-/// Learns how far a model of probabilities may trust its scores s (docs/methods/online.md, "Live rows"). It predicts by a·s + b, with one
-/// factor a and an offset b for each score, which take a Newton step after each row. Many weights that have seen few rows add up to
-/// noise. The factor then falls, and at 0 the model is the base rate. Neither changes what the weights learn.
+/// Learns how far a model of probabilities or counts may trust its scores s (docs/methods/online.md, "Live rows"). It predicts by a·s + b,
+/// with one factor a and an offset b for each score, which take a Newton step after each row. Many weights that have seen few rows add up
+/// to noise. The factor then falls, and at 0 the model is the base rate. Neither changes what the weights learn.
 /// Both add noise of their own, and lag behind a drift. So they count by the loss that they have lately saved, as the mean of weights does.
 /// </summary>
-internal sealed class ScoreTrust(RowLoss loss, int outputs, bool hasOffsets)
+internal sealed class ScoreTrust(RowLoss loss, int outputs, bool hasOffsets, bool isOfCounts)
 {
     /// <summary>The curvatures that the factor and an offset have without any row.</summary>
-    private const double PriorOfFactor = 1;
+    public const double PriorOfFactor = 1;
     private const double PriorOfOffset = 0.25;
 
     /// <summary>The curvatures fade over so many rows.</summary>
-    private const double Memory = 2000;
+    public const double Memory = 2000;
 
     /// <summary>The lead in a new model. In one that has been trained before, it begins at 0.</summary>
     private const double FirstLead = 4;
@@ -55,8 +55,10 @@ internal sealed class ScoreTrust(RowLoss loss, int outputs, bool hasOffsets)
             _rescaled[k] = (1 + terms[0].Excess) * scores[k] + terms[k].Offset;
         Array.Clear(_slopes);
         double saved = loss.Value(scores, [1], y) - loss.AddGradient(_rescaled, [1], y, 1, _slopes);
+        if (!double.IsFinite(saved) || Math.Abs(_slopes[0]) > SparseLearner.LargestNumber)
+            return;
         lead = WeightAverage.LeadAfter(lead, saved, weight);
-        Step(terms, scores, y, weight, isRepeated ? 1 : Math.Min(LargestFactor, 1 + state.Rows / RowsToGrow));
+        Step(terms, scores, y, weight, isRepeated || isOfCounts ? 1 : Math.Min(LargestFactor, 1 + state.Rows / RowsToGrow));
     }
 
     private void Step(Span<Trust> terms, ReadOnlySpan<double> scores, ReadOnlySpan<double> y, double weight, double largest)
@@ -74,9 +76,7 @@ internal sealed class ScoreTrust(RowLoss loss, int outputs, bool hasOffsets)
         {
             ref Trust term = ref terms[k];
             double s = Math.Clamp(scores[k] - centre, -LargestScore, LargestScore);
-            double p = ChanceOf(k, y[0]);
-            double variance = outputs == 1 ? p * (1 - p) : p;
-            double h = weight * Math.Max(variance, _slopes[k] * _slopes[k] / 4);
+            double h = weight * CurvatureOf(k, y[0]);
             term.OfFactor = Kept * term.OfFactor + h * s * s;
             term.OfBoth = Kept * term.OfBoth + h * s;
             term.OfOffset = Kept * term.OfOffset + h;
@@ -90,6 +90,15 @@ internal sealed class ScoreTrust(RowLoss loss, int outputs, bool hasOffsets)
         terms[0].Excess = factor - 1;
         for (int k = 0; hasOffsets && k < outputs; k++)
             terms[k].Offset -= (weight * _slopes[k] + terms[k].OfBoth * (factor - before)) / (PriorOfOffset + terms[k].OfOffset);
+    }
+
+    /// <summary>The second derivative of the loss by a score, or more where the label is so unlikely that a step would overshoot.</summary>
+    private double CurvatureOf(int k, double label)
+    {
+        if (isOfCounts)
+            return Math.Max(_slopes[k] + label, -_slopes[k] / 4);
+        double p = ChanceOf(k, label);
+        return Math.Max(outputs == 1 ? p * (1 - p) : p, _slopes[k] * _slopes[k] / 4);
     }
 
     /// <summary>The probability p of a score, from its slope p − y.</summary>

@@ -76,6 +76,7 @@ internal sealed class SparseLearner
     private readonly double[] _lags;
     private readonly double[] _blended;
     private readonly double[] _trusted;
+    private readonly (double Value, double Unit)[] _residuals;
     private readonly WeightAverage _average;
     private readonly ScoreTrust _trust;
 
@@ -110,8 +111,9 @@ internal sealed class SparseLearner
         _lags = new double[_outputs];
         _blended = new double[_outputs];
         _trusted = new double[_outputs];
-        _trust = new(loss, _outputs, hasBias);
-        LearnsTrust = HasProbabilities;
+        _residuals = new (double, double)[_outputs];
+        _trust = new(loss, _outputs, hasBias, isOfCounts: labels == Labels.Counts);
+        LearnsTrust = HasProbabilities || !HasClasses;
         Model = new(start.Slots, _outputs) { IsAveraged = HasProbabilities };
         _average = new(loss, Model);
         ReturnToStart();
@@ -218,12 +220,18 @@ internal sealed class SparseLearner
             weight = Math.Min(weight / intercept.Moments.Spread, HeaviestRow);
             ListTerms(row, intercept, isBelieved);
             for (int output = 0; output < _outputs; output++)
-                Step(output, HasNumericTargets ? MeasureResidual(output, y[output], isBelieved) : MeasureScore(output, y[0]), weight);
+            {
+                Slope slope = HasNumericTargets ? MeasureResidual(output, y[output], isBelieved) : MeasureScore(output, y[0]);
+                _residuals[output] = (slope.Value, slope.Unit);
+                Step(output, slope, weight);
+            }
+            if (LearnsTrust && HasNumericTargets)
+                ScoreShrinkage.Learn(CountRow(Model.TrustKey), _scores, _residuals, weight, HasBias);
             if (HasNumericTargets && Model.Rows < YoungRows && HasHadBadTarget())
                 ReturnToStart();
             if (Model.IsAveraged)
                 FollowWithMean(y, paid, weight);
-            if (LearnsTrust)
+            if (LearnsTrust && !HasNumericTargets)
                 _trust.Learn(CountRow(Model.TrustKey), _blended, y, weight, RepeatsRows);
         }
         return _trusted;

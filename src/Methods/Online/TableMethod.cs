@@ -25,7 +25,7 @@ internal sealed record TableMethod : OnlineMethod
     /// <summary>Whether neighbours average the weights. All numbers must then have fixed units.</summary>
     public bool IsShared { get; init; }
 
-    /// <summary>Whether a single learner of probabilities has a <see cref="ScoreTrust"/>.</summary>
+    /// <summary>Whether a single learner has a <see cref="ScoreTrust"/>.</summary>
     public bool LearnsTrust { get; init; }
 
     /// <inheritdoc cref="SharedTableLearner.Fading"/>

@@ -49,7 +49,7 @@ internal static class FileDefaults
         if (experiment.Contrast(Editions.LiveLearnerOnFiles) is not "" and var earlier)
             yield return $"sea-omd learns the rows as it does live lines{earlier}";
         bool isWide = table!.Table.Rows < RowsToTrustColumn * (long)table.Table.Width;
-        bool isConcerned = isWide && experiment.Graph.Specs.Count == 0 && table.Loss is LogisticRowLoss or SoftmaxRowLoss;
+        bool isConcerned = isWide && experiment.Graph.Specs.Count == 0 && experiment.Problem.Stream!.OfRows is not SquaredHinge;
         if (isConcerned && Editions.TrustedScores.Warning(experiment.Reading) is not "" and var warning)
             yield return $"the table has few rows for its columns{warning}";
         if (experiment.Problem.Device is not (null or DeviceChoice.Cpu))
