@@ -27,14 +27,25 @@ def ad_psgd(step: float) -> list[float]:
     return x.ravel().tolist()
 
 
+def end_of_gradient(node: int, time: float) -> float:
+    """A gradient needs one unit of time in which its node is there."""
+    work = 1.0
+    borders = np.unique(trace[trace[:, 0] == node, 1:])
+    for border in borders[borders > time]:
+        if not is_away(node, time):
+            if time + work <= border:
+                break
+            work -= border - time
+        time = border
+    return time + work
+
+
 def rounds_on_ring(rounds: int) -> float:
-    """When the last node is done. Each begins its gradient when it is there, and then waits for both neighbours."""
+    """When the last node is done. Each takes its gradient, and then waits for both neighbours."""
     done = np.zeros(n)
     for _ in range(rounds):
-        for node in range(n):
-            while is_away(node, done[node]):
-                done[node] = trace[(trace[:, 0] == node) & (trace[:, 1] <= done[node]), 2].max()
-        done = 1 + np.max([done, np.roll(done, 1), np.roll(done, -1)], axis=0)
+        done = np.array([end_of_gradient(node, time) for node, time in enumerate(done)])
+        done = np.max([done, np.roll(done, 1), np.roll(done, -1)], axis=0)
     return float(done.max())
 
 

@@ -37,6 +37,19 @@ internal sealed class OutageModel
         return time >= spell.From ? spell.To : time;
     }
 
+    /// <summary>When a node ends work that it could begin at a time. Random absences only delay its begin; recorded ones also pause it.</summary>
+    public double End(int node, double time, double work)
+    {
+        time = Back(node, time);
+        ref (double From, double To) spell = ref _spell[node];
+        for (; _trace is not null && time + work > spell.From; spell = Next(node, spell.To))
+        {
+            work -= Math.Max(0, spell.From - time);
+            time = spell.To;
+        }
+        return time + work;
+    }
+
     private (double, double) Next(int node, double since)
     {
         if (_trace is not null) return _trace.Spell(node, _replayed[node]++);
