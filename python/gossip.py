@@ -975,6 +975,7 @@ def _with_arguments(message: str) -> str:
         return f'{found[1]}="{found[2] or found[3]}"'
 
     message = re.sub(r"(?<!\S)--(weight|columns|ends|decimal|part) (?:'([^']*)'|([^\s,;]+(?:,[^\s,;]+)*))", with_value, message)
+    message = message.replace("'part: largest'", 'part="largest"')
     return re.sub(r"(?<!\S)--([a-z][a-z-]*)", lambda found: found[1].replace("-", "_"), message)
 
 
@@ -1002,15 +1003,15 @@ def load(run: Any, plugins: Iterable[Any] = ()) -> "Model":
 class Model:
     """A trained model, which gives the numbers of `gossip score`. A process of the command holds it as long as this object lives.
 
-    Rows are a DataFrame, a dict of columns or of one row's values, or an array or sparse matrix with the features in the order of
-    training. A row that cannot be predicted gets NaN, or None among texts, and a warning counts such rows. A model of classes has their
-    sorted labels in `classes_`."""
+    Rows are a DataFrame, a dict of columns or of one row's values, a list of such rows, or an array or sparse matrix with the features
+    in the order of training. A row that cannot be predicted gets NaN, or None among texts, and a warning counts such rows. A model of
+    classes has their sorted labels in `classes_`."""
 
     def __init__(self, path: str, plugins: List[str], digest: str = "") -> None:
         self._path, self._plugins, self._lock = path, plugins, threading.Lock()
         self._digest = digest or _digest_of_model(path)
         description = self._open()
-        self._has_probabilities = description["has_probabilities"]
+        self._has_probabilities, self._lists = description["has_probabilities"], description["lists"]
         if description["classes"]:
             self._labels = _labels(description["classes"])
             self.classes_ = np.sort(self._labels)
@@ -1062,7 +1063,7 @@ class Model:
                 sys.modules["scipy.sparse"].save_npz(file, rows.tocsr(), compressed=False)
                 head, found = self._exchange({"file": file}, np.empty((0, 1)))
         else:
-            head, found = self._exchange(*_request(rows))
+            head, found = self._exchange(*_request(rows, self._lists))
         if "error" in head:
             raise Error(head["error"])
         for note in head["notes"]:
@@ -1126,10 +1127,12 @@ def _labels(texts: List[str]) -> Any:
     return np.array(texts, object)
 
 
-def _request(rows: Any) -> Tuple[Dict[str, Any], Any]:
+def _request(rows: Any, embeddings: List[str]) -> Tuple[Dict[str, Any], Any]:
     """New rows as the head of a request and a matrix, in which a text stands as its place among the texts of its column."""
+    if isinstance(rows, list) and rows and all(isinstance(row, dict) for row in rows):
+        rows = {name: [row.get(name) for row in rows] for name in {name: None for row in rows for name in row}}
     if isinstance(rows, dict):
-        is_one_row = any(isinstance(cells, (str, bytes)) or not hasattr(cells, "__len__") for cells in rows.values())
+        is_one_row = any(_is_one_cell(cells, name in embeddings) for name, cells in rows.items())
         names, columns = list(rows), [[cells] if is_one_row else cells for cells in rows.values()]
     else:
         names = list(rows.columns) if _is_frame(rows) else []
@@ -1154,6 +1157,13 @@ def _request(rows: Any) -> Tuple[Dict[str, Any], Any]:
     if len(lengths := sorted({part.shape[-1] for part in parts})) != 1:
         raise Error(f"rows: found columns of the lengths {lengths}, expected one length")
     return _with_head(np.vstack(parts).T, heads, texts, lists)
+
+
+def _is_one_cell(cells: Any, is_embedding: bool) -> bool:
+    """Whether a value of a dict is a cell, and no column. The cell of an embedding is a list of numbers."""
+    if isinstance(cells, (str, bytes)) or not hasattr(cells, "__len__"):
+        return True
+    return is_embedding and any(isinstance(_cell(cell), (int, float)) for cell in cells)
 
 
 def _with_head(matrix: Any, names: List[Any], texts: List[Any], lists: List[Any]) -> Tuple[Dict[str, Any], Any]:

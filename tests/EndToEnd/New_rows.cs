@@ -113,15 +113,55 @@ public sealed class New_rows : IDisposable
 
     [Theory]
     [InlineData("no yes|no yes|N Y", "recode the column at s2"), InlineData("0 1|0 1|1 2|0 0", "recode the column at s2")]
-    [InlineData("no yes|no yes|nein ja", "sites share no class")]
-    public void Come_from_sites_with_one_coding_of_their_classes(string codings, string said)
+    [InlineData("no yes|no yes|nein ja", "sites share no class"), InlineData("A B|A B|AB B", null)]
+    public void Come_from_sites_with_one_coding_of_their_classes(string codings, string? said)
     {
         string[] sites = codings.Split('|');
         foreach ((int k, string labels) in sites.Index())
             WriteTable($"sites/s{k}.csv", "a,y", 30, row => $"{Number()},{labels.Split(' ')[row % 2]}");
         _shell.Write("e.yaml", $"problem: {{ data: sites, loss: softmax, l2: 1 }}\ngraph: path:{sites.Length}\nstop: {{ time: 1 }}");
 
-        Command("run e.yaml --set method=dadao").Error.ShouldContain(said);
+        Finished run = Command("run e.yaml --set method=dadao");
+
+        run.Error.ShouldContain(said ?? "");
+        run.Error.Contains("recode").ShouldBe(said is not null, run.Error);
+    }
+
+    [Fact]
+    public void Are_left_out_of_a_first_experiment_where_their_file_has_no_target()
+    {
+        WriteTable("data/train.csv", "a,b,price", 30, _ => $"{Number()},{Number()},{Number()}");
+        WriteTable("data/test.csv", "a,b", 5, _ => $"{Number()},{Number()}");
+
+        Well("new data").Error.ShouldContain("data/test.csv has no target, and is left out");
+        Well("run data.yaml --out out");
+        Well("score out data/test.csv");
+    }
+
+    [Theory, InlineData("X_train", "y_train"), InlineData("features", "labels")]
+    public void Never_come_from_a_table_whose_labels_stand_unread_beside_it(string features, string labels)
+    {
+        WriteTable($"data/{features}.csv", "a,b", 30, _ => $"{Number()},{Number()}");
+        WriteTable($"data/{labels}.csv", "y", 30, row => $"{row % 2}");
+
+        foreach (string data in (string[])["data", $"data/{features}.csv"])
+            Command($"new {data}").Error.ShouldContain($"found no target, and {labels}.csv beside it, expected the labels as a column y");
+        Well("new data --set problem.target=2");
+    }
+
+    [FullFact]
+    public void May_be_one_dict_with_an_embedding()
+    {
+        WriteTable("t.jsonl", "", 20, row => $$"""{"e": [{{Number()}}, {{Number()}}], "y": {{row % 2}}}""");
+        Fit("data: t.jsonl, loss: logistic, l2: 1");
+        const string Script = """
+            import gossip
+            predict = gossip.load("out").predict_proba
+            assert predict({"e": [1, 2]}).tolist() == predict({"e": [[1, 2], [3, 4]]})[:1].tolist() == predict([[1, 2]]).tolist()
+            """;
+        _shell.Write("one.py", Script);
+
+        RunPython("pandas", "one.py");
     }
 
     [Fact]
@@ -168,6 +208,7 @@ public sealed class New_rows : IDisposable
     [InlineData("Training Testing", "data: data/Training.csv", "test: data/Testing.csv")]
     [InlineData("train validation test", "data: data/train.csv", "test: data/test.csv")]
     [InlineData("train test-0 test-1", "data: data/train.csv", "test: \"data/*test*\"")]
+    [InlineData("s0 s1 s2 test", "test: data/test.csv", "ring:3"), InlineData("s0 s1 test-site", "data: data", "ring:3")]
     [InlineData("part-0", "data: data/part-0.csv", "ring:8")]
     [InlineData("part-0-empty part-1 part-2", "data: data", "complete:2")]
     public void Come_from_folders_with_a_test_file_one_part_or_empty_parts(string files, string data, string line)

@@ -23,7 +23,7 @@ internal sealed class HashedColumns(FeatureMap map)
     {
         double[] cells = data.Values;
         Func<double, (int Feature, double Value)>[] entries = [.. columns.Select(column => EntriesOf(data, column))];
-        HashSet<int> unused = [.. columns];
+        HashSet<int> unused = [.. columns.Where(column => FindNumbers(SlotName(Spelled(data.FeatureOf(column)))) < 0)];
         SparseBuilder built = new(data.Rows);
         SortedDictionary<int, double> sums = [];
         // A row without any number has the fills. Each number that it has takes its own fill away again.
@@ -48,16 +48,19 @@ internal sealed class HashedColumns(FeatureMap map)
                 built.Add(feature, value);
             built.EndRow();
         }
-        string names = WordList.Of([.. unused.Order().Select(data.FeatureOf)], 8);
-        if (unused.Count == columns.Count)
+        // One row may well have only texts that are new.
+        if (unused.Count == columns.Count && data.Rows > 1)
             throw InputException.At(
                 data.Source,
-                $"the columns {names}",
+                $"the columns {NamesOf(unused)}",
                 "columns with the names of the features in the lines of the stream"
             );
+        unused.RemoveWhere(column => data.CellsOf(column).All(cell => double.IsNaN(cell) && data.TextOf(column, cell) is null));
         if (unused.Count > 0)
-            notes.Add($"the model has learned nothing of {names}");
+            notes.Add($"the model has learned nothing of {NamesOf(unused)}");
         return built.Build(_features.Count);
+
+        string NamesOf(HashSet<int> some) => WordList.Of([.. some.Order().Select(data.FeatureOf)], 8);
 
         void AddGap(int feature, int times)
         {
@@ -74,7 +77,7 @@ internal sealed class HashedColumns(FeatureMap map)
     {
         string name = Spelled(data.FeatureOf(column));
         string slot = SlotName(name);
-        int ofNumbers = map.Ranges is null || map.Fills.ContainsKey(slot) ? Find(slot) : -1;
+        int ofNumbers = FindNumbers(slot);
         (double low, double high) = map.RangeOf(slot);
         Dictionary<long, (int, double)> known = [];
         return cell =>
@@ -97,6 +100,8 @@ internal sealed class HashedColumns(FeatureMap map)
     private string Spelled(string text) => map.ComposesAccents ? SameText.Compose(text) : text;
 
     private string SlotName(string feature) => FeatureHash.Slot(feature, _bits).ToString(CultureInfo.InvariantCulture);
+
+    private int FindNumbers(string slot) => map.Ranges is null || map.Fills.ContainsKey(slot) ? Find(slot) : -1;
 
     private int FindText(string slot) => Find(map.Fills.ContainsKey(slot) ? $"{slot}={FeatureMap.TextOfSlot}" : slot);
 

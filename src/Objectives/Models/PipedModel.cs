@@ -37,11 +37,22 @@ internal sealed class PipedModel(IPredictor model, Stream requests, Stream answe
         to.Flush();
     }
 
+    /// <summary>The names of the lists whose numbers are columns, such as e for e1 and e2.</summary>
+    private static string[] ListsAmong(HashSet<string> columns) =>
+        [
+            .. from column in columns
+            where column is [_, .., '1']
+            let list = column[..^1]
+            where columns.Contains($"{list}2") && !columns.Contains(list)
+            select list,
+        ];
+
     private void Serve()
     {
         JsonObject description = new()
         {
             ["classes"] = model.IsClassifier ? Texts(model.Features.Classes) : null,
+            ["lists"] = Texts(ListsAmong([.. model.Features.Sources])),
             ["has_probabilities"] = model.Loss is LogisticLoss or { Labels: Labels.Classes },
         };
         Write(answers, description, []);

@@ -200,7 +200,8 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
     private static bool Abbreviates(IReadOnlyList<string> texts, IReadOnlyList<string> longer)
     {
         string?[] begun = [.. texts.Select(text => longer.FirstOrDefault(each => each.StartsWith(text, StringComparison.OrdinalIgnoreCase)))];
-        return texts.All(text => double.IsNaN(ValueOf(text))) && begun.OfType<string>().Distinct().Count() == texts.Count;
+        bool areOtherWords = texts.All(text => double.IsNaN(ValueOf(text)) && !longer.Contains(text));
+        return areOtherWords && begun.OfType<string>().Distinct().Count() == texts.Count;
     }
 
     /// <summary>

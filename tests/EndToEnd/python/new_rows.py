@@ -112,6 +112,7 @@ def check(run: str, library: str) -> None:
     distance = np.sqrt(np.mean((found - expected) ** 2)) / (1 if KINDS[kind] else y.std())
     print(run, distance)
     assert distance < MARGINS[method], (run, distance)
+    assert np.array_equal(predict([dict(zip(new, cells, strict=True)) for cells in zip(*new.values(), strict=True)]), found), run
     assert np.array_equal(predict(np.array([new[name] for name in NUMBERS + TEXTS], object).T), found), run
     for row in range(4):
         assert np.array_equal(predict({name: cells[row] for name, cells in new.items()}), found[[row]]), run

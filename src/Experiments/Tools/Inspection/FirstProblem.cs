@@ -17,6 +17,9 @@ internal sealed partial class FirstProblem
     private readonly FirstLoss _suggested;
     private readonly ColumnOptions _options;
 
+    /// <summary>Test files that lack the target, as those of a competition do.</summary>
+    private readonly string? _unlabelled;
+
     /// <summary>Reads the data.</summary>
     /// <param name="data">The data, as the experiment file names them.</param>
     /// <param name="target">The column to predict; null for the usual one.</param>
@@ -30,6 +33,13 @@ internal sealed partial class FirstProblem
         _options = keys.Problem.Table;
         (Source, Data, Test) = FindFiles(data, keys, changes);
         _table = PooledColumn.Of(Source, _options, reading);
+        if (Test is not null && !_table.HasOwnLabels && LacksTarget(keys.FindData(Test), reading))
+        {
+            if (Source.TestFiles.Count > 0)
+                throw InputException.At(Test, $"no column {Target.Name}", "rows without a target outside the folder of the sites");
+            _unlabelled = Test;
+            Test = null;
+        }
         Test ??= !changes.Any(IsOfTest) && _table.HasTestArrays ? Data : null;
         // Whoever lists the columns, or empties the list of dropped ones, has chosen already.
         bool keepsAll =
@@ -122,6 +132,7 @@ internal sealed partial class FirstProblem
     public IEnumerable<string> Decisions(string loss) =>
         [
             .. _table.Notes,
+            .. _unlabelled is null ? [] : (string[])[$"{_unlabelled} has no target, and is left out; gossip score predicts its rows"],
             $"the target {WordList.Of([.. _table.Targets.Select(column => column.Name)])} has {TargetValues}, "
                 + $"and gets the loss {loss}; --target and --set problem.loss=NAME choose others",
             .. _unfit.Select(column => $"the column {column.Name} is dropped, since it {column.Flaw} ({column.Example})"),
@@ -154,13 +165,15 @@ internal sealed partial class FirstProblem
             && trains.Length > 0
             && !tests.Any(NameOfTraining().IsMatch)
             && names.Except(tests).Except(trains).All(NameOfValidation().IsMatch);
+        // Among the files of sites, only one that is named just so counts. Another may be that of a site.
+        tests = hasSplits ? tests : Array.FindAll(tests, name => name.Split('.')[0].Equals("test", StringComparison.OrdinalIgnoreCase));
         string? test = null;
-        if (isFolder && hasSplits && !changes.Any(IsOfTest))
+        if (isFolder && tests.Length > 0 && names.Length > tests.Length && !changes.Any(IsOfTest))
         {
             string folder = Path.TrimEndingDirectorySeparator(data);
             test = $"{folder}/{(tests is [var one] ? one : PatternOf(tests, "test"))}";
-            data = $"{folder}/{PatternOf(trains, "train")}";
-            found = keys.FindData(data);
+            data = hasSplits ? $"{folder}/{PatternOf(trains, "train")}" : data;
+            found = keys.FindData(data).Without(keys.Locate(test), keys.Problem.Table);
         }
         if (found is not { PerNode: true, Files: [var only] })
             return (found, data, test);
@@ -184,6 +197,9 @@ internal sealed partial class FirstProblem
 
     [GeneratedRegex(@"(^|[\W_])(val|valid|validation|dev)[\W_]", RegexOptions.IgnoreCase)]
     private static partial Regex NameOfValidation();
+
+    private bool LacksTarget(DataSource test, ReadOptions reading) =>
+        DataFile.ReadRaw(test.Files[0], _options with { Target = null }, reading).Names is { } names && !names.Contains(Target.Name);
 
     /// <summary>Two codings of an outcome look like three classes, or like counts. Asking which is meant would hide that.</summary>
     private void RequireOneCoding()

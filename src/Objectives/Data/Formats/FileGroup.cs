@@ -21,8 +21,8 @@ internal static class FileGroup
         reading?.Admit?.Invoke(paths);
         ColumnOptions ofTests = options with { IsOfTest = options.Follows(Editions.UnseenTestRows) };
         RawData[] files = [.. paths.Select((path, k) => Parse(path, k < paths.Count - tests ? options : ofTests, reading))];
-        if (paths.Count - tests == 1)
-            notes.AddRange(LabelFileLocator.RefuseUnread(files[0], options));
+        foreach (RawData file in files[..^tests])
+            notes.AddRange(LabelFileLocator.RefuseUnread(file, options, isAlone: paths.Count - tests == 1));
         int? firstIndex = files.Min(file => file.FirstIndex);
         bool hasComma = options.Decimal == DecimalMark.Auto && files.Any(file => file.HasComma);
         for (int k = 0; k < files.Length; k++)

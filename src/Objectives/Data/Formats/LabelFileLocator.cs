@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives;
@@ -37,24 +38,29 @@ internal static class LabelFileLocator
     }
 
     /// <summary>
-    /// Refuses a NumPy file whose last feature would become the target, although a file beside it seems to have the labels. Earlier
-    /// editions get a note.
+    /// Refuses a file whose last feature would become the target, although a file beside it seems to have the labels. Earlier editions get
+    /// a note. Only a NumPy file that <paramref name="isAlone"/> may have labels of any name.
     /// </summary>
-    public static IEnumerable<string> RefuseUnread(RawData samples, ColumnOptions options)
+    public static IEnumerable<string> RefuseUnread(RawData samples, ColumnOptions options, bool isAlone)
     {
         string path = samples.Source;
-        bool takesLast = options.Target is null && samples is { Labels: null, Width: > 1, Notes: [] };
-        if (!takesLast || FileKind.OfName(path) != FileKind.Numpy || !File.Exists(path))
+        if (options.Target is not null || samples is not { Labels: null, Width: > 1 } || !File.Exists(path))
             return [];
-        if (Beside(path).FirstOrDefault(other => SeemsLabels(other, samples.Rows)) is not { } labels)
+        bool isNumpy = FileKind.OfName(path) == FileKind.Numpy;
+        string? labels =
+            isNumpy && isAlone && samples.Notes is [] ? Beside(path).FirstOrDefault(other => SeemsLabels(other, samples.Rows))
+            : isNumpy || samples.Names?.Any(TargetNames.Contains) == true ? null
+            : Of(path);
+        if (labels is null)
             return [];
         string name = Path.GetFileName(labels);
         if (!options.Follows(Editions.LoneLabels))
             return [$"{name} is not read{Editions.LoneLabels.Warning(options.Edition)}"];
+        string cure = isNumpy ? "the features as X.npy and the labels as y.npy" : "the labels as a column y of this file";
         throw InputException.At(
             path,
             $"no target, and {name} beside it",
-            $"the features as X.npy and the labels as y.npy; problem.target: {samples.Width} takes the last column instead"
+            $"{cure}; problem.target: {samples.Width} takes the last column instead"
         );
     }
 
