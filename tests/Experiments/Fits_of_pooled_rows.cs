@@ -318,6 +318,21 @@ public sealed class Fits_of_pooled_rows : IDisposable
         }
     }
 
+    [Theory, InlineData("logistic", 0), InlineData("least-squares", 0), InlineData("logistic", 0.001)]
+    public void Reach_the_optimum_by_whitened_lbfgs_beside_the_copy_of_a_large_column(string loss, double l2)
+    {
+        Random random = new(1);
+        _bench.Write(
+            "copy.csv",
+            from time in Enumerable.Range(0, 300).Select(_ => 1.7e12 + 1e10 * random.NextDouble())
+            let small = random.NextDouble()
+            select (double[])[time, time, small, Math.Floor(small + random.NextDouble())]
+        );
+        string keys = $"problem={{ data: copy.csv, loss: {loss}, l2: {Key.Text(l2)}, bias: true, free-intercept: true }};method=lbfgs";
+
+        Run($"{keys};problem.whiten=true").Loss!.Value.ShouldBe(Run($"{keys};problem.drop=2").Loss!.Value, 1e-4);
+    }
+
     /// <summary>The label follows the hour of one day, and the fit of the same times without their offset is the reference.</summary>
     [Theory, InlineData("logistic"), InlineData("softmax")]
     public void Reach_the_optimum_by_lbfgs_beside_sparse_Unix_times(string loss)

@@ -81,7 +81,7 @@ internal abstract class Preconditioner
                 shape.Classes > 0 && trace > 0
                     ? Whitening.TypicalCurvature(hasClasses: true, shape.Outputs) * totals.Weight / trace
                     : 1.0 / shape.Outputs;
-            _whitening = new([.. totals.FeatureFactor], share, new(l2[..shape.Width], shape.Outputs));
+            _whitening = new([.. totals.FeatureFactor], share, new(l2[..shape.Width], shape.Outputs), seeksShortest: false);
         }
 
         public override void Solve(double c, double[] v, double[] result)

@@ -11,8 +11,7 @@ internal sealed unsafe class FullWhitening : Whitening
     /// <summary>The widest table. Its matrix takes 134 MB.</summary>
     public const int MostColumns = 4096;
 
-    /// <summary>If a column has no digits of its own, this fraction of the largest diagonal entry is added to all.</summary>
-    /// <remarks>The run still finds the shortest of the optima.</remarks>
+    /// <summary>If a column has no digits of its own, this fraction of a diagonal entry is added to all.</summary>
     private const double Ridge = 1e-9;
 
     /// <summary>The rows that are multiplied at once.</summary>
@@ -28,20 +27,24 @@ internal sealed unsafe class FullWhitening : Whitening
     /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
     /// <param name="model">The shape and the penalty of the model.</param>
     /// <param name="skipsEmpty">Whether a column of zeros without a penalty is left alone. Else it needs the ridge.</param>
-    public FullWhitening(double[] gram, double curvature, WhitenedModel model, bool skipsEmpty = true)
+    /// <param name="seeksShortest">
+    /// Whether all columns get the ridge of the largest, so that the run finds the shortest of the optima. That slows the small columns.
+    /// </param>
+    public FullWhitening(double[] gram, double curvature, WhitenedModel model, bool skipsEmpty = true, bool seeksShortest = true)
         : base(model)
     {
         _s = new(Width, Width);
-        Dependent = Factor(ridge: 0);
+        double largest = Enumerable.Range(0, Width).Max(DiagonalAt);
+        Dependent = Factor(fraction: 0);
         if (IsWhole)
             Cancellation = Enumerable.Range(0, Width).Max(i => Math.Sqrt(DiagonalAt(i)) * _s[i][i]);
         else
-            Factor(Ridge * Enumerable.Range(0, Width).Max(DiagonalAt));
+            Factor(Ridge);
 
         double DiagonalAt(int i) => curvature * gram[PlaceOf(i, i)] + model.Penalties[i];
 
         // Returns the first column without digits of its own, at which it stops; null for none.
-        int? Factor(double ridge)
+        int? Factor(double fraction)
         {
             double[] column = new double[_s.Stride];
             for (int i = 0; i < Width; i++)
@@ -50,6 +53,7 @@ internal sealed unsafe class FullWhitening : Whitening
                     column[j] = curvature * gram[PlaceOf(i, j)];
                 // An empty column has no gradient, so any scale serves it.
                 double diagonal = skipsEmpty && DiagonalAt(i) == 0 ? 1 : DiagonalAt(i);
+                double ridge = fraction * (seeksShortest ? largest : diagonal);
                 double rest = AddRow(i, column, diagonal + ridge, ridge);
                 if (ridge == 0 && !(rest > Rounding * diagonal))
                     return i;
@@ -67,7 +71,9 @@ internal sealed unsafe class FullWhitening : Whitening
         foreach (IRowHessians node in nodes)
         {
             double scale = WeightedRows.Split(node).Weight / node.Rows;
-            if (node.Features is { } dense)
+            if (node.IsInFile && DeviceObjective.Behind(node)?.Device.Gram() is { } square)
+                AddLower(square, node.Width, scale, gram);
+            else if (node.Features is { } dense)
                 AddDense(dense, scale, gram);
             else
                 AddSparse(node, scale, gram);
@@ -123,6 +129,13 @@ internal sealed unsafe class FullWhitening : Whitening
             }
         }
         GC.KeepAlive(columns);
+    }
+
+    private static void AddLower(double[] square, int width, double scale, double[] gram)
+    {
+        for (int i = 0; i < width; i++)
+        for (int j = 0; j <= i; j++)
+            gram[PlaceOf(i, j)] += scale * square[i * width + j];
     }
 
     private static void AddSparse(IRowHessians node, double scale, double[] gram)

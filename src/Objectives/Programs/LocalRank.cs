@@ -18,6 +18,9 @@ internal static partial class LocalRank
         ("SLURM_LOCALID", "SLURM_STEP_TASKS_PER_NODE"),
     ];
 
+    /// <summary>With one of these, Slurm shows each task only its own cards.</summary>
+    private static readonly string[] s_bindings = ["SLURM_GPUS_PER_TASK", "SLURM_GPU_BIND", "SLURM_TRES_BIND"];
+
     /// <summary>The devices that this process owns; all of them where it has no number.</summary>
     /// <exception cref="Core.InputException">A rank is no whole number.</exception>
     public static IReadOnlyList<T> Share<T>(IReadOnlyList<T> devices) => Share(devices, Environment.GetEnvironmentVariable);
@@ -27,8 +30,7 @@ internal static partial class LocalRank
     {
         if (RankIn(Variable) is { } own)
             return [devices[own % devices.Count]];
-        // Slurm then shows each task only its own cards.
-        if (valueOf("SLURM_GPUS_PER_TASK") is not null && valueOf(s_launchers[0].Rank) is null)
+        if (s_bindings.Any(binding => valueOf(binding) is not null) && valueOf(s_launchers[0].Rank) is null)
             return devices;
         foreach ((string ofRank, string ofSize) in s_launchers)
         {
