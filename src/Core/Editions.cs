@@ -108,7 +108,7 @@ internal static class Editions
 
     public static readonly EditionRule LoneLabels = new(
         8,
-        "a NumPy file beside labels of another name, without `problem.target`",
+        "a file beside labels that are not read with it, without `problem.target`",
         "takes the last feature for the target",
         "refuses it"
     )
@@ -353,7 +353,7 @@ internal static class Editions
 
     public static readonly EditionRule TrustedScores = new(
         8,
-        "the probabilities of plain `sea-omd`, alone on a wide file",
+        "the predictions of plain `sea-omd`, alone on a wide file",
         "trusts the scores of new weights fully",
         "learns how far to trust them"
     )
@@ -463,6 +463,13 @@ internal static class Editions
         "`whiten` on a sparse table, or on more than 4,096 columns",
         "takes the whole Gram matrix up to 4,096 columns, and nothing beyond",
         "scales and centres each column, and leaves empty ones alone"
+    );
+
+    public static readonly EditionRule RowsInFile = new(
+        8,
+        "adaptive constants on many embeddings in one Parquet file",
+        "holds all rows in every process, and computes L",
+        "holds only those of its own nodes, and leaves L out"
     );
 
     public static readonly EditionRule WhitenedFits = new(

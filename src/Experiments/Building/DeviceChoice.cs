@@ -40,7 +40,10 @@ internal static class DeviceChoice
     /// <param name="experiment">The experiment.</param>
     /// <param name="firstNode">A node of this process, whose device is checked.</param>
     public static ILinearDevices? OfLinear(Experiment experiment, int firstNode) =>
-        experiment.Problem.Device is null or Cpu || experiment.OnlyMeasures ? null : Open(experiment, firstNode);
+        experiment.Problem.Device is null or Cpu ? null
+        : !experiment.OnlyMeasures ? Open(experiment, firstNode)
+        : experiment.Processes is { } processes && Cluster.Launch.LaunchedRows.Suit(experiment) ? new Cluster.Launch.LaunchedRows.Devices(processes)
+        : null;
 
     /// <summary>The table of a stream with its devices, and their notes.</summary>
     public static TableReader? For(Experiment experiment, TableReader? table, int firstNode)

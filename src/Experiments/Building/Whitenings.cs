@@ -32,10 +32,14 @@ internal static class Whitenings
     {
         if (experiment.Problem.Whiten != true || WhyNot(experiment, problem.Features?.Width) is not null)
             return problem;
-        options.Begin("whitening the columns");
         IRowHessians[] here = RowsOf(experiment, problem);
+        // A launcher takes no steps, and would have to read all rows for the matrix.
+        if (experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true } && here[0].IsInFile)
+            return problem;
+        options.Begin("whitening the columns");
         bool hasAll = here.Length == nodes;
-        ISites? sites = hasAll || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is null ? null : options.Sites;
+        bool hasOwn = !hasAll && (here[0].IsInFile || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not null);
+        ISites? sites = hasOwn ? options.Sites : null;
         if (!hasAll && sites is null)
             here = RowsOf(experiment, whole());
         WhitenedModel model = WhitenedModel.Of(here[0]);
@@ -91,7 +95,7 @@ internal static class Whitenings
 
     /// <summary>Whether the whole matrix would cost far more than a gradient. All sites hold their rows in the same form.</summary>
     private static bool IsDiagonal(Experiment experiment, IRowHessians rows) =>
-        experiment.Follows(Editions.DiagonalWhitening) && (rows.Features is null || rows.Width > FullWhitening.MostColumns);
+        experiment.Follows(Editions.DiagonalWhitening) && ((!rows.IsInFile && rows.Features is null) || rows.Width > FullWhitening.MostColumns);
 
     /// <summary>A key that measures lengths or noise in the model's own coordinates; null for none.</summary>
     private static string? KeyOfLengths(Experiment e) =>

@@ -30,6 +30,8 @@ internal sealed class DeviceObjective(IRowHessians host, IGradientsOnDevice devi
 
     public AlignedMatrix? Features => host.Features;
 
+    public bool IsInFile => host.IsInFile;
+
     public int Width => host.Width;
 
     public long NumbersRead => host.NumbersRead;

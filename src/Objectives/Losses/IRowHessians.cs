@@ -6,6 +6,9 @@ internal interface IRowHessians : IFiniteSum, ITwiceDifferentiable
     /// <summary>The rows' features aᵣ; null for compressed rows.</summary>
     AlignedMatrix? Features { get; }
 
+    /// <summary>Whether the rows stay in their file until they are used. <see cref="Features"/> then copies them to the host.</summary>
+    bool IsInFile => false;
+
     /// <summary>The number of features.</summary>
     int Width => Features!.Columns;
 

@@ -15,20 +15,22 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
 {
     private readonly TLink _link;
     private readonly AlignedMatrix _targets;
+    private readonly Lazy<AlignedMatrix> _rows;
+    private readonly Lazy<(double Least, double Greatest)> _eigenvalues;
     private readonly FeatureBlocks? _blocks;
+    private readonly bool _isInFile;
+    private AlignedMatrix? _a;
     private double[]? _lengths;
 
     private protected LinearModel(Table data, double l2, bool byFeatures, TLink link = default)
     {
         _link = link;
         (Dimension, Rows, L2) = (data.Width, data.Rows, l2);
-        A = data.ToMatrix();
+        (_rows, _isInFile) = (data.ToMatrixAtNeed(), data.InFile is not null);
         _targets = AlignedMatrix.OfLength(Rows);
         data.Targets.CopyTo(new Span<double>(_targets.Pointer, Rows));
-        if (byFeatures) _blocks = new FeatureBlocks(A);
-        (double least, double greatest) = ExtremeEigenvalues.OfGram(A);
-        Mu = _link.MinCurvature * least / Rows + l2;
-        L = _link.MaxCurvature * greatest / Rows + l2;
+        if (byFeatures && !_isInFile) _blocks = new FeatureBlocks(A);
+        _eigenvalues = new(() => ExtremeEigenvalues.OfGram(A));
     }
 
     /// <inheritdoc/>
@@ -41,10 +43,10 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
     public double L2 { get; }
 
     /// <inheritdoc/>
-    public double Mu { get; }
+    public double Mu => _link.MinCurvature == 0 ? L2 : _link.MinCurvature * _eigenvalues.Value.Least / Rows + L2;
 
     /// <inheritdoc/>
-    public double L { get; }
+    public double L => _link.MaxCurvature * _eigenvalues.Value.Greatest / Rows + L2;
 
     /// <inheritdoc/>
     public bool IsQuadratic => _link.MinCurvature == _link.MaxCurvature;
@@ -55,12 +57,16 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
 
     AlignedMatrix IRowHessians.Features => A;
 
+    int IRowHessians.Width => Dimension;
+
+    bool IRowHessians.IsInFile => _isInFile;
+
     double IRowHessians.MaxCurvature => _link.MaxCurvature;
 
     int IRowHessians.Outputs => 1;
 
     /// <summary>The features, one sample a row.</summary>
-    private protected AlignedMatrix A { get; }
+    private protected AlignedMatrix A => _a ??= _rows.Value;
 
     /// <inheritdoc/>
     public double Value(ReadOnlySpan<double> x)

@@ -18,9 +18,12 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     [ThreadStatic]
     private static AlignedMatrix? _scratch;
 
-    private readonly AlignedMatrix _a;
+    private readonly Lazy<AlignedMatrix> _rows;
+    private readonly Lazy<double> _l;
     private readonly int[] _labels;
     private readonly int _features;
+    private readonly bool _isInFile;
+    private AlignedMatrix? _a;
 
     /// <summary>The loss of the rows of <paramref name="data"/>, whose targets are 0, …, <paramref name="classes"/> − 1.</summary>
     public Softmax(Table data, int classes, double l2 = 0)
@@ -30,9 +33,10 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
             throw new ArgumentException($"targets must be 0 to {classes - 1}", nameof(data));
         (Classes, Rows, L2, _features) = (classes, data.Rows, l2, data.Width);
         Dimension = checked(classes * data.Width);
-        _a = data.ToMatrix();
+        _rows = data.ToMatrixAtNeed();
         _labels = [.. data.Targets.Select(b => (int)b)];
-        L = ExtremeEigenvalues.GreatestOfGram(_a) / (2.0 * Rows) + l2;
+        _l = new(() => ExtremeEigenvalues.GreatestOfGram(A) / (2.0 * Rows) + l2);
+        _isInFile = data.InFile is not null;
     }
 
     /// <summary>C, the number of classes.</summary>
@@ -51,16 +55,22 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     public double Mu => L2;
 
     /// <inheritdoc/>
-    public double L { get; }
+    public double L => _l.Value;
 
     /// <inheritdoc/>
     public bool IsQuadratic => false;
 
-    AlignedMatrix IRowHessians.Features => _a;
+    AlignedMatrix IRowHessians.Features => A;
+
+    int IRowHessians.Width => _features;
+
+    bool IRowHessians.IsInFile => _isInFile;
 
     double IRowHessians.MaxCurvature => 0.5;
 
     int IRowHessians.Outputs => Classes;
+
+    private AlignedMatrix A => _a ??= _rows.Value;
 
     /// <inheritdoc/>
     public double Value(ReadOnlySpan<double> x) => ((IClassifier)this).Measure(x).Value;
@@ -75,7 +85,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
 
     RowScore IScoredRows.Score(ReadOnlySpan<double> x, double scale, Span<double> gradient)
     {
-        using BlockedProducts products = new(_a, Classes);
+        using BlockedProducts products = new(A, Classes);
         double[] t = new double[Classes];
         (double sum, double right) = (0, 0);
         for (int r = 0; r < Rows; r++)
@@ -94,7 +104,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     /// <inheritdoc/>
     public void RowLosses(ReadOnlySpan<double> x, Span<double> losses)
     {
-        using BlockedProducts products = new(_a, Classes);
+        using BlockedProducts products = new(A, Classes);
         var t = new double[Classes];
         for (int r = 0; r < Rows; r++)
         {
@@ -106,7 +116,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     /// <inheritdoc/>
     public IEnumerable<(int Known, int Predicted)> Classify(ReadOnlySpan<double> x)
     {
-        using BlockedProducts products = new(_a, Classes);
+        using BlockedProducts products = new(A, Classes);
         (int, int)[] rows = new (int, int)[Rows];
         var t = new double[Classes];
         for (int r = 0; r < Rows; r++)
@@ -151,7 +161,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
             for (int e = 0; e <= c; e++)
             {
                 for (int r = 0; r < Rows; r++) weights[r] = scale / Rows * all[r][c] * ((c == e ? 1 : 0) - all[r][e]);
-                AlignedMatrix sum = Gram.OfColumns(_a, weights);
+                AlignedMatrix sum = Gram.OfColumns(A, weights);
                 for (int i = 0; i < p; i++)
                 {
                     for (int j = 0; j < p; j++)
@@ -176,7 +186,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
             Predict(r, v, t);
             double mean = 0;
             for (int c = 0; c < Classes; c++) mean += q[c] * t[c];
-            ReadOnlySpan<double> row = _a[r];
+            ReadOnlySpan<double> row = A[r];
             for (int c = 0; c < Classes; c++)
             {
                 double weight = scale / Rows * q[c] * (t[c] - mean);
@@ -245,8 +255,8 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
         {
             Probabilities(row, x, slopes);
             slopes[_labels[row]]--;
-            Clipping.Shorten(slopes, clip / Clipping.Length(_a[row]));
-            for (int c = 0; c < Classes; c++) Streams.RowLoss.Add(slopes[c], _a[row], sum[(c * _features)..]);
+            Clipping.Shorten(slopes, clip / Clipping.Length(A[row]));
+            for (int c = 0; c < Classes; c++) Streams.RowLoss.Add(slopes[c], A[row], sum[(c * _features)..]);
         }
     }
 
@@ -255,7 +265,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     {
         double[] q = new double[Classes];
         Probabilities(row, x, q);
-        ReadOnlySpan<double> a = _a[row];
+        ReadOnlySpan<double> a = A[row];
         for (int e = 0; e < Classes; e++)
             for (int c = 0; c < Classes; c++)
                 for (int k = 0; k < a.Length; k++)
@@ -266,7 +276,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Predict(int row, ReadOnlySpan<double> x, Span<double> t)
     {
-        ReadOnlySpan<double> a = _a[row];
+        ReadOnlySpan<double> a = A[row];
         for (int c0 = 0, p = a.Length, last = Classes - 1; c0 <= last; c0 += 4)
         {
             int c1 = Math.Min(c0 + 1, last), c2 = Math.Min(c0 + 2, last), c3 = Math.Min(c0 + 3, last);
@@ -329,7 +339,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
             for (int i = 0; i < some; i++)
             {
                 int row = first + i >= count ? Rows : rows.IsEmpty ? first + i : rows[first + i];
-                block[i] = _a.Row(row);
+                block[i] = A.Row(row);
                 labels[i] = row < Rows ? _labels[row] : 0;
             }
             if (isOrigin)

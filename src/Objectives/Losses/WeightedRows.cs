@@ -54,6 +54,8 @@ internal sealed class WeightedRows(IRowHessians rows, double weight, FreeInterce
 
     AlignedMatrix? IRowHessians.Features => rows.Features;
 
+    bool IRowHessians.IsInFile => rows.IsInFile;
+
     int IRowHessians.Width => rows.Width;
 
     long IRowHessians.NumbersRead => rows.NumbersRead;

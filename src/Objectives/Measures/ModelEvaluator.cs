@@ -9,6 +9,9 @@ public sealed class ModelEvaluator(Problem problem)
     private readonly (IObjective Plain, double Weight)[] _objectives =
         [.. problem.Objectives.Select((f, i) => WeightedRows.Split(Minibatch.WholeOf(f)) is var (plain, weight) ? (plain, weight * problem.Weight(i)) : default)];
 
+    /// <summary>The devices that score some of these objectives, or the test rows, in their place.</summary>
+    private readonly Dictionary<IObjective, Contracts.IGradientsOnDevice> _devices = DevicesOf([.. problem.Objectives, problem.TestRows]);
+
     private double[]? _spreads;
 
     /// <summary>Whether it is a model of rows, which has a loss and mostly accuracy or R².</summary>
@@ -85,7 +88,10 @@ public sealed class ModelEvaluator(Problem problem)
         foreach (IClassifier f in of)
         {
             stop.ThrowIfCancellationRequested();
-            foreach ((int known, int predicted) in f.Classify(x)) counts[known][predicted]++;
+            if (DeviceOf(f) is { } device)
+                foreach ((int cell, double count) in device.Confusion(x).Index()) counts[cell / f.Classes][cell % f.Classes] += (long)Math.Round(count);
+            else
+                foreach ((int known, int predicted) in f.Classify(x)) counts[known][predicted]++;
         }
         return counts;
     }
@@ -113,8 +119,14 @@ public sealed class ModelEvaluator(Problem problem)
         return value;
     }
 
-    private static (double Loss, double Accuracy) Of(IObjective f, ReadOnlySpan<double> x) =>
-        f is IClassifier classifier ? classifier.Measure(x) : (f.Value(x), double.NaN);
+    private static Dictionary<IObjective, Contracts.IGradientsOnDevice> DevicesOf(IObjective?[] objectives) =>
+        objectives.OfType<IObjective>().Select(DeviceObjective.Behind).OfType<DeviceObjective>().Distinct().ToDictionary(f => (IObjective)f.Host, f => f.Device);
+
+    private Contracts.IGradientsOnDevice? DeviceOf(IObjective f) => f is IClassifier && _devices.GetValueOrDefault(f) is { ScoresForHost: true } device ? device : null;
+
+    private (double Loss, double Accuracy) Of(IObjective f, ReadOnlySpan<double> x) =>
+        DeviceOf(f)?.Score(x) is { } score ? (score.Loss + ((IFiniteSum)f).L2 / 2 * PaddedLayout.Dot(x[..problem.Dimension], x), score.Accuracy)
+        : f is IClassifier classifier ? classifier.Measure(x) : (f.Value(x), double.NaN);
 
     /// <summary>Σ pᵢ times the mean over node i's rows of the squared distance of a target to what is said of it.</summary>
     private double SquaredError(int output, Func<IRegression, int, double> said) => _objectives

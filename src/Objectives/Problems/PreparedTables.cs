@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
@@ -54,7 +55,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         ColumnOptions columns = options.Table with { HasClasses = labels is Labels.Classes or Labels.Signs };
         if (source.PerNode && columns.ClientColumn is { } column) throw InputException.At(source.Folder, $"several files with the client column '{column}'", "one file");
         bool isAll = own is null, advises = isAll && reading?.Advises != false, isOneFile = !source.PerNode && columns.ClientColumn is null;
-        TableSet read = TableSet.Read(source, options.Test is { } file && isAll ? DataSource.Find(UserPath.Combine(options.Folder, file), columns) : null, columns, reading);
+        DataSource? ofTest = options.Test is { } file && isAll ? DataSource.Find(UserPath.Combine(options.Folder, file), columns) : null;
+        TableSet read = (options.MayLeaveRows && isOneFile ? EmbeddingFiles.TryRead(source, ofTest, columns, reading) : null) ?? TableSet.Read(source, ofTest, columns, reading);
         AllSums? sums = columns.All;
         if (!isAll && read.NeedsAll && sums is null) return null;
         bool hasCoordinates = loss is NonlinearLoss { HasCoordinates: true };
@@ -75,6 +77,13 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (options.TestShare is { } share) (tables, test) = HeldOut.Of(tables, share, options.Seed, own);
         // Rows that are held out before one file is split belong to no node.
         if (isOneFile) test?.Keys = test.Keys with { Nodes = null };
+        if (tables[0].InFile is not null)
+        {
+            if (EmbeddingFiles.Survey(tables[0], test, HeldOf(tables[0], test, options), columns) is not { } ofSurvey) return Prepare(options with { NeedsOnlyOwnRows = false }, source, loss, own, reading);
+            notes.AddRange(ofSurvey);
+            // All advice would read rows.
+            advises = false;
+        }
         if (isAll && !isOneFile && options.HasLabels) notes.AddRange(CompareClasses(tables, source, options));
         if (tables[0].Keys.Clusters is not null && columns.ClientColumn is not null) notes.AddRange(RequireWholeClusters(tables, columns, loss));
         NodeShare<FirstTable>[] described = isAll && columns.IsOfFit ? Describe(tables, source, read, options) : [];
@@ -143,6 +152,14 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
 
     /// <summary>What other nodes have told of the columns, or of a formula's standardised terms; null where nothing was told.</summary>
     internal AllSums? Sums { get; private init; }
+
+    /// <summary>The parts of one file that this process will use. A split by labels may turn out otherwise, which costs a further pass.</summary>
+    private static Table[] HeldOf(Table training, Table? test, ProblemOptions options)
+    {
+        IReadOnlyList<Table> parts = options.Split.Parts(training, options.Nodes!.Value, options.Seed);
+        IReadOnlyList<int> held = options.Held ?? [.. Enumerable.Range(0, parts.Count)];
+        return [.. held.Select(node => parts[node]), .. test is not null && held.Contains(0) ? [test] : (Table[])[]];
+    }
 
     /// <summary>The end of the refusal of too few files for the nodes.</summary>
     private static string CureOfCount(DataSource source) =>

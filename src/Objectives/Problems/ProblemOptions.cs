@@ -119,6 +119,18 @@ public sealed record ProblemOptions
     /// <summary>The devices that take the gradients of a linear loss; null for the CPU.</summary>
     internal Likelihoods.ILinearDevices? Devices { get; init; }
 
+    /// <summary>Whether the method needs nothing of other nodes' rows but sums, and so no L.</summary>
+    internal bool NeedsOnlyOwnRows { get; init; }
+
+    /// <summary>The nodes whose rows this process will use; null for all.</summary>
+    internal IReadOnlyList<int>? Held { get; init; }
+
+    /// <summary>Whether embeddings may stay in their file until a node needs them: μ is then l2, and sums prepare the columns.</summary>
+    internal bool MayLeaveRows =>
+        this is { NeedsOnlyOwnRows: true, Nodes: not null, Loss: not null, LossOfRow: LogisticLoss or SoftmaxLoss, Gates: null, Perturbation: null, IsPrivate: false }
+        && Table is { Formula: null, Cluster: null, IsOfFit: false, Missing: not MissingValues.Median }
+        && Table.Follows(Editions.RowsInFile);
+
     /// <summary>Whether nothing that is counted in the rows may go to other processes.</summary>
     internal bool IsPrivate { get; init; }
 
@@ -181,7 +193,7 @@ public sealed record ProblemOptions
             notes.Add($"mu and L of {ProblemFacts.FileName} are ignored: they belong to other settings");
         double mu = Mu ?? (apply ? facts!.Mu : null) ?? AssumedMu(tables) ?? objectives.Min(f => f.Mu);
         // a smoothness that is given stands for what batches show as well
-        var problem = new Problem(objectives, mu, L ?? (apply ? facts!.L : null), curvature: L is { } l ? new(mu, l) : null)
+        var problem = new Problem(objectives, mu, L ?? (apply ? facts!.L : tables?.Nodes[0].InFile is null ? null : double.PositiveInfinity), curvature: L is { } l ? new(mu, l) : null)
         {
             Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
             Notes = notes,
@@ -223,7 +235,7 @@ public sealed record ProblemOptions
             if (source.Files.Count < n)
                 throw InputException.At(Path.Combine(Folder, Data), $"{source.Files.Count} of {n} nodes' files", NeedsAll(mine));
         }
-        return LocalProblem.Of(Build(reading), own);
+        return LocalProblem.Of((this with { Held = own }).Build(reading), own);
     }
 
     /// <summary>Writes what other nodes need to know of the rows that are here, a file for each node, beside the data; returns the files' names.</summary>
@@ -348,10 +360,10 @@ public sealed record ProblemOptions
 
     /// <summary>Apart from <see cref="FromTables"/>, so that the test set does not keep the nodes' tables in memory.</summary>
     private TestSet TestOf(Table held, RowsLoss? rows, IModel? model, int classes, int node) =>
-        new(held, table => OnDevice(Objective(table, rows, model, classes, l2: 0, node: 0), table, rows, classes, node));
+        new(held, table => OnDevice(Objective(table, rows, model, classes, l2: 0, node: 0), table, rows, classes, node, isTest: true));
 
-    private IFiniteSum OnDevice(IFiniteSum host, Table table, RowsLoss? rows, int classes, int node) =>
-        DeviceObjective.Of(host, rows is null ? null : Devices?.Hold(new(table, rows, classes), node));
+    private IFiniteSum OnDevice(IFiniteSum host, Table table, RowsLoss? rows, int classes, int node, bool isTest = false) =>
+        DeviceObjective.Of(host, rows is null ? null : Devices?.Hold(new(table, rows, classes) { IsTest = isTest }, node));
 
     private IFiniteSum Objective(Table table, RowsLoss? rows, IModel? model, int classes, double l2, int node)
     {

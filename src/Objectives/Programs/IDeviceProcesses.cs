@@ -14,6 +14,9 @@ internal enum DeviceRequest
 
     /// <summary>An operation of the user's program.</summary>
     Program,
+
+    /// <summary>The score of a linear classifier on rows that the process holds.</summary>
+    Score,
 }
 
 /// <summary>The processes that own the GPUs, as the launcher of a cluster sees them. The launcher itself opens no device.</summary>
@@ -25,6 +28,10 @@ internal interface IDeviceProcesses : IDisposable
     /// <param name="write">Writes the request. It is called again if a process dies before it answers.</param>
     /// <param name="read">Reads the answer.</param>
     T Ask<T>(DeviceRequest request, int node, Action<BinaryWriter> write, Func<BinaryReader, T> read);
+
+    /// <summary>The same as <see cref="Ask"/> where only the node's own process can answer; null while that does not live.</summary>
+    T? AskOwner<T>(DeviceRequest request, int node, Action<BinaryWriter> write, Func<BinaryReader, T?> read)
+        where T : class;
 
     /// <summary>Frees the GPUs for the nodes' processes, and returns the variable by which these offer their services.</summary>
     KeyValuePair<string, string> HandOver();

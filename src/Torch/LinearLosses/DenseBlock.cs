@@ -18,6 +18,7 @@ internal sealed class DenseBlock(torch.Tensor a) : RowBlock
             TableTensors.Fill(host, table, first);
             a.narrow(0, first, count).copy_(columns is null ? host : host.index_select(1, DeviceMemory.Upload(columns, torch.CPU)));
         }
+        table.Free();
         return new(a.DetachFromDisposeScope());
     }
 

@@ -9,6 +9,8 @@ namespace Gossip.Torch;
 /// <summary>The measures of a model. Only sums come back, and the host adds those of the stretches in float64.</summary>
 internal sealed partial class LinearRows
 {
+    public bool ScoresForHost => _data.Table.InFile is not null && !HasFailedCheck;
+
     public RowScore Score(ReadOnlySpan<double> x, double scale = 0, Span<double> gradient = default)
     {
         try
@@ -65,6 +67,29 @@ internal sealed partial class LinearRows
         }
 
         static torch.Tensor BySign(torch.Tensor t) => torch.cat([t.gt(Sums.Zero).logical_not(), t.gt(Sums.Zero)], 1);
+    }
+
+    public double[]? Gram()
+    {
+        if (Device.type == DeviceType.MPS || HasFailedCheck)
+            return null;
+        try
+        {
+            Held held = Hold();
+            using DisposeScope scope = torch.NewDisposeScope();
+            torch.Tensor sum = torch.zeros([Width, Width], torch.ScalarType.Float64, Device);
+            foreach ((int first, int count) in DeviceMemory.Stretches(Rows, 2 * Width))
+            {
+                using DisposeScope stretch = torch.NewDisposeScope();
+                torch.Tensor a = held.A.Range(first, count).Dense().to(torch.ScalarType.Float64);
+                sum.Add(1, a.t().mm(a));
+            }
+            return [.. sum.Download()];
+        }
+        catch (ExternalException error) when (DeviceFaults.Of(error, Device) is { } fault)
+        {
+            throw fault;
+        }
     }
 
     /// <summary>What the predictions of a regression say of its targets.</summary>

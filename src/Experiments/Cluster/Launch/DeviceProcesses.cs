@@ -26,9 +26,10 @@ internal sealed class DeviceProcesses(ClusterLaunch launch, Action<string>? told
     private NodeProcess? _helper;
     private TimeSpan _longest;
 
-    /// <summary>Whether the launcher of an experiment has work for GPUs. It measures linear losses on the host.</summary>
+    /// <summary>Whether the launcher of an experiment has work for GPUs.</summary>
     public static bool AreWanted(Experiment experiment) =>
-        experiment.Problem is { Network.Device: not DeviceChoice.Cpu } or { Device: AutoChoice.Word } or { Program.Devices: not null };
+        experiment.Problem is { Network.Device: not DeviceChoice.Cpu } or { Device: AutoChoice.Word } or { Program.Devices: not null }
+        || LaunchedRows.Suit(experiment);
 
     public T Ask<T>(DeviceRequest request, int node, Action<BinaryWriter> write, Func<BinaryReader, T> read)
     {
@@ -37,23 +38,24 @@ internal sealed class DeviceProcesses(ClusterLaunch launch, Action<string>? told
             while (true)
             {
                 Connection connection = For(node);
-                long began = Stopwatch.GetTimestamp();
-                TimeSpan limit = connection.IsHelper ? Timeout.InfiniteTimeSpan : s_patience + 4 * _longest;
-                using Timer watch = new(_ => connection.Dispose(), null, limit, Timeout.InfiniteTimeSpan);
-                try
-                {
-                    T answer = connection.Ask(request, write, read, told);
-                    if (request != DeviceRequest.SearchStep && Stopwatch.GetElapsedTime(began) is var took && took > _longest)
-                        _longest = took;
-                    return answer;
-                }
-                catch (Exception error) when (error is IOException or ObjectDisposedException or InvalidOperationException)
-                {
-                    Drop(connection);
-                    if (connection.IsHelper)
-                        throw HelperIsGone();
-                }
+                if (TryAsk(connection, request, write, read) is (true, var answer))
+                    return answer!;
+                if (connection.IsHelper)
+                    throw HelperIsGone();
             }
+        }
+    }
+
+    public T? AskOwner<T>(DeviceRequest request, int node, Action<BinaryWriter> write, Func<BinaryReader, T?> read)
+        where T : class
+    {
+        lock (_gate)
+        {
+            // The first connection may be that of an earlier life of the process.
+            while (Array.Find(Connections(), connection => connection.Nodes.Contains(node)) is { } owner)
+                if (TryAsk(owner, request, write, read) is (true, var answer))
+                    return answer;
+            return null;
         }
     }
 
@@ -72,6 +74,31 @@ internal sealed class DeviceProcesses(ClusterLaunch launch, Action<string>? told
         _listening?.GetAwaiter().GetResult();
         EndHelper();
         Array.ForEach(Connections(), Drop);
+    }
+
+    /// <summary>Drops a connection whose process has died or stalled.</summary>
+    private (bool HasAnswered, T? Answer) TryAsk<T>(
+        Connection connection,
+        DeviceRequest request,
+        Action<BinaryWriter> write,
+        Func<BinaryReader, T> read
+    )
+    {
+        long began = Stopwatch.GetTimestamp();
+        TimeSpan limit = connection.IsHelper ? Timeout.InfiniteTimeSpan : s_patience + 4 * _longest;
+        using Timer watch = new(_ => connection.Dispose(), null, limit, Timeout.InfiniteTimeSpan);
+        try
+        {
+            T answer = connection.Ask(request, write, read, told);
+            if (request != DeviceRequest.SearchStep && Stopwatch.GetElapsedTime(began) is var took && took > _longest)
+                _longest = took;
+            return (true, answer);
+        }
+        catch (Exception error) when (error is IOException or ObjectDisposedException or InvalidOperationException)
+        {
+            Drop(connection);
+            return default;
+        }
     }
 
     private Connection[] Connections()

@@ -31,6 +31,7 @@ internal sealed class DeviceServer
     private readonly BinaryWriter _to;
     private readonly bool _isHelper;
     private ObjectiveProgram? _program;
+    private MemberModel? _model;
     private Func<BinaryReader, Func<Action<BinaryWriter>>>? _networks;
 
     private DeviceServer(string name, IReadOnlyList<int> nodes)
@@ -58,7 +59,7 @@ internal sealed class DeviceServer
     {
         if (Environment.GetEnvironmentVariable(Variable) is not { } name || setup.InLobby is not null)
             return;
-        DeviceServer server = new(name, setup.OwnNodes) { _program = setup.Served.FirstOrDefault()?.Program };
+        DeviceServer server = new(name, setup.OwnNodes) { _program = setup.Served.FirstOrDefault()?.Program, _model = setup.Model };
         new Thread(() => server.Serve(log: null)) { IsBackground = true, Name = "measurements" }.Start();
     }
 
@@ -92,6 +93,7 @@ internal sealed class DeviceServer
         {
             DeviceRequest.ChooseDevice => RemoteTuning.ServeChoice(_from, options),
             DeviceRequest.SearchStep => RemoteTuning.ServeSearch(_from, options),
+            DeviceRequest.Score => Launch.LaunchedRows.Serve(_from, _model),
             DeviceRequest.Network => (_networks ??= Networks(isPrepared: !_isHelper))(_from),
             _ => RemoteProgram.Serve(_from, (start, node) => _program ??= new(start with { Log = options.Log }, [node])),
         };

@@ -137,7 +137,7 @@ internal sealed class ArrowTable
         return 0;
     }
 
-    private static IArrowArray? ItemsOf(IArrowArray lists) =>
+    public static IArrowArray? ItemsOf(IArrowArray lists) =>
         lists switch
         {
             ListArray all => all.Values,
@@ -146,7 +146,7 @@ internal sealed class ArrowTable
             _ => null,
         };
 
-    private static (int Start, int Length) RangeOf(IArrowArray lists, int row)
+    public static (int Start, int Length) RangeOf(IArrowArray lists, int row)
     {
         if (lists is ListArray list)
             return (list.ValueOffsets[row], list.ValueOffsets[row + 1] - list.ValueOffsets[row]);

@@ -31,7 +31,7 @@ internal static class ParquetFile
         try
         {
             // the library reads by itself: callbacks into a stream can outlive it
-            if (file is not MemoryStream unpacked) return Read(path, (bytes, values) => new(Path.GetFullPath(path), bytes, values), options, reading);
+            if (file is not MemoryStream unpacked) return Read(path, OpenerOf(path), options, reading);
             fixed (byte* start = unpacked.GetBuffer())
             {
                 using ParquetSharp.IO.Buffer buffer = new((nint)start, unpacked.Length);
@@ -72,6 +72,30 @@ internal static class ParquetFile
         }
     }
 
+    /// <summary>The column with the longest lists of 16 or 32 bits; null where there is none, or the file is no plain Parquet file.</summary>
+    public static ParquetLists? LongestLists(string path)
+    {
+        if (!File.Exists(path) || FileKind.Of(path) != FileKind.Parquet || Shape(path) is not { Rows: > 0 and <= int.MaxValue and var rows })
+            return null;
+        using ParquetFileReader footer = new(Path.GetFullPath(path));
+        SchemaDescriptor schema = footer.FileMetaData.Schema;
+        List<ParquetLists> found = [];
+        int leaf = 0;
+        foreach (Node field in schema.GroupNode.Fields)
+        {
+            if (field is GroupNode && Leaves(field) == 1 && schema.Column(leaf).PhysicalType is PhysicalType.Float or PhysicalType.FixedLenByteArray)
+                found.Add(new(path, Core.Texts.SameText.Normalise(field.Name), leaf, (int)rows, FirstLength(OpenerOf(path), leaf, out _)));
+            leaf += Leaves(field);
+        }
+        return found.Where(lists => lists.Width > EmbeddingFiles.StandInLength).MaxBy(lists => lists.Width);
+    }
+
+    /// <summary>Decodes a column of lists, some rows at a time. Each batch lives until the next is read.</summary>
+    public static IEnumerable<IArrowArray> BatchesOf(ParquetLists lists) =>
+        Batches(OpenerOf(lists.Path), [lists.Leaf], BatchNumbers / lists.Width + 1).Select(batch => batch.Column(0));
+
+    private static Opener OpenerOf(string path) => (bytes, values) => new(Path.GetFullPath(path), bytes, values);
+
     private static RawData Read(string path, Opener open, ColumnOptions options, ReadOptions? reading)
     {
         using FileReader reader = open(null, null);
@@ -90,7 +114,8 @@ internal static class ParquetFile
         long width = 0;
         for (int k = 0; k < fields.Length; k++)
         {
-            if (table.ListOf(k) is not null) groups.Add([(leaves[k], k)]);
+            if (table.ListOf(k) is { } list && IsLeft(k)) SetStandIn(list);
+            else if (table.ListOf(k) is not null) groups.Add([(leaves[k], k)]);
             else if (isFlat[k]) flat.Add((leaves[k], k));
             else cells.GiveUp(table.ColumnOf(k), faults[k] ?? "nested values");
             width += table.ListOf(k)?.Length ?? (isFlat[k] ? 1 : 0);
@@ -101,7 +126,15 @@ internal static class ParquetFile
         Cores.For(groups.Count, numbers, k => Decode(groups[k]));
         return table.Done();
 
-        int LengthOf(int k) => isFlat[k] || Leaves(fields[k]) != 1 ? 0 : FirstLength(open, leaves[k], out faults[k]);
+        int LengthOf(int k) => isFlat[k] || Leaves(fields[k]) != 1 ? 0 : IsLeft(k) ? EmbeddingFiles.StandInLength : FirstLength(open, leaves[k], out faults[k]);
+
+        bool IsLeft(int k) => Core.Texts.SameText.Normalise(fields[k].Name) == options.ListsInFile;
+
+        // No row of a stand-in equals another, so no test row seems to be a copy.
+        void SetStandIn(ListColumn list)
+        {
+            for (int row = 0; row < cells.Rows; row++) cells.SetRow(row, list.First, [row, options.IsOfTest ? 1 : 0]);
+        }
 
         void Decode(List<(int Leaf, int Field)> group)
         {
@@ -170,7 +203,7 @@ internal static class ParquetFile
         }
     }
 
-    private static bool IsOfLibrary(Exception error) => error is not (InputException or OperationCanceledException or OutOfMemoryException);
+    public static bool IsOfLibrary(Exception error) => error is not (InputException or OperationCanceledException or OutOfMemoryException);
 
     private static string Undecodable(string reason) =>
         $"data that cannot be decoded ({reason.Split('\n')[0].Split("Error: ")[^1].Split("')")[0].Trim()})";

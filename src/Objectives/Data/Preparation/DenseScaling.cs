@@ -10,6 +10,8 @@ internal static class DenseScaling
     /// <summary>The mean of each feature, and the inverse of its standard deviation; 0 for a constant feature.</summary>
     public static (double[] Means, double[] Factors) Of(IReadOnlyList<Table> tables, int edition)
     {
+        if (tables is [{ InFile: { Sums: { } sums } inFile }])
+            return Of(sums, inFile.Divisor, edition);
         foreach (Table table in tables)
             table.Widen();
         int width = tables[0].Width;
@@ -23,12 +25,23 @@ internal static class DenseScaling
     /// <summary>Replaces each feature by (feature − mean)·factor.</summary>
     public static void Apply(Table table, double[] means, double[] factors)
     {
+        if (table.InFile?.TryStandardise(means, factors) == true)
+            return;
         table.Widen();
         Cores.ForRanges(table.Rows, (long)table.Rows * table.Width, (first, end) =>
         {
             for (int r = first; r < end; r++)
                 Scale(table.Row(r), means, factors);
         });
+    }
+
+    private static (double[] Means, double[] Factors) Of(ColumnSums[] sums, double divisor, int edition)
+    {
+        double rounding = Standardisation.Rounding(sums[0].Count, edition);
+        return (Array.ConvertAll(sums, column => column.Mean / divisor), Array.ConvertAll(sums, FactorOf));
+
+        double FactorOf(ColumnSums column) =>
+            Math.Sqrt(column.Squares / column.Count) is var deviation && deviation > rounding * Math.Abs(column.Mean) ? divisor / deviation : 0;
     }
 
     private static void Measure(IReadOnlyList<Table> tables, double rows, double rounding, Range columns, double[] means, double[] factors)
@@ -82,7 +95,7 @@ internal static class DenseScaling
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Scale(Span<double> row, double[] means, double[] factors)
+    public static void Scale(Span<double> row, double[] means, double[] factors)
     {
         int k = 0;
         for (; k + Vector<double>.Count <= row.Length; k += Vector<double>.Count)

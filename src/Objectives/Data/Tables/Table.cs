@@ -48,6 +48,9 @@ public sealed class Table
     /// <summary>The compressed rows; null for dense ones. <see cref="Features"/> and the indexer make them dense.</summary>
     internal SparseRows? Sparse => _features as SparseRows;
 
+    /// <summary>The rows, where they stay in their file until they are copied; else null.</summary>
+    internal RowsInFile? InFile => _features as RowsInFile;
+
     /// <summary>What is to be predicted, row after row.</summary>
     public double[] Targets { get; }
 
@@ -128,10 +131,21 @@ public sealed class Table
     public void CopyTo(Span<double> features) => _features.CopyTo(0, features[..(Rows * Width)]);
 
     /// <summary>Copies the rows from one on, as many as there is room for, rounded to 32 bits.</summary>
-    internal void CopyRows(int first, Span<float> to) => _features.CopyTo(first * Width, to);
+    internal void CopyRows(int first, Span<float> to)
+    {
+        if (InFile is { } rows) rows.CopyRows(first, to);
+        else _features.CopyTo(first * Width, to);
+    }
 
     /// <summary>Copies the rows from one on, as many as there is room for.</summary>
-    internal void CopyRows(int first, Span<double> to) => _features.CopyTo(first * Width, to);
+    internal void CopyRows(int first, Span<double> to)
+    {
+        if (InFile is { } rows) rows.CopyRows(first, to);
+        else _features.CopyTo(first * Width, to);
+    }
+
+    /// <summary>Frees the memory of rows that their file can give again.</summary>
+    internal void Free() => InFile?.File.Free(InFile.Places);
 
     /// <summary>A copy of a row's features. Unlike the indexer, it leaves narrow numbers narrow.</summary>
     internal double[] CopyOf(int row)
@@ -178,7 +192,7 @@ public sealed class Table
 
     /// <summary>A table that is not used any more, with more features of one value. They stand behind its rows where these have room.</summary>
     internal Table Extended(IReadOnlyList<string> columns, double value) =>
-        (_features as SharedRows)?.TryExtend(columns.Count, value) is { } wider ? With(columns, wider) : With(columns, value);
+        ((Numbers?)InFile?.Extended(columns.Count, value) ?? (_features as SharedRows)?.TryExtend(columns.Count, value)) is { } wider ? With(columns, wider) : With(columns, value);
 
     /// <summary>A copy of the table with more features, which are the same in all rows.</summary>
     internal Table With(IReadOnlyList<string> columns, double value)
@@ -197,8 +211,12 @@ public sealed class Table
         RequireRoomForCopy();
         var matrix = new AlignedMatrix(Rows, Width);
         for (int r = 0; r < Rows; r++) _features.CopyRow(r, matrix[r][..Width]);
+        Free();
         return matrix;
     }
+
+    /// <summary>The same for an objective. Rows in a file are copied at their first use, and others at once, since they may change.</summary>
+    internal Lazy<AlignedMatrix> ToMatrixAtNeed() => InFile is null ? new(ToMatrix()) : new(ToMatrix);
 
     private void RequireRoomForCopy() => (_features as SharedRows)?.RequireRoomForCopies(Source);
 }

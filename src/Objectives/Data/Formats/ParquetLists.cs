@@ -1,0 +1,61 @@
+using System.Runtime.InteropServices;
+using Apache.Arrow;
+using Gossip.Core;
+
+namespace Gossip.Objectives.Data.Formats;
+
+/// <summary>A column of a Parquet file whose lists have equally many numbers of 16 or 32 bits. It is read in parts, as often as needed.</summary>
+/// <param name="Path">The file.</param>
+/// <param name="Name">The column.</param>
+/// <param name="Leaf">Its place among the columns as the file stores them.</param>
+/// <param name="Rows">The rows that the file states.</param>
+/// <param name="Width">The length of its first list.</param>
+internal sealed record ParquetLists(string Path, string Name, int Leaf, int Rows, int Width)
+{
+    private static readonly Lazy<float[]> s_halves = new(() =>
+        [.. Enumerable.Range(0, 1 << 16).Select(bits => (float)BitConverter.UInt16BitsToHalf((ushort)bits))]
+    );
+
+    /// <summary>Sees the numbers of a row, which stay valid only during the call.</summary>
+    public delegate void Visitor(int row, ReadOnlySpan<float> numbers);
+
+    /// <summary>Shows all rows in their order. It returns false, at once, where a list is missing, has gaps, or has another length.</summary>
+    public bool TryVisit(Visitor visit, ReadOptions? reading)
+    {
+        float[] widened = new float[Width];
+        int row = 0;
+        try
+        {
+            foreach (IArrowArray lists in ParquetFile.BatchesOf(this))
+            {
+                IArrowArray? items = ArrowTable.ItemsOf(lists);
+                if (lists.NullCount > 0 || items is not (FloatArray or HalfFloatArray) || items.NullCount > 0 || lists.Length > Rows - row)
+                    return false;
+                for (int k = 0; k < lists.Length; k++)
+                {
+                    (int start, int length) = ArrowTable.RangeOf(lists, k);
+                    if (length != Width)
+                        return false;
+                    visit(row++, items is FloatArray all ? all.Values.Slice(start, Width) : Widen((HalfFloatArray)items, start, widened));
+                }
+                reading?.Stop.ThrowIfCancellationRequested();
+                if (100L * row / Rows is var percent and < 100 && percent > 100L * (row - lists.Length) / Rows)
+                    reading?.Told?.Invoke($"reading {System.IO.Path.GetFileName(Path)}, {percent} %");
+            }
+        }
+        catch (Exception error) when (ParquetFile.IsOfLibrary(error))
+        {
+            return false;
+        }
+        return row == Rows;
+    }
+
+    private static float[] Widen(HalfFloatArray items, int start, float[] to)
+    {
+        float[] floats = s_halves.Value;
+        ReadOnlySpan<ushort> bits = MemoryMarshal.Cast<Half, ushort>(items.Values.Slice(start, to.Length));
+        for (int k = 0; k < bits.Length; k++)
+            to[k] = floats[bits[k]];
+        return to;
+    }
+}

@@ -1,0 +1,144 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+
+namespace Gossip.Objectives.Data.Tables;
+
+/// <summary>
+/// The embeddings of a file, of which only some rows are in memory, as float32. One pass checks all rows, sums the columns, and keeps the
+/// rows of the own nodes. Rows are freed once an objective has its copy. Whoever needs others causes a further pass.
+/// </summary>
+internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
+{
+    /// <summary>Rows are kept in arrays of at most so many numbers, which are freed with their last row.</summary>
+    private const int BlockNumbers = 1 << 22;
+
+    private readonly Lock _gate = new();
+    private readonly Memory<float>[] _kept = new Memory<float>[lists.Rows];
+    private readonly double[] _wide = new double[lists.Width + Vector<double>.Count];
+    private readonly double[] _weights = [.. Enumerable.Range(0, lists.Width + Vector<double>.Count).Select(k => Math.Sqrt(2 + k))];
+    private int[] _own = [];
+
+    public int Width => lists.Width;
+
+    public int Rows => lists.Rows;
+
+    /// <summary>A weighted sum of each row's numbers, which tells rows apart. It is known after <see cref="Survey"/>.</summary>
+    public double[] Marks { get; } = new double[lists.Rows];
+
+    /// <summary>The passes over the file so far.</summary>
+    public int Passes { get; private set; }
+
+    /// <summary>The first pass. Returns the sums of each column; null where a row has no finite numbers of the right count.</summary>
+    /// <param name="summed">The rows that count in the sums.</param>
+    /// <param name="own">The rows to keep, node after node.</param>
+    public ColumnSums[]? Survey(int[] summed, int[] own)
+    {
+        bool[] counts = new bool[Rows];
+        foreach (int row in summed)
+            counts[row] = true;
+        // Sums are taken around the first row, so that a large mean cancels no digits.
+        double[]? origins = null;
+        double[] sums = new double[_wide.Length];
+        double[] squares = new double[_wide.Length];
+        _own = own;
+        if (!TryKeep(own, Take) || !Array.TrueForAll(Marks, double.IsFinite))
+            return null;
+        double n = Math.Max(1, summed.Length);
+        return [.. Enumerable.Range(0, Width).Select(SumsOf)];
+
+        void Take(int row, ReadOnlySpan<float> numbers)
+        {
+            Marks[row] = Mark(numbers);
+            if (counts[row])
+                Add(_wide, origins ??= [.. _wide], sums, squares);
+        }
+
+        ColumnSums SumsOf(int k) =>
+            new(summed.Length, (origins?[k] ?? 0) + sums[k] / n, Math.Max(0, squares[k] - sums[k] * sums[k] / n), null);
+    }
+
+    /// <summary>The numbers of a row. If it is not in memory, all own rows are read again, and all rows if it is not an own one.</summary>
+    /// <exception cref="InputException">The file has changed since the first pass.</exception>
+    public ReadOnlySpan<float> Row(int row)
+    {
+        lock (_gate)
+        {
+            if (_kept[row].IsEmpty)
+                Reload(_own.Contains(row) ? _own : Enumerable.Range(0, Rows));
+            return _kept[row].Span;
+        }
+    }
+
+    public void Free(IEnumerable<int> rows)
+    {
+        lock (_gate)
+            foreach (int row in rows)
+                _kept[row] = default;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void Add(double[] row, double[] origins, double[] sums, double[] squares)
+    {
+        for (int k = 0; k + Vector<double>.Count <= row.Length; k += Vector<double>.Count)
+        {
+            Vector<double> apart = new Vector<double>(row, k) - new Vector<double>(origins, k);
+            (new Vector<double>(sums, k) + apart).CopyTo(sums, k);
+            (new Vector<double>(squares, k) + apart * apart).CopyTo(squares, k);
+        }
+    }
+
+    private void Reload(IEnumerable<int> rows)
+    {
+        int[] absent = [.. rows.Where(row => _kept[row].IsEmpty)];
+        bool isSame = true;
+        if (TryKeep(absent, (row, numbers) => isSame &= Mark(numbers) == Marks[row]) && isSame)
+            return;
+        Free(absent);
+        throw InputException.At(lists.Path, "other rows than when the run began", "a file that stays as it is; start the run again");
+    }
+
+    /// <summary>A pass that keeps some rows, and shows all.</summary>
+    private bool TryKeep(int[] rows, ParquetLists.Visitor visit)
+    {
+        Passes++;
+        bool[] isNew = new bool[Rows];
+        foreach (int[] some in rows.Chunk(Math.Max(1, BlockNumbers / Width)))
+        {
+            float[] block = GC.AllocateUninitializedArray<float>(some.Length * Width);
+            foreach ((int k, int row) in some.Index())
+            {
+                _kept[row] = block.AsMemory(k * Width, Width);
+                isNew[row] = true;
+            }
+        }
+        return lists.TryVisit(Take, Passes == 1 ? reading : null);
+
+        void Take(int row, ReadOnlySpan<float> numbers)
+        {
+            if (isNew[row])
+                numbers.CopyTo(_kept[row].Span);
+            visit(row, numbers);
+        }
+    }
+
+    /// <summary>Widens a row into <see cref="_wide"/>, and returns its mark.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private double Mark(ReadOnlySpan<float> numbers)
+    {
+        int k = 0;
+        for (; k + Vector<float>.Count <= numbers.Length; k += Vector<float>.Count)
+        {
+            Vector.Widen(new Vector<float>(numbers[k..]), out Vector<double> low, out Vector<double> high);
+            low.CopyTo(_wide, k);
+            high.CopyTo(_wide, k + Vector<double>.Count);
+        }
+        for (; k < numbers.Length; k++)
+            _wide[k] = numbers[k];
+        Vector<double> sum = default;
+        for (k = 0; k < numbers.Length; k += Vector<double>.Count)
+            sum += new Vector<double>(_wide, k) * new Vector<double>(_weights, k);
+        return Vector.Sum(sum);
+    }
+}
