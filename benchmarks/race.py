@@ -1,7 +1,8 @@
 """Races DADAO on real processes against Nesterov's method and L-BFGS on gloo: python benchmarks/race.py [--runs 3] [RACE ...]
 
 All fit the logistic regression of the breast-cancer table, with l2 = 0.01, to a relative squared distance of 1e-8. Each node is a process.
-The race `probe` fits 20 classes on correlated embeddings instead, with real gradients, and DADAO whitens the columns.
+The race `probe` fits 20 classes on correlated embeddings instead, with real gradients. All sides whiten the columns
+alike, and their times include that: DADAO's by the seconds that the opponents take for it.
 A dear gradient is the same function on all sides, which sleeps until its duration is over: so two cores can stand for many machines.
 A cheap one is Gossip's kernel or numpy, and gloo's time leaves numpy out. It needs numpy, pandas, SciPy, PyTorch and Linux.
 """
@@ -30,6 +31,8 @@ Vector = NDArray[np.float64]
 ROOT = Path(__file__).resolve().parent.parent
 L2, GOAL, SLOWER = 0.01, 1e-8, 5
 PROBE_ROWS, CLASSES = 4000, 20
+# as in the whitening of Gossip
+TYPICAL_CURVATURE = min(0.01, 0.1 / CLASSES)
 
 
 @dataclass(frozen=True)
@@ -160,6 +163,11 @@ def error_of(race: Race, x: Vector) -> float:
     return float((x - optimum) @ (x - optimum) / (optimum @ optimum))
 
 
+def turned(model: Vector, matrix: Vector) -> Vector:
+    """The parameters of each class, times a matrix."""
+    return (model.reshape(-1, len(matrix)) @ matrix).ravel()
+
+
 def rank_of_gloo(race: Race, rank: int, folder: str, opponent: str) -> None:
     import torch
     import torch.distributed as dist
@@ -169,33 +177,43 @@ def rank_of_gloo(race: Race, rank: int, folder: str, opponent: str) -> None:
     own = loss_of(race, rank, folder if race.seconds else None)
     optimum_of(race)
     computing, rounds = 0.0, 0
+    # The opponents run in the coordinates u of x = uS, for each class.
+    s: Vector = np.eye(own.a.shape[1])
 
-    def oracle(x: Vector) -> tuple[float, Vector]:
+    def oracle(u: Vector) -> tuple[float, Vector]:
         nonlocal computing, rounds
         began = time.perf_counter()
-        value, gradient = own.value_and_gradient(x)
-        total = np.append(gradient, value)
+        value, gradient = own.value_and_gradient(turned(u, s))
+        total = np.append(turned(gradient, s.T), value)
         computing += time.perf_counter() - began
         rounds += 1
         dist.all_reduce(torch.from_numpy(total))
         return total[-1] / race.nodes, total[:-1] / race.nodes
 
-    def end_at_goal(x: Vector) -> None:
-        if error_of(race, x) < GOAL:
+    def end_at_goal(u: Vector) -> None:
+        if error_of(race, turned(u, s)) < GOAL:
             raise StopIteration
 
     dist.init_process_group("gloo", f"file://{folder}/ranks", rank=rank, world_size=race.nodes)
     dist.barrier()
     began = time.perf_counter()
-    x = y = own.start()
+    mu = own.mu
+    if race.is_probe:
+        gram = own.a.T @ own.a / len(own.a) / race.nodes
+        dist.all_reduce(torch.from_numpy(gram))
+        s = np.linalg.inv(np.linalg.cholesky(TYPICAL_CURVATURE * gram + own.mu * np.eye(len(gram))))
+        mu, smoothness = own.mu * np.linalg.norm(s, -2) ** 2, np.linalg.norm(s @ (gram / 2 + own.mu * np.eye(len(s))) @ s.T, 2)
+    whitening = time.perf_counter() - began
+    u = y = own.start()
     if opponent == "L-BFGS":
-        x = minimize(oracle, x, jac=True, method="L-BFGS-B", callback=end_at_goal, options={"ftol": 0, "gtol": 0}).x
-        assert error_of(race, x) < GOAL
-    q = np.sqrt(own.mu / smoothness)
-    while error_of(race, x) >= GOAL:
-        x, before = y - oracle(y)[1] / smoothness, x
-        y = x + (1 - q) / (1 + q) * (x - before)
-    print(json.dumps({"seconds": time.perf_counter() - began - (0 if race.seconds or race.is_probe else computing), "steps": rounds}))
+        u = minimize(oracle, u, jac=True, method="L-BFGS-B", callback=end_at_goal, options={"ftol": 0, "gtol": 0}).x
+        assert error_of(race, turned(u, s)) < GOAL
+    q = np.sqrt(mu / smoothness)
+    while error_of(race, turned(u, s)) >= GOAL:
+        u, before = y - oracle(y)[1] / smoothness, u
+        y = u + (1 - q) / (1 + q) * (u - before)
+    seconds = time.perf_counter() - began - (0 if race.seconds or race.is_probe else computing)
+    print(json.dumps({"seconds": seconds, "steps": rounds, "whitening": whitening}))
     dist.destroy_process_group()
 
 
@@ -253,6 +271,7 @@ def report(name: str, runs: int, gossip: str) -> None:
 
 
 def compare(name: str, ours: list[dict[str, float]], opponent: str, theirs: list[dict[str, float]]) -> None:
+    ours = [one | {"seconds": one["seconds"] + other["whitening"]} for one, other in zip(ours, theirs, strict=True)]
     dadao, gloo = ({key: statistics.median(run[key] for run in side) for key in side[0]} for side in (ours, theirs))
     ratios = sorted(one["seconds"] / other["seconds"] for one, other in zip(ours, theirs, strict=True))
     busy = f"; node 1 is busy for {dadao['busy']:.0%} and {gloo['busy']:.0%}" if RACES[name].seconds else ""

@@ -65,7 +65,7 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         file.Passes.ShouldBe(2);
         tables.Nodes[0].ToMatrix();
         tables.Nodes[3].ToMatrix();
-        file.Passes.ShouldBe(3);
+        file.Passes.ShouldBe(4);
     }
 
     [Fact]

@@ -34,20 +34,20 @@ internal static class Whitenings
             return problem;
         IRowHessians[] here = RowsOf(experiment, problem);
         // A launcher takes no steps, and would have to read all rows for the matrix.
-        if (experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true } && here[0].IsInFile)
+        if (experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true } && (here[0].IsInFile || Cluster.Launch.LaunchedRows.Suit(experiment)))
             return problem;
         options.Begin("whitening the columns");
         bool hasAll = here.Length == nodes;
-        bool hasOwn = !hasAll && (here[0].IsInFile || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not null);
-        ISites? sites = hasOwn ? options.Sites : null;
-        if (!hasAll && sites is null)
+        ISites? sites = hasAll || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is null ? null : options.Sites;
+        Func<double[]>? inFile = IsDiagonal(experiment, here[0]) ? null : problem.Curvature.GramInFile;
+        if (!hasAll && sites is null && inFile is null)
             here = RowsOf(experiment, whole());
         WhitenedModel model = WhitenedModel.Of(here[0]);
         double typical = Whitening.TypicalCurvature(problem.OfRows!.Labels is Labels.Signs or Labels.Classes, model.Outputs);
         bool skipsEmpty = experiment.Follows(Editions.DiagonalWhitening);
         Whitening whitening = IsDiagonal(experiment, here[0])
             ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, model)
-            : new FullWhitening(SiteSums.Total(sites, Topic, () => FullWhitening.GramOf(here)), typical / nodes, model, skipsEmpty);
+            : new FullWhitening(SiteSums.Total(sites, Topic, inFile ?? (() => FullWhitening.GramOf(here))), typical / nodes, model, skipsEmpty);
         // Adaptive constants need no L.
         double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
         return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });

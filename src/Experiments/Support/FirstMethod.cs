@@ -53,7 +53,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         "hides each row; keep the run short then (docs/how-to/privacy.md)"
     );
 
-    private static readonly Line s_whiten = ("  whiten: true", "trains on decorrelated columns, which is faster; the model stays the same");
+    private static readonly Line s_whiten = ("  whiten: true", "trains on decorrelated columns, mostly faster; the model stays the same");
 
     private static readonly Line s_single = ("  dtype: float32", "most GPUs are at least 32 times faster than in float64");
 
@@ -81,7 +81,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <param name="isSingle">Whether the run computes in float32, as on a GPU, whose rounding floor is higher.</param>
     public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle)
     {
-        Line method = ("method: { name: dadao, constants: auto }", "needs no common rounds, and finds its own step sizes");
+        Line method = ("method: { name: dadao, constants: auto }", "finds its own step sizes; all nodes meet only at the end of a stage");
         Line stop = (
             string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{(isSingle ? 6 : 9)}, time: {limit} }}"),
             "ends when this fraction of the first excess loss is left; the time is only a limit"
@@ -263,6 +263,16 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                 OfProblem = [.. OfProblem, s_whiten],
             }
             : this;
+
+    /// <summary>
+    /// The same with no finer a goal for <c>lbfgs</c> than test rows can show. A distance of t standard errors costs t²/2N of the mean
+    /// loss. With t = N^¼/2 that is 1/8√N, while even N test rows leave an error of about 1/√N.
+    /// </summary>
+    public FirstMethod ForPredictions(long rows)
+    {
+        string coarse = string.Create(CultureInfo.InvariantCulture, $"method: {{ name: lbfgs, tolerance: {Math.Pow(rows, 0.25) / 2:0.#} }}");
+        return this with { OfRun = Array.ConvertAll(OfRun, line => line.Text == "method: lbfgs" ? (coarse, line.Why) : line) };
+    }
 
     /// <summary>The same with R's problem. A penalty biases the estimates, so it admits no p-values.</summary>
     public FirstMethod ForInference() =>

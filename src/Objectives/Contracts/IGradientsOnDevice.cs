@@ -12,9 +12,6 @@ internal interface IGradientsOnDevice : IScoredRows
     /// <summary>Whether all scores of a classifier should come from here, since the host would first have to get the rows, or be slow.</summary>
     bool ScoresForHost { get; }
 
-    /// <summary>AᵀA of the rows A, row after row, summed in float64; null where the device cannot do that.</summary>
-    double[]? Gram();
-
     /// <summary>For a classifier: how many rows of each class x takes for each class, [known, predicted].</summary>
     double[] Confusion(ReadOnlySpan<double> x);
 }

@@ -108,13 +108,9 @@ internal sealed unsafe class DenseDesign : Design
         Fetch(first);
         fixed (double* to = sums)
         {
-            for (int o = 0; o < outputs; o++)
-            for (int r = 0; r < Block; r++)
-            for (int k = 0; k < Stride; k += 8)
-            {
-                Vector512<double> a = Load(_a.Row(r) + k);
-                FusedMultiplyAdd(a * c[o * Block + r], a, Load(to + o * Stride + k)).Store(to + o * Stride + k);
-            }
+            for (int k = 0; k < Stride; k += Pair)
+            for (int o = 0; o < outputs; o += 2)
+                AddSquareTile(_a.Pointer + k, c[(o * Block)..], to + o * Stride + k, next: outputs == 1 ? 0 : 1);
         }
         GC.KeepAlive(this);
     }
@@ -248,6 +244,27 @@ internal sealed unsafe class DenseDesign : Design
         AddPair(left5, right5, to + 5 * across);
         AddPair(left6, right6, to + 6 * across);
         AddPair(left7, right7, to + 7 * across);
+    }
+
+    /// <summary>toₒ ← toₒ + Σᵣ cₒᵣ·aᵣ², for sixteen columns of the outputs 0 and <paramref name="next"/>, which may be the same.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddSquareTile(double* a, ReadOnlySpan<double> c, double* to, int next)
+    {
+        nint down = _a.Stride;
+        double* other = to + next * Stride;
+        (Vector512<double> left0, Vector512<double> right0) = (Load(to), Load(to + 8));
+        (Vector512<double> left1, Vector512<double> right1) = (Load(other), Load(other + 8));
+        for (int r = 0; r < Block; r++, a += down)
+        {
+            (Vector512<double> left, Vector512<double> right) = (Load(a), Load(a + 8));
+            (Vector512<double> first, Vector512<double> second) = (Create(c[r]), Create(c[next * Block + r]));
+            (left0, right0) = (FusedMultiplyAdd(left * first, left, left0), FusedMultiplyAdd(right * first, right, right0));
+            (left1, right1) = (FusedMultiplyAdd(left * second, left, left1), FusedMultiplyAdd(right * second, right, right1));
+        }
+        left0.Store(to);
+        right0.Store(to + 8);
+        left1.Store(other);
+        right1.Store(other + 8);
     }
 
     /// <summary>toₒ ← toₒ + Σᵣ cₒᵣ·aᵣ, for four outputs and sixteen columns, over the rows of a block.</summary>

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 
 namespace Gossip.Objectives.Likelihoods;
@@ -150,14 +151,25 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
         factor.Add(first, 0, 0, _pairs);
     }
 
+    /// <summary>Adds each row's <see cref="Curvature"/> to a triangle, a line at a time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddOutputFactor()
     {
         Span<double> sums = totals.OutputFactor;
-        for (int o = 0, at = 0; o < _outputs; o++)
-        for (int other = 0; other <= o; other++, at++)
+        double[] shares = new double[_outputs];
         for (int r = 0; r < Block; r++)
-            sums[at] += Curvature(o, other, r);
+        for (int o = 0, first = 0; o < _outputs; first += ++o)
+        {
+            shares[o] = _block.Shares[o * Block + r];
+            double factor = -_weights[r] * shares[o];
+            Span<double> line = sums.Slice(first, o + 1);
+            int other = 0;
+            for (; other + Vector<double>.Count <= o; other += Vector<double>.Count)
+                (new Vector<double>(line[other..]) + new Vector<double>(shares, other) * factor).CopyTo(line[other..]);
+            for (; other < o; other++)
+                line[other] += factor * shares[other];
+            line[o] += _block.Curvatures[o * Block + r];
+        }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Losses;
 
@@ -16,6 +17,9 @@ internal sealed unsafe class FullWhitening : Whitening
 
     /// <summary>The rows that are multiplied at once.</summary>
     private const int Panel = 256;
+
+    /// <summary>The numbers of a file that go to a device at once.</summary>
+    private const int StretchNumbers = 1 << 21;
 
     /// <summary>The outputs that are turned at once, so that a row of S comes from memory once for all of them.</summary>
     private const int Tile = 32;
@@ -71,14 +75,54 @@ internal sealed unsafe class FullWhitening : Whitening
         foreach (IRowHessians node in nodes)
         {
             double scale = WeightedRows.Split(node).Weight / node.Rows;
-            if (node.IsInFile && DeviceObjective.Behind(node)?.Device.Gram() is { } square)
-                AddLower(square, node.Width, scale, gram);
-            else if (node.Features is { } dense)
+            if (node.Features is { } dense)
                 AddDense(dense, scale, gram);
             else
                 AddSparse(node, scale, gram);
         }
         return gram;
+    }
+
+    /// <summary>The same of nodes whose rows are in one file. One pass sums them in stretches, on a device if there is one.</summary>
+    public static double[] GramOf(IReadOnlyList<Table> nodes, IReadOnlyList<double> weights, Likelihoods.ILinearDevices? devices)
+    {
+        (RowsInFile like, int width) = (nodes[0].InFile!, nodes[0].Width);
+        double[] roots = new double[like.File.Rows];
+        foreach ((Table node, double weight) in nodes.Zip(weights))
+            foreach (int row in node.InFile!.Places)
+                roots[row] = Math.Sqrt(weight / node.Rows);
+        double[] gram = new double[PlaceOf(width, 0)];
+        AlignedMatrix stretch = new(Math.Max(Panel, StretchNumbers / width), width, brief: true);
+        int count = 0;
+        like.File.Visit(Take);
+        for (int r = count; r < stretch.Rows; r++)
+            stretch[r].Clear();
+        AddStretch();
+        return gram;
+
+        void Take(int row, ReadOnlySpan<float> numbers)
+        {
+            if (roots[row] == 0)
+                return;
+            if (count == stretch.Rows)
+                AddStretch();
+            Span<double> a = stretch[count++];
+            like.Prepare(numbers, a);
+            foreach (ref double feature in a)
+                feature *= roots[row];
+        }
+
+        void AddStretch()
+        {
+            count = 0;
+            if (devices?.GramOf(new(stretch.Pointer, stretch.Rows * stretch.Stride), stretch.Stride) is not { } square)
+                AddDense(stretch, scale: 1, gram);
+            else
+                for (int i = 0; i < width; i++)
+                for (int j = 0; j <= i; j++)
+                    gram[PlaceOf(i, j)] += square[i * stretch.Stride + j];
+            GC.KeepAlive(stretch);
+        }
     }
 
     /// <summary>S, row after row.</summary>
@@ -129,13 +173,6 @@ internal sealed unsafe class FullWhitening : Whitening
             }
         }
         GC.KeepAlive(columns);
-    }
-
-    private static void AddLower(double[] square, int width, double scale, double[] gram)
-    {
-        for (int i = 0; i < width; i++)
-        for (int j = 0; j <= i; j++)
-            gram[PlaceOf(i, j)] += scale * square[i * width + j];
     }
 
     private static void AddSparse(IRowHessians node, double scale, double[] gram)

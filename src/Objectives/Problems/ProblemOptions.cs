@@ -192,8 +192,12 @@ public sealed record ProblemOptions
         if (facts is not null && !apply)
             notes.Add($"mu and L of {ProblemFacts.FileName} are ignored: they belong to other settings");
         double mu = Mu ?? (apply ? facts!.Mu : null) ?? AssumedMu(tables) ?? objectives.Min(f => f.Mu);
+        Curvature? inFile = tables?.Nodes[0].InFile is null ? null : new(mu, L ?? double.PositiveInfinity)
+        {
+            GramInFile = () => FullWhitening.GramOf(tables.Nodes, [.. objectives.Select(f => WeightedRows.Split(f).Weight)], Devices),
+        };
         // a smoothness that is given stands for what batches show as well
-        var problem = new Problem(objectives, mu, L ?? (apply ? facts!.L : tables?.Nodes[0].InFile is null ? null : double.PositiveInfinity), curvature: L is { } l ? new(mu, l) : null)
+        var problem = new Problem(objectives, mu, inFile?.L ?? L ?? (apply ? facts!.L : null), curvature: inFile ?? (L is { } l ? new(mu, l) : null))
         {
             Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
             Notes = notes,

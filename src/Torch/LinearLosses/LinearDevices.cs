@@ -50,6 +50,23 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
         return rows;
     }
 
+    public double[]? GramOf(ReadOnlySpan<double> a, int width)
+    {
+        if (IsCpu || _placement.Of(firstNode) is not { type: DeviceType.CUDA } device || !Check(device).IsRight)
+            return null;
+        try
+        {
+            Libtorch.StayOnThisThread();
+            using DisposeScope scope = torch.NewDisposeScope();
+            torch.Tensor rows = DeviceMemory.Upload(a, torch.ScalarType.Float64, device).view(-1, width);
+            return [.. rows.t().mm(rows).Download()];
+        }
+        catch (System.Runtime.InteropServices.ExternalException error) when (DeviceFaults.Of(error, device) is { } fault)
+        {
+            throw fault;
+        }
+    }
+
     /// <summary>An entry of compressed rows is stored twice, each time as its value and its place.</summary>
     private static long BytesOf(LinearData data, long bytesEach)
     {

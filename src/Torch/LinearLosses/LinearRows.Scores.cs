@@ -69,29 +69,6 @@ internal sealed partial class LinearRows
         static torch.Tensor BySign(torch.Tensor t) => torch.cat([t.gt(Sums.Zero).logical_not(), t.gt(Sums.Zero)], 1);
     }
 
-    public double[]? Gram()
-    {
-        if (Device.type == DeviceType.MPS || HasFailedCheck)
-            return null;
-        try
-        {
-            Held held = Hold();
-            using DisposeScope scope = torch.NewDisposeScope();
-            torch.Tensor sum = torch.zeros([Width, Width], torch.ScalarType.Float64, Device);
-            foreach ((int first, int count) in DeviceMemory.Stretches(Rows, 2 * Width))
-            {
-                using DisposeScope stretch = torch.NewDisposeScope();
-                torch.Tensor a = held.A.Range(first, count).Dense().to(torch.ScalarType.Float64);
-                sum.Add(1, a.t().mm(a));
-            }
-            return [.. sum.Download()];
-        }
-        catch (ExternalException error) when (DeviceFaults.Of(error, Device) is { } fault)
-        {
-            throw fault;
-        }
-    }
-
     /// <summary>What the predictions of a regression say of its targets.</summary>
     private torch.Tensor Response(torch.Tensor t) => _data.Loss.Response == ResponseFunction.Exponential ? t.exp() : t;
 }

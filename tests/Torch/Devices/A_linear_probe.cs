@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Gossip.Experiments;
 using Gossip.Experiments.Inspection;
+using ParquetSharp;
 
 namespace Gossip.Torch.Tests;
 
@@ -58,6 +60,47 @@ public sealed class A_linear_probe : OnTheStandIn
         {
             (int code, string output, string error) = processes.Gossip(command.Split(' ')[1..]);
             code.ShouldBe(0, output + error);
+        }
+    }
+
+    /// <summary>The rows stay in their file. The devices sum the Gram matrix, and score the models for the launcher.</summary>
+    [FullFact]
+    public void Has_the_scores_of_the_host_on_a_cluster()
+    {
+        Random random = new(1);
+        using (ParquetFileWriter file = new(Lab["rows.parquet"], [new Column<float[]>("e"), new Column<int>("label")]))
+        {
+            using RowGroupWriter group = file.AppendRowGroup();
+            using (LogicalColumnWriter<float[]> lists = group.NextColumn().LogicalWriter<float[]>())
+                lists.WriteBatch([.. Enumerable.Range(0, 8200).Select(Embedding)]);
+            using (LogicalColumnWriter<int> labels = group.NextColumn().LogicalWriter<int>())
+                labels.WriteBatch([.. Enumerable.Range(0, 8200).Select(row => row % 3)]);
+            file.Close();
+        }
+        const string Probe = """
+            problem: { data: rows.parquet, test: 0.2, loss: softmax, l2: 0.001, standardise: true, bias: true, whiten: true }
+            graph: complete:2
+            method: { name: dadao, constants: auto }
+            stop: { excess-loss: 1.0e-6, time: 2000 }
+            record: { optimum: never }
+            """;
+        File.WriteAllText(Lab["probe.yaml"], Probe);
+        Processes processes = new(Lab);
+
+        JsonNode ofHost = SummaryOf("run probe.yaml --out host --set reading=7");
+        JsonNode ofCluster = SummaryOf("cluster probe.yaml --out cluster --processes 2 --set problem.device=cuda");
+
+        foreach (string measure in (string[])["loss", "test_loss", "accuracy", "test_accuracy"])
+            ((double)ofCluster[measure]!).ShouldBe((double)ofHost[measure]!, measure == "loss" ? 1e-5 : 2e-3, measure);
+        ofCluster["confusion_matrix"]!.AsArray().Sum(row => row!.AsArray().Sum(count => (int)count!)).ShouldBe(1640);
+
+        float[] Embedding(int row) => [.. Enumerable.Range(0, 64).Select(k => k + random.NextSingle() + (k % 3 == row % 3 ? 0.05f : 0))];
+
+        JsonNode SummaryOf(string command)
+        {
+            (int code, string output, string error) = processes.Gossip(command.Split(' '));
+            code.ShouldBe(0, output + error);
+            return JsonNode.Parse(File.ReadAllText(Lab[$"{command.Split(' ')[3]}/summary.json"]))!;
         }
     }
 

@@ -81,8 +81,6 @@ internal sealed class LaunchedRows(IDeviceProcesses processes, LinearData data, 
         return double.NaN;
     }
 
-    public double[]? Gram() => null;
-
     public void Sum(GlmFamily family, SumRequest request, RowTotals totals) => throw new NotSupportedException("a launcher fits nothing");
 
     private static double[] ReadNumbers(BinaryReader from)

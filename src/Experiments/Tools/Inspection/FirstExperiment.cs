@@ -81,6 +81,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             method = hasEstimates
                 ? method.ForInference()
                 : throw InputException.At("--purpose", "'estimates'", $"predictions, or no --method: {Method} gives no estimates");
+        else if (asked is null)
+            method = method.ForPredictions(tables.Nodes.Sum(table => (long)table.Rows));
         // Adaptive constants do not go with all keys, such as privacy or a penalty.
         Experiment plain = Experiment.Parse(TextOf(method), path);
         if (plain.IsAdaptive)

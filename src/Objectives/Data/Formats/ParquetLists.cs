@@ -43,7 +43,7 @@ internal sealed record ParquetLists(string Path, string Name, int Leaf, int Rows
                     reading?.Told?.Invoke($"reading {System.IO.Path.GetFileName(Path)}, {percent} %");
             }
         }
-        catch (Exception error) when (ParquetFile.IsOfLibrary(error))
+        catch (Exception error) when (ParquetFile.IsOfLibrary(error) && error is not RunFailedException)
         {
             return false;
         }

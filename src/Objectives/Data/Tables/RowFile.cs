@@ -43,7 +43,7 @@ internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
         double[] sums = new double[_wide.Length];
         double[] squares = new double[_wide.Length];
         _own = own;
-        if (!TryKeep(own, Take) || !Array.TrueForAll(Marks, double.IsFinite))
+        if (!TryKeep(own, Take, reading) || !Array.TrueForAll(Marks, double.IsFinite))
             return null;
         double n = Math.Max(1, summed.Length);
         return [.. Enumerable.Range(0, Width).Select(SumsOf)];
@@ -59,16 +59,24 @@ internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
             new(summed.Length, (origins?[k] ?? 0) + sums[k] / n, Math.Max(0, squares[k] - sums[k] * sums[k] / n), null);
     }
 
-    /// <summary>The numbers of a row. If it is not in memory, all own rows are read again, and all rows if it is not an own one.</summary>
+    /// <summary>The numbers of a row. If it is not in memory, a pass fetches all own rows, or else the others of its table.</summary>
     /// <exception cref="InputException">The file has changed since the first pass.</exception>
-    public ReadOnlySpan<float> Row(int row)
+    public ReadOnlySpan<float> Row(int row, int[] table)
     {
         lock (_gate)
         {
             if (_kept[row].IsEmpty)
-                Reload(_own.Contains(row) ? _own : Enumerable.Range(0, Rows));
+                PassAgain(table.Union(_own.Contains(row) ? _own : []), (_, _) => { });
             return _kept[row].Span;
         }
+    }
+
+    /// <summary>A further pass, which shows all rows and keeps none.</summary>
+    /// <exception cref="InputException">The file has changed since the first pass.</exception>
+    public void Visit(ParquetLists.Visitor visit)
+    {
+        lock (_gate)
+            PassAgain([], visit, reading);
     }
 
     public void Free(IEnumerable<int> rows)
@@ -89,18 +97,24 @@ internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
         }
     }
 
-    private void Reload(IEnumerable<int> rows)
+    private void PassAgain(IEnumerable<int> rows, ParquetLists.Visitor visit, ReadOptions? watcher = null)
     {
         int[] absent = [.. rows.Where(row => _kept[row].IsEmpty)];
         bool isSame = true;
-        if (TryKeep(absent, (row, numbers) => isSame &= Mark(numbers) == Marks[row]) && isSame)
+        if (TryKeep(absent, Compare, watcher) && isSame)
             return;
         Free(absent);
         throw InputException.At(lists.Path, "other rows than when the run began", "a file that stays as it is; start the run again");
+
+        void Compare(int row, ReadOnlySpan<float> numbers)
+        {
+            isSame &= Mark(numbers) == Marks[row];
+            visit(row, numbers);
+        }
     }
 
     /// <summary>A pass that keeps some rows, and shows all.</summary>
-    private bool TryKeep(int[] rows, ParquetLists.Visitor visit)
+    private bool TryKeep(int[] rows, ParquetLists.Visitor visit, ReadOptions? watcher)
     {
         Passes++;
         bool[] isNew = new bool[Rows];
@@ -113,7 +127,7 @@ internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
                 isNew[row] = true;
             }
         }
-        return lists.TryVisit(Take, Passes == 1 ? reading : null);
+        return lists.TryVisit(Take, watcher);
 
         void Take(int row, ReadOnlySpan<float> numbers)
         {

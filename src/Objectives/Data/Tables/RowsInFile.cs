@@ -63,10 +63,12 @@ internal sealed class RowsInFile(RowFile file, int[] places) : Numbers
         return all;
     }
 
+    public override void CopyRow(int row, Span<double> to) => Prepare(file.Row(places[row], places), to);
+
+    /// <summary>Writes the features of a row of the file.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public override void CopyRow(int row, Span<double> to)
+    public void Prepare(ReadOnlySpan<float> numbers, Span<double> to)
     {
-        ReadOnlySpan<float> numbers = file.Row(places[row]);
         for (int k = 0; k < numbers.Length; k++)
             to[k] = numbers[k];
         for (int k = 0; Divisor != 1 && k < numbers.Length; k++)
