@@ -291,7 +291,7 @@ public sealed class New_rows : IDisposable
         Well("run one.yaml --set problem.data=one/part-0.csv");
     }
 
-    /// <summary>Follows every value that a refusal offers for a key, and so on, until each way ends well. Returns the number of ways.</summary>
+    /// <summary>Follows every value that a refusal offers for a key, until each way ends well. Returns the number of ways.</summary>
     private int CountCuredRuns(string line)
     {
         Finished finished = Command(line);

@@ -34,7 +34,10 @@ internal static class Whitenings
             return problem;
         IRowHessians[] here = RowsOf(experiment, problem);
         // A launcher takes no steps, and would have to read all rows for the matrix.
-        if (experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true } && (here[0].IsInFile || Cluster.Launch.LaunchedRows.Suit(experiment)))
+        if (
+            experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true }
+            && (here[0].IsInFile || Cluster.Launch.LaunchedRows.Suit(experiment))
+        )
             return problem;
         options.Begin("whitening the columns");
         bool hasAll = here.Length == nodes;
@@ -47,7 +50,12 @@ internal static class Whitenings
         bool skipsEmpty = experiment.Follows(Editions.DiagonalWhitening);
         Whitening whitening = IsDiagonal(experiment, here[0])
             ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, model)
-            : new FullWhitening(SiteSums.Total(sites, Topic, inFile ?? (() => FullWhitening.GramOf(here))), typical / nodes, model, skipsEmpty);
+            : new FullWhitening(
+                SiteSums.Total(sites, Topic, inFile ?? (() => FullWhitening.GramOf(here))),
+                typical / nodes,
+                model,
+                skipsEmpty
+            );
         // Adaptive constants need no L.
         double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
         return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });
@@ -95,7 +103,8 @@ internal static class Whitenings
 
     /// <summary>Whether the whole matrix would cost far more than a gradient. All sites hold their rows in the same form.</summary>
     private static bool IsDiagonal(Experiment experiment, IRowHessians rows) =>
-        experiment.Follows(Editions.DiagonalWhitening) && ((!rows.IsInFile && rows.Features is null) || rows.Width > FullWhitening.MostColumns);
+        experiment.Follows(Editions.DiagonalWhitening)
+        && ((!rows.IsInFile && rows.Features is null) || rows.Width > FullWhitening.MostColumns);
 
     /// <summary>A key that measures lengths or noise in the model's own coordinates; null for none.</summary>
     private static string? KeyOfLengths(Experiment e) =>

@@ -257,7 +257,10 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     /// <summary>The same with whitening, where it spares <c>lbfgs</c> more passes than its Gram matrix costs.</summary>
     private FirstMethod Whitened(string name, string? loss, long rows, PreparedTables tables) =>
-        name == "lbfgs" && loss != "cox" && tables.Nodes[0].Sparse is null && tables.Features.Width <= Math.Min(rows, FullWhitening.MostColumns)
+        name == "lbfgs"
+        && loss != "cox"
+        && tables.Nodes[0].Sparse is null
+        && tables.Features.Width <= Math.Min(rows, FullWhitening.MostColumns)
             ? this with
             {
                 OfProblem = [.. OfProblem, s_whiten],
@@ -270,7 +273,10 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// </summary>
     public FirstMethod ForPredictions(long rows)
     {
-        string coarse = string.Create(CultureInfo.InvariantCulture, $"method: {{ name: lbfgs, tolerance: {Math.Pow(rows, 0.25) / 2:0.#} }}");
+        string coarse = string.Create(
+            CultureInfo.InvariantCulture,
+            $"method: {{ name: lbfgs, tolerance: {Math.Pow(rows, 0.25) / 2:0.#} }}"
+        );
         return this with { OfRun = Array.ConvertAll(OfRun, line => line.Text == "method: lbfgs" ? (coarse, line.Why) : line) };
     }
 

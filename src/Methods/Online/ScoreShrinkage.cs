@@ -11,7 +11,7 @@ internal static class ScoreShrinkage
     /// <summary>The largest curvature that is remembered. One absurd score would otherwise stop the factor for long.</summary>
     private const double LargestCurvature = 1e6;
 
-    /// <summary>A step takes so many rows like the present one to have confirmed the factor. So the first rows do not spoil a start.</summary>
+    /// <summary>So many rows like the present one count as known in a step, so that the first rows do not spoil a start.</summary>
     private const double PriorRows = 20;
 
     /// <summary>Judges a on a row, and takes its step.</summary>

@@ -9,7 +9,7 @@ internal interface IGradientsOnDevice : IScoredRows
     /// <summary>sum ← sum + scale·Σ ∇φᵣ(x) over some rows, or over all where none are given. Returns Σ φᵣ(x) if that is wanted, else NaN.</summary>
     double AddGradients(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double scale, Span<double> sum, RowSumOptions options = default);
 
-    /// <summary>Whether all scores of a classifier should come from here, since the host would first have to get the rows, or be slow.</summary>
+    /// <summary>Whether all scores of a classifier come from here, and none from the host.</summary>
     bool ScoresForHost { get; }
 
     /// <summary>For a classifier: how many rows of each class x takes for each class, [known, predicted].</summary>

@@ -89,8 +89,8 @@ internal sealed unsafe class FullWhitening : Whitening
         (RowsInFile like, int width) = (nodes[0].InFile!, nodes[0].Width);
         double[] roots = new double[like.File.Rows];
         foreach ((Table node, double weight) in nodes.Zip(weights))
-            foreach (int row in node.InFile!.Places)
-                roots[row] = Math.Sqrt(weight / node.Rows);
+        foreach (int row in node.InFile!.Places)
+            roots[row] = Math.Sqrt(weight / node.Rows);
         double[] gram = new double[PlaceOf(width, 0)];
         AlignedMatrix stretch = new(Math.Max(Panel, StretchNumbers / width), width, brief: true);
         int count = 0;

@@ -89,7 +89,8 @@ public sealed class ModelEvaluator(Problem problem)
         {
             stop.ThrowIfCancellationRequested();
             if (DeviceOf(f) is { } device)
-                foreach ((int cell, double count) in device.Confusion(x).Index()) counts[cell / f.Classes][cell % f.Classes] += (long)Math.Round(count);
+                foreach ((int cell, double count) in device.Confusion(x).Index())
+                    counts[cell / f.Classes][cell % f.Classes] += (long)Math.Round(count);
             else
                 foreach ((int known, int predicted) in f.Classify(x)) counts[known][predicted]++;
         }
@@ -120,12 +121,15 @@ public sealed class ModelEvaluator(Problem problem)
     }
 
     private static Dictionary<IObjective, Contracts.IGradientsOnDevice> DevicesOf(IObjective?[] objectives) =>
-        objectives.OfType<IObjective>().Select(DeviceObjective.Behind).OfType<DeviceObjective>().Distinct().ToDictionary(f => (IObjective)f.Host, f => f.Device);
+        objectives.OfType<IObjective>().Select(DeviceObjective.Behind).OfType<DeviceObjective>().Distinct()
+            .ToDictionary(f => (IObjective)f.Host, f => f.Device);
 
-    private Contracts.IGradientsOnDevice? DeviceOf(IObjective f) => f is IClassifier && _devices.GetValueOrDefault(f) is { ScoresForHost: true } device ? device : null;
+    private Contracts.IGradientsOnDevice? DeviceOf(IObjective f) =>
+        f is IClassifier && _devices.GetValueOrDefault(f) is { ScoresForHost: true } device ? device : null;
 
     private (double Loss, double Accuracy) Of(IObjective f, ReadOnlySpan<double> x) =>
-        DeviceOf(f)?.Score(x) is { } score ? (score.Loss + ((IFiniteSum)f).L2 / 2 * PaddedLayout.Dot(x[..problem.Dimension], x), score.Accuracy)
+        DeviceOf(f)?.Score(x) is { } score
+            ? (score.Loss + ((IFiniteSum)f).L2 / 2 * PaddedLayout.Dot(x[..problem.Dimension], x), score.Accuracy)
         : f is IClassifier classifier ? classifier.Measure(x) : (f.Value(x), double.NaN);
 
     /// <summary>Σ pᵢ times the mean over node i's rows of the squared distance of a target to what is said of it.</summary>

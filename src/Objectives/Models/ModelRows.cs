@@ -20,7 +20,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     private IReadOnlyList<string> Lacking { get; init; } = [];
 
     /// <summary>Each of <see cref="Rows"/> whose class the model does not have, with its label.</summary>
-    private IReadOnlyList<(int Row, string Label)> UnknownLabels { get; init; } = [];
+    private (int Row, string Label)[] UnknownLabels { get; init; } = [];
 
     /// <summary>Reads a file, or all files of a folder; mistakes are <see cref="InputException"/>s.</summary>
     /// <param name="path">The file, a folder or a file name with wildcards.</param>
@@ -98,7 +98,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     private ModelRows WithUnknownAsNegative()
     {
         foreach ((int row, _) in UnknownLabels) Rows.Targets[row * Rows.Outputs] = Rows.Outputs == 1 ? -1 : 0;
-        return this with { IsLabelled = IsLabelled || UnknownLabels.Count > 0, UnknownLabels = [] };
+        return this with { IsLabelled = IsLabelled || UnknownLabels.Length > 0, UnknownLabels = [] };
     }
 
     /// <summary>The rows that can be predicted. <paramref name="labels"/> has the unknown label of each row, if it has one.</summary>
@@ -115,7 +115,8 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
             lacking = [.. others.SelectMany(row => Gaps.Lacking(rows, row).Select(k => origins[k].Column).Distinct())];
             rows = rows.Part(kept);
         }
-        (int, string)[] unknown = [.. kept.Index().Where(each => labels?[each.Item] is not null).Select(each => (each.Index, labels![each.Item]!))];
+        (int, string)[] unknown =
+            [.. kept.Index().Where(each => labels?[each.Item] is not null).Select(each => (each.Index, labels![each.Item]!))];
         bool isLabelled = hasTargets && Gaps.WholeRows(rows, isFeatureNeeded: false).Length > 0;
         if (hasTargets && !isLabelled && unknown.Length < kept.Length) notes.Add("no row has an outcome: nothing is measured");
         return new(isLabelled || !hasTargets || unknown.Length > 0 ? rows : rows.WithUnknownTargets(1), isLabelled, notes)

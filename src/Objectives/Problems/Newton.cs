@@ -80,7 +80,8 @@ internal sealed class Newton
         double value = _problem.Value(_x);
         return new Optimum(_x, value, _residual, steps)
         {
-            IsReached = _residual <= 1e-6 * _first || _residual * _residual <= 1e-12 * (double.IsFinite(_problem.L) ? _problem.L : 1) * Math.Abs(value),
+            IsReached = _residual <= 1e-6 * _first
+                || _residual * _residual <= 1e-12 * (double.IsFinite(_problem.L) ? _problem.L : 1) * Math.Abs(value),
         };
     }
 

@@ -56,7 +56,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (source.PerNode && columns.ClientColumn is { } column) throw InputException.At(source.Folder, $"several files with the client column '{column}'", "one file");
         bool isAll = own is null, advises = isAll && reading?.Advises != false, isOneFile = !source.PerNode && columns.ClientColumn is null;
         DataSource? ofTest = options.Test is { } file && isAll ? DataSource.Find(UserPath.Combine(options.Folder, file), columns) : null;
-        TableSet read = (options.MayLeaveRows && isOneFile ? EmbeddingFiles.TryRead(source, ofTest, columns, reading) : null) ?? TableSet.Read(source, ofTest, columns, reading);
+        TableSet read = (options.MayLeaveRows && isOneFile ? EmbeddingFiles.TryRead(source, ofTest, columns, reading) : null)
+            ?? TableSet.Read(source, ofTest, columns, reading);
         AllSums? sums = columns.All;
         if (!isAll && read.NeedsAll && sums is null) return null;
         bool hasCoordinates = loss is NonlinearLoss { HasCoordinates: true };
@@ -79,7 +80,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (isOneFile) test?.Keys = test.Keys with { Nodes = null };
         if (tables[0].InFile is not null)
         {
-            if (EmbeddingFiles.Survey(tables[0], test, HeldOf(tables[0], test, options), columns) is not { } ofSurvey) return Prepare(options with { NeedsOnlyOwnRows = false }, source, loss, own, reading);
+            if (EmbeddingFiles.Survey(tables[0], test, HeldOf(tables[0], test, options), columns) is not { } ofSurvey)
+                return Prepare(options with { NeedsOnlyOwnRows = false }, source, loss, own, reading);
             notes.AddRange(ofSurvey);
             // All advice would read rows.
             advises = false;
@@ -153,7 +155,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     /// <summary>What other nodes have told of the columns, or of a formula's standardised terms; null where nothing was told.</summary>
     internal AllSums? Sums { get; private init; }
 
-    /// <summary>The parts of one file that this process will use. A split by labels may turn out otherwise, which costs a further pass.</summary>
+    /// <summary>The parts of one file that this process will use. A split by labels may turn out otherwise, and cost passes.</summary>
     private static Table[] HeldOf(Table training, Table? test, ProblemOptions options)
     {
         IReadOnlyList<Table> parts = options.Split.Parts(training, options.Nodes!.Value, options.Seed);

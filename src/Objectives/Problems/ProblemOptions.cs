@@ -127,7 +127,8 @@ public sealed record ProblemOptions
 
     /// <summary>Whether embeddings may stay in their file until a node needs them: μ is then l2, and sums prepare the columns.</summary>
     internal bool MayLeaveRows =>
-        this is { NeedsOnlyOwnRows: true, Nodes: not null, Loss: not null, LossOfRow: LogisticLoss or SoftmaxLoss, Gates: null, Perturbation: null, IsPrivate: false }
+        this is { NeedsOnlyOwnRows: true, Nodes: not null, Loss: not null, LossOfRow: LogisticLoss or SoftmaxLoss }
+        && this is { Gates: null, Perturbation: null, IsPrivate: false }
         && Table is { Formula: null, Cluster: null, IsOfFit: false, Missing: not MissingValues.Median }
         && Table.Follows(Editions.RowsInFile);
 
@@ -197,7 +198,8 @@ public sealed record ProblemOptions
             GramInFile = () => FullWhitening.GramOf(tables.Nodes, [.. objectives.Select(f => WeightedRows.Split(f).Weight)], Devices),
         };
         // a smoothness that is given stands for what batches show as well
-        var problem = new Problem(objectives, mu, inFile?.L ?? L ?? (apply ? facts!.L : null), curvature: inFile ?? (L is { } l ? new(mu, l) : null))
+        Curvature? curvature = inFile ?? (L is { } l ? new(mu, l) : null);
+        var problem = new Problem(objectives, mu, curvature?.L ?? (apply ? facts!.L : null), curvature: curvature)
         {
             Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
             Notes = notes,

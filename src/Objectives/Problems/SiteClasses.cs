@@ -124,9 +124,15 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
             ];
         int classes = told.SelectMany(site => site.Value.Values).Distinct().Count();
         // Two sets of classes that share none may be shards, or one outcome in two languages.
-        if (options.Targets != Objectives.Labels.Signs && MayConflict([.. told.Select(site => site.Value)], options)
-            && classes == 2 * told.Max(site => site.Value.Values.Count))
-            return [$"sites share no class in column '{column}' ({Listed(told)}); recode it if these mean the same, or set problem.classes"];
+        if (
+            options.Targets != Objectives.Labels.Signs
+            && MayConflict([.. told.Select(site => site.Value)], options)
+            && classes == 2 * told.Max(site => site.Value.Values.Count)
+        )
+            return
+            [
+                $"sites share no class in column '{column}' ({Listed(told)}); recode it if these mean the same, or set problem.classes",
+            ];
         // Of two classes, a site may well have only one.
         bool areTwo = classes <= 2 && told.All(site => site.Value.Values.Count > 0);
         if (options.Targets != Objectives.Labels.Signs || areTwo || told.All(site => site.Value.Values.Count == classes))
@@ -199,7 +205,10 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
     /// <summary>Whether each text begins another of the longer ones, as N and Y do of no and yes.</summary>
     private static bool Abbreviates(IReadOnlyList<string> texts, IReadOnlyList<string> longer)
     {
-        string?[] begun = [.. texts.Select(text => longer.FirstOrDefault(each => each.StartsWith(text, StringComparison.OrdinalIgnoreCase)))];
+        string?[] begun =
+        [
+            .. texts.Select(text => longer.FirstOrDefault(each => each.StartsWith(text, StringComparison.OrdinalIgnoreCase))),
+        ];
         bool areOtherWords = texts.All(text => double.IsNaN(ValueOf(text)) && !longer.Contains(text));
         return areOtherWords && begun.OfType<string>().Distinct().Count() == texts.Count;
     }

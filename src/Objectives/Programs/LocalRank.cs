@@ -34,7 +34,8 @@ internal static partial class LocalRank
             return devices;
         foreach ((string ofRank, string ofSize) in s_launchers)
         {
-            int size = Sizes().Matches(valueOf(ofSize) ?? "").Max(match => int.Parse(match.Value, CultureInfo.InvariantCulture) as int?) ?? 0;
+            int size = Sizes().Matches(valueOf(ofSize) ?? "").Max(match => int.Parse(match.Value, CultureInfo.InvariantCulture) as int?)
+                ?? 0;
             int shares = Math.Min(size, devices.Count);
             if (shares > 0 && RankIn(ofRank) is { } rank)
                 return [.. devices.Where((_, k) => k % shares == rank % shares)];

@@ -45,7 +45,8 @@ internal sealed partial class EdgeList : GraphFormat
                 if (columns is < 2 or > 4) throw file.Wrong(line, $"{columns} columns", "i j [rate] [cost]");
             }
             if (cells.Length != columns) throw file.Wrong(line, $"{cells.Length} columns", $"{columns} as in the lines before");
-            if (to.Follows(Editions.LinkTables) && (cells[from] == "" || cells[end] == "")) throw file.Wrong(line, "a link without a node", "a name or a number for both ends; a matrix needs the same names in front as above");
+            if (to.Follows(Editions.LinkTables) && (cells[from] == "" || cells[end] == ""))
+                throw file.Wrong(line, "a link without a node", "a name or a number for both ends, or a matrix with one list of names");
             to.Link(to.Node(Name(cells[from])), to.Node(Name(cells[end])));
             isOwn &= head is null && brace < 0;
             if (brace >= 0) Attributes(to, text[brace..]);

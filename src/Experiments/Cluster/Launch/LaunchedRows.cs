@@ -47,7 +47,10 @@ internal sealed class LaunchedRows(IDeviceProcesses processes, LinearData data, 
         return () =>
         {
             int place = model?.Own.ToList().IndexOf(node) ?? -1;
-            IObjective? own = place < 0 ? null : isTest ? model!.Problem?.TestRows : model!.Problem?.Objectives[place];
+            IObjective? own =
+                place < 0 ? null
+                : isTest ? model!.Problem?.TestRows
+                : model!.Problem?.Objectives[place];
             if (own is null || DeviceObjective.Behind(own) is not { Device: { HasFailedCheck: false } device } held || held.Rows != rows)
                 return to => WriteNumbers(to, []);
             RowScore score = device.Score(x);

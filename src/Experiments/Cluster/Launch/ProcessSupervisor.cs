@@ -154,7 +154,8 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
             stop.ThrowIfCancellationRequested();
         }
         supervised.Ready = process.Ready.IsCompleted ? await process.Ready.ConfigureAwait(false)
-            : throw new InputException($"{supervised.Name}: process {process.Id} is not ready, and has told no progress for {StartPatience.TotalSeconds:0} s");
+            : throw new InputException(
+                $"{supervised.Name}: process {process.Id} is not ready, and has told no progress for {StartPatience.TotalSeconds:0} s");
     }
 
     private bool WillReturn(SupervisedProcess supervised) =>

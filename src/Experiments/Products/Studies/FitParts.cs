@@ -74,7 +74,8 @@ internal sealed class FitParts
             else if (Whitenings.IsAsked(experiment) && !Problem.Whitens)
                 yield return "problem.whiten has no effect on this sparse or wide table, whose columns lbfgs scales in any case";
             if (far is [var column, ..] && Editions.WhitenedFits.Warning(experiment.Reading) is [_, ..] warning)
-                yield return $"lbfgs does not centre {tables.Features.Columns[Columns.Kept[column.Place]]}, whose mean is far from 0{warning}";
+                yield return $"lbfgs does not centre {tables.Features.Columns[Columns.Kept[column.Place]]}, "
+                    + $"whose mean is far from 0{warning}";
         }
 
         Likelihood[] NodesOn(ILinearDevices? holders)

@@ -37,7 +37,7 @@ internal sealed class OutageModel
         return time >= spell.From ? spell.To : time;
     }
 
-    /// <summary>When a node ends work that it could begin at a time. Random absences only delay its begin; recorded ones also pause it.</summary>
+    /// <summary>When a node ends work that is due at a time. Random absences only delay it; recorded ones also pause it.</summary>
     public double End(int node, double time, double work)
     {
         time = Back(node, time);

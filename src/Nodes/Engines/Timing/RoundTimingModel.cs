@@ -57,7 +57,8 @@ public sealed class RoundTimingModel : TimingModel
             if (!step.Sends)
             {
                 for (int i = 0; i < _done.Length; i++)
-                    for (int k = 0; k < step.Evaluations; k++) _done[i] = _spells.End(i, _done[i], _times.Draw(_seed, i, _gradients[i]++).Time);
+                    for (int k = 0; k < step.Evaluations; k++)
+                        _done[i] = _spells.End(i, _done[i], _times.Draw(_seed, i, _gradients[i]++).Time);
                 continue;
             }
             int graph = _definition.GraphOf(_round, sent++, sends);

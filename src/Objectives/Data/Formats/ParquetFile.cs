@@ -72,18 +72,19 @@ internal static class ParquetFile
         }
     }
 
-    /// <summary>The column with the longest lists of 16 or 32 bits; null where there is none, or the file is no plain Parquet file.</summary>
+    /// <summary>The column with the longest lists of 16 or 32 bits; null for none, and for other files than plain Parquet.</summary>
     public static ParquetLists? LongestLists(string path)
     {
-        if (!File.Exists(path) || FileKind.Of(path) != FileKind.Parquet || Shape(path) is not { Rows: > 0 and <= int.MaxValue and var rows })
-            return null;
+        if (!File.Exists(path) || FileKind.Of(path) != FileKind.Parquet) return null;
+        if (Shape(path) is not { Rows: > 0 and <= int.MaxValue and var rows }) return null;
         using ParquetFileReader footer = new(Path.GetFullPath(path));
         SchemaDescriptor schema = footer.FileMetaData.Schema;
         List<ParquetLists> found = [];
         int leaf = 0;
         foreach (Node field in schema.GroupNode.Fields)
         {
-            if (field is GroupNode && Leaves(field) == 1 && schema.Column(leaf).PhysicalType is PhysicalType.Float or PhysicalType.FixedLenByteArray)
+            bool isList = field is GroupNode && Leaves(field) == 1;
+            if (isList && schema.Column(leaf).PhysicalType is PhysicalType.Float or PhysicalType.FixedLenByteArray)
                 found.Add(new(path, Core.Texts.SameText.Normalise(field.Name), leaf, (int)rows, FirstLength(OpenerOf(path), leaf, out _)));
             leaf += Leaves(field);
         }
@@ -126,7 +127,8 @@ internal static class ParquetFile
         Cores.For(groups.Count, numbers, k => Decode(groups[k]));
         return table.Done();
 
-        int LengthOf(int k) => isFlat[k] || Leaves(fields[k]) != 1 ? 0 : IsLeft(k) ? EmbeddingFiles.StandInLength : FirstLength(open, leaves[k], out faults[k]);
+        int LengthOf(int k) => isFlat[k] || Leaves(fields[k]) != 1 ? 0
+            : IsLeft(k) ? EmbeddingFiles.StandInLength : FirstLength(open, leaves[k], out faults[k]);
 
         bool IsLeft(int k) => Core.Texts.SameText.Normalise(fields[k].Name) == options.ListsInFile;
 

@@ -4,7 +4,7 @@ using Gossip.Core;
 
 namespace Gossip.Objectives.Data.Formats;
 
-/// <summary>A column of a Parquet file whose lists have equally many numbers of 16 or 32 bits. It is read in parts, as often as needed.</summary>
+/// <summary>A Parquet column of equally long lists of float16 or float32. It is read in parts, as often as needed.</summary>
 /// <param name="Path">The file.</param>
 /// <param name="Name">The column.</param>
 /// <param name="Leaf">Its place among the columns as the file stores them.</param>
@@ -19,7 +19,7 @@ internal sealed record ParquetLists(string Path, string Name, int Leaf, int Rows
     /// <summary>Sees the numbers of a row, which stay valid only during the call.</summary>
     public delegate void Visitor(int row, ReadOnlySpan<float> numbers);
 
-    /// <summary>Shows all rows in their order. It returns false, at once, where a list is missing, has gaps, or has another length.</summary>
+    /// <summary>Shows all rows in their order. Returns false at a list that is missing, has gaps, or has another length.</summary>
     public bool TryVisit(Visitor visit, ReadOptions? reading)
     {
         float[] widened = new float[Width];

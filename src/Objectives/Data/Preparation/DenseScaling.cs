@@ -41,7 +41,9 @@ internal static class DenseScaling
         return (Array.ConvertAll(sums, column => column.Mean / divisor), Array.ConvertAll(sums, FactorOf));
 
         double FactorOf(ColumnSums column) =>
-            Math.Sqrt(column.Squares / column.Count) is var deviation && deviation > rounding * Math.Abs(column.Mean) ? divisor / deviation : 0;
+            Math.Sqrt(column.Squares / column.Count) is var deviation && deviation > rounding * Math.Abs(column.Mean)
+                ? divisor / deviation
+                : 0;
     }
 
     private static void Measure(IReadOnlyList<Table> tables, double rows, double rounding, Range columns, double[] means, double[] factors)

@@ -70,7 +70,14 @@ internal static class Preparation
             return (names.Count, names);
         }
         if (labels == Labels.Signs) return (2, new ClassLabels(tables, isWhole, notes, sums).ToSigns(positive));
-        if (tables[0].Texts is { } texts) throw InputException.At(tables[0].Source, $"'{texts[0]}' as a target{(tables[0].TargetNames is [var name] ? $" in column {name}" : "")}", $"numbers; problem.loss: {(texts.Count == 2 ? "logistic or " : "")}softmax predicts classes, problem.target selects another column").In(tables[0].TargetNames is [var target] ? target : null);
+        if (tables[0].Texts is { } texts)
+        {
+            string? name = tables[0].TargetNames is [var only] ? only : null;
+            string losses = texts.Count == 2 ? "logistic or softmax" : "softmax";
+            string expected = $"numbers; problem.loss: {losses} predicts classes, problem.target selects another column";
+            string found = $"'{texts[0]}' as a target{(name is null ? "" : $" in column {name}")}";
+            throw InputException.At(tables[0].Source, found, expected).In(name);
+        }
         if (labels == Labels.Vectors) return (tables[0].Outputs, []);
         if (labels == Labels.Counts)
             foreach (Table table in tables)

@@ -192,7 +192,8 @@ public sealed class Table
 
     /// <summary>A table that is not used any more, with more features of one value. They stand behind its rows where these have room.</summary>
     internal Table Extended(IReadOnlyList<string> columns, double value) =>
-        ((Numbers?)InFile?.Extended(columns.Count, value) ?? (_features as SharedRows)?.TryExtend(columns.Count, value)) is { } wider ? With(columns, wider) : With(columns, value);
+        InFile is { } rows ? With(columns, rows.Extended(columns.Count, value)) :
+        (_features as SharedRows)?.TryExtend(columns.Count, value) is { } wider ? With(columns, wider) : With(columns, value);
 
     /// <summary>A copy of the table with more features, which are the same in all rows.</summary>
     internal Table With(IReadOnlyList<string> columns, double value)
@@ -215,7 +216,7 @@ public sealed class Table
         return matrix;
     }
 
-    /// <summary>The same for an objective. Rows in a file are copied at their first use, and others at once, since they may change.</summary>
+    /// <summary>Rows in a file are copied at their first use, and others at once, since they may change.</summary>
     internal Lazy<AlignedMatrix> ToMatrixAtNeed() => InFile is null ? new(ToMatrix()) : new(ToMatrix);
 
     private void RequireRoomForCopy() => (_features as SharedRows)?.RequireRoomForCopies(Source);
