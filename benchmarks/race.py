@@ -202,7 +202,8 @@ def rank_of_gloo(race: Race, rank: int, folder: str, opponent: str) -> None:
         gram = own.a.T @ own.a / len(own.a) / race.nodes
         dist.all_reduce(torch.from_numpy(gram))
         s = np.linalg.inv(np.linalg.cholesky(TYPICAL_CURVATURE * gram + own.mu * np.eye(len(gram))))
-        mu, smoothness = own.mu * np.linalg.norm(s, -2) ** 2, np.linalg.norm(s @ (gram / 2 + own.mu * np.eye(len(s))) @ s.T, 2)
+        mu = own.mu * float(np.linalg.norm(s, -2)) ** 2
+        smoothness = float(np.linalg.norm(s @ (gram / 2 + own.mu * np.eye(len(s))) @ s.T, 2))
     whitening = time.perf_counter() - began
     u = y = own.start()
     if opponent == "L-BFGS":
