@@ -42,8 +42,7 @@ internal static class DeviceChoice
     public static ILinearDevices? OfLinear(Experiment experiment, int firstNode) =>
         experiment.Problem.Device is null or Cpu ? null
         : !experiment.OnlyMeasures ? Open(experiment, firstNode)
-        : experiment.Processes is { } processes && Cluster.Launch.LaunchedRows.Suit(experiment)
-            ? new Cluster.Launch.LaunchedRows.Devices(processes)
+        : experiment.Processes is { } processes && Support.PlaceRules.ScoresInProcesses(experiment) ? new LaunchedRows.Devices(processes)
         : null;
 
     /// <summary>The table of a stream with its devices, and their notes.</summary>

@@ -94,7 +94,7 @@ internal static class Problems
         Model = experiment.Problem.Network is null ? null : NetworkModels.Of(experiment, firstNode),
         Devices = DeviceChoice.OfLinear(experiment, firstNode),
         NeedsOnlyOwnRows = experiment.IsAdaptive,
-        Held = experiment.OnlyMeasures && Cluster.Launch.LaunchedRows.Suit(experiment) ? [] : null,
+        Held = experiment.OnlyMeasures && Support.PlaceRules.ScoresInProcesses(experiment) ? [] : null,
     };
 
     /// <summary>The site of each file: the name of an invited site, or that of a node's own file.</summary>

@@ -36,7 +36,7 @@ internal static class Whitenings
         // A launcher takes no steps, and would have to read all rows for the matrix.
         if (
             experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true }
-            && (here[0].IsInFile || Cluster.Launch.LaunchedRows.Suit(experiment))
+            && (here[0].IsInFile || PlaceRules.ScoresInProcesses(experiment))
         )
             return problem;
         options.Begin("whitening the columns");

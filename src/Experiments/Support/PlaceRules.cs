@@ -87,4 +87,9 @@ internal static class PlaceRules
 
     private static string KeyOfMachines(Experiment e) =>
         e.Source.Has("links") && !(e.Links.PredictsSeconds && e.Nodes.IsSimulated) ? "links" : "nodes";
+
+    /// <summary>Whether the launcher of a cluster leaves the scores of a linear classifier to the processes that have the GPUs.</summary>
+    public static bool ScoresInProcesses(Experiment experiment) =>
+        experiment is { Runtime.IsReal: true, Profile: { IsFit: false, IsOfPeers: false } }
+        && experiment.Problem is { Device: not (null or "cpu"), Stream: null, OfRows: Objectives.LogisticLoss or Objectives.SoftmaxLoss };
 }

@@ -66,6 +66,9 @@ internal sealed unsafe class FullWhitening : Whitening
         }
     }
 
+    /// <summary>AᵀA of some rows A, both row after row; null where the CPU must sum it.</summary>
+    public delegate double[]? GramOnDevice(ReadOnlySpan<double> a, int width);
+
     public override bool IsWhole => Dependent is null;
 
     /// <summary>The lower triangle of Σ w·AᵀA/rows over some nodes, where w is a node's weight.</summary>
@@ -84,7 +87,7 @@ internal sealed unsafe class FullWhitening : Whitening
     }
 
     /// <summary>The same of nodes whose rows are in one file. One pass sums them in stretches, on a device if there is one.</summary>
-    public static double[] GramOf(IReadOnlyList<Table> nodes, IReadOnlyList<double> weights, Likelihoods.ILinearDevices? devices)
+    public static double[] GramOf(IReadOnlyList<Table> nodes, IReadOnlyList<double> weights, GramOnDevice? device)
     {
         (RowsInFile like, int width) = (nodes[0].InFile!, nodes[0].Width);
         double[] roots = new double[like.File.Rows];
@@ -115,7 +118,7 @@ internal sealed unsafe class FullWhitening : Whitening
         void AddStretch()
         {
             count = 0;
-            if (devices?.GramOf(new(stretch.Pointer, stretch.Rows * stretch.Stride), stretch.Stride) is not { } square)
+            if (device?.Invoke(new(stretch.Pointer, stretch.Rows * stretch.Stride), stretch.Stride) is not { } square)
                 AddDense(stretch, scale: 1, gram);
             else
                 for (int i = 0; i < width; i++)

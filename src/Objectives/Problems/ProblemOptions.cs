@@ -195,7 +195,8 @@ public sealed record ProblemOptions
         double mu = Mu ?? (apply ? facts!.Mu : null) ?? AssumedMu(tables) ?? objectives.Min(f => f.Mu);
         Curvature? inFile = tables?.Nodes[0].InFile is null ? null : new(mu, L ?? double.PositiveInfinity)
         {
-            GramInFile = () => FullWhitening.GramOf(tables.Nodes, [.. objectives.Select(f => WeightedRows.Split(f).Weight)], Devices),
+            GramInFile = () => FullWhitening.GramOf(tables.Nodes, [.. objectives.Select(f => WeightedRows.Split(f).Weight)],
+                Devices is null ? null : Devices.GramOf),
         };
         // a smoothness that is given stands for what batches show as well
         Curvature? curvature = inFile ?? (L is { } l ? new(mu, l) : null);

@@ -93,7 +93,7 @@ internal sealed class DeviceServer
         {
             DeviceRequest.ChooseDevice => RemoteTuning.ServeChoice(_from, options),
             DeviceRequest.SearchStep => RemoteTuning.ServeSearch(_from, options),
-            DeviceRequest.Score => Launch.LaunchedRows.Serve(_from, _model),
+            DeviceRequest.Score => Building.LaunchedRows.Serve(_from, _model?.Problem, _model?.Own ?? []),
             DeviceRequest.Network => (_networks ??= Networks(isPrepared: !_isHelper))(_from),
             _ => RemoteProgram.Serve(_from, (start, node) => _program ??= new(start with { Log = options.Log }, [node])),
         };

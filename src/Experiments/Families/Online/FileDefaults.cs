@@ -25,6 +25,9 @@ internal static class FileDefaults
     /// <summary>With so many rows for each column, the noise of new weights hardly counts.</summary>
     private const int RowsToTrustColumn = 20;
 
+    /// <summary>Nor does the noise of so few weights.</summary>
+    private const int FewColumns = 10;
+
     /// <summary>The experiment with that default, which also goes into its resolved file.</summary>
     public static Experiment Applied(Experiment experiment)
     {
@@ -48,7 +51,7 @@ internal static class FileDefaults
             yield break;
         if (experiment.Contrast(Editions.LiveLearnerOnFiles) is not "" and var earlier)
             yield return $"sea-omd learns the rows as it does live lines{earlier}";
-        bool isWide = table!.Table.Rows < RowsToTrustColumn * (long)table.Table.Width;
+        bool isWide = table!.Table.Width > FewColumns && table.Table.Rows < RowsToTrustColumn * (long)table.Table.Width;
         bool isConcerned = isWide && experiment.Graph.Specs.Count == 0 && experiment.Problem.Stream!.OfRows is not SquaredHinge;
         if (isConcerned && Editions.TrustedScores.Warning(experiment.Reading) is not "" and var warning)
             yield return $"the table has few rows for its columns{warning}";

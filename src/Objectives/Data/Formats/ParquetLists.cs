@@ -1,26 +1,23 @@
 using System.Runtime.InteropServices;
 using Apache.Arrow;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
 
-/// <summary>A Parquet column of equally long lists of float16 or float32. It is read in parts, as often as needed.</summary>
+/// <summary>A Parquet column of equally long lists of float16 or float32.</summary>
 /// <param name="Path">The file.</param>
 /// <param name="Name">The column.</param>
 /// <param name="Leaf">Its place among the columns as the file stores them.</param>
 /// <param name="Rows">The rows that the file states.</param>
 /// <param name="Width">The length of its first list.</param>
-internal sealed record ParquetLists(string Path, string Name, int Leaf, int Rows, int Width)
+internal sealed record ParquetLists(string Path, string Name, int Leaf, int Rows, int Width) : IListColumn
 {
     private static readonly Lazy<float[]> s_halves = new(() =>
         [.. Enumerable.Range(0, 1 << 16).Select(bits => (float)BitConverter.UInt16BitsToHalf((ushort)bits))]
     );
 
-    /// <summary>Sees the numbers of a row, which stay valid only during the call.</summary>
-    public delegate void Visitor(int row, ReadOnlySpan<float> numbers);
-
-    /// <summary>Shows all rows in their order. Returns false at a list that is missing, has gaps, or has another length.</summary>
-    public bool TryVisit(Visitor visit, ReadOptions? reading)
+    public bool TryVisit(RowVisitor visit, ReadOptions? reading)
     {
         float[] widened = new float[Width];
         int row = 0;

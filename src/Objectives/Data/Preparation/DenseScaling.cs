@@ -31,7 +31,7 @@ internal static class DenseScaling
         Cores.ForRanges(table.Rows, (long)table.Rows * table.Width, (first, end) =>
         {
             for (int r = first; r < end; r++)
-                Scale(table.Row(r), means, factors);
+                Standardisation.Scale(table.Row(r), means, factors);
         });
     }
 
@@ -94,15 +94,5 @@ internal static class DenseScaling
             squares[k] += (row[k] - mean[k]) * (row[k] - mean[k]);
             largest[k] = Math.Max(largest[k], Math.Abs(row[k]));
         }
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static void Scale(Span<double> row, double[] means, double[] factors)
-    {
-        int k = 0;
-        for (; k + Vector<double>.Count <= row.Length; k += Vector<double>.Count)
-            ((new Vector<double>(row[k..]) - new Vector<double>(means, k)) * new Vector<double>(factors, k)).CopyTo(row[k..]);
-        for (; k < row.Length; k++)
-            row[k] = (row[k] - means[k]) * factors[k];
     }
 }

@@ -1,7 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives.Data.Tables;
 
@@ -9,7 +8,7 @@ namespace Gossip.Objectives.Data.Tables;
 /// The embeddings of a file, of which only some rows are in memory, as float32. One pass checks all rows, sums the columns, and keeps the
 /// rows of the own nodes. Rows are freed once an objective has its copy. Whoever needs others causes a further pass.
 /// </summary>
-internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
+internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
 {
     /// <summary>Rows are kept in arrays of at most so many numbers, which are freed with their last row.</summary>
     private const int BlockNumbers = 1 << 22;
@@ -73,7 +72,7 @@ internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
 
     /// <summary>A further pass, which shows all rows and keeps none.</summary>
     /// <exception cref="InputException">The file has changed since the first pass.</exception>
-    public void Visit(ParquetLists.Visitor visit)
+    public void Visit(RowVisitor visit)
     {
         lock (_gate)
             PassAgain([], visit, reading);
@@ -97,7 +96,7 @@ internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
         }
     }
 
-    private void PassAgain(IEnumerable<int> rows, ParquetLists.Visitor visit, ReadOptions? watcher = null)
+    private void PassAgain(IEnumerable<int> rows, RowVisitor visit, ReadOptions? watcher = null)
     {
         int[] absent = [.. rows.Where(row => _kept[row].IsEmpty)];
         bool isSame = true;
@@ -114,7 +113,7 @@ internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
     }
 
     /// <summary>A pass that keeps some rows, and shows all.</summary>
-    private bool TryKeep(int[] rows, ParquetLists.Visitor visit, ReadOptions? watcher)
+    private bool TryKeep(int[] rows, RowVisitor visit, ReadOptions? watcher)
     {
         Passes++;
         bool[] isNew = new bool[Rows];
@@ -155,4 +154,20 @@ internal sealed class RowFile(ParquetLists lists, ReadOptions? reading)
             sum += new Vector<double>(_wide, k) * new Vector<double>(_weights, k);
         return Vector.Sum(sum);
     }
+}
+
+/// <summary>Sees the numbers of a row, which stay valid only during the call.</summary>
+internal delegate void RowVisitor(int row, ReadOnlySpan<float> numbers);
+
+/// <summary>A file's column of equally long lists, which can be read in parts, as often as needed.</summary>
+internal interface IListColumn
+{
+    string Path { get; }
+
+    int Rows { get; }
+
+    int Width { get; }
+
+    /// <summary>Shows all rows in their order. Returns false at a list that is missing, has gaps, or has another length.</summary>
+    bool TryVisit(RowVisitor visit, ReadOptions? reading);
 }

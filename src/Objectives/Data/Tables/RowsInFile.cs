@@ -74,7 +74,7 @@ internal sealed class RowsInFile(RowFile file, int[] places) : Numbers
         for (int k = 0; Divisor != 1 && k < numbers.Length; k++)
             to[k] /= Divisor;
         if (Standard is var (means, factors))
-            DenseScaling.Scale(to[..numbers.Length], means, factors);
+            Standardisation.Scale(to[..numbers.Length], means, factors);
         Constants.CopyTo(to[numbers.Length..]);
     }
 

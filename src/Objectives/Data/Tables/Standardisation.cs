@@ -1,3 +1,5 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
 using Gossip.Core;
 
 namespace Gossip.Objectives;
@@ -11,4 +13,15 @@ internal sealed record Standardisation(double[] Means, double[] Factors, IReadOn
     /// </summary>
     public static double Rounding(long rows, int edition = Editions.Latest) =>
         Math.Max(1e-13, Editions.ConstantColumns.HoldsIn(edition) ? 2e-16 * rows : 0);
+
+    /// <summary>Standardises a row in place.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void Scale(Span<double> row, double[] means, double[] factors)
+    {
+        int k = 0;
+        for (; k + Vector<double>.Count <= row.Length; k += Vector<double>.Count)
+            ((new Vector<double>(row[k..]) - new Vector<double>(means, k)) * new Vector<double>(factors, k)).CopyTo(row[k..]);
+        for (; k < row.Length; k++)
+            row[k] = (row[k] - means[k]) * factors[k];
+    }
 }

@@ -1,7 +1,5 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
-using Gossip.Experiments.Building;
-using Gossip.Experiments.Cluster.Node;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Likelihoods;
@@ -9,7 +7,7 @@ using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;
 using Gossip.Objectives.Programs;
 
-namespace Gossip.Experiments.Cluster.Launch;
+namespace Gossip.Experiments.Building;
 
 /// <summary>
 /// The rows of a linear classifier in the launcher of a cluster. The process that holds them on its GPU scores the models. Only while
@@ -32,25 +30,21 @@ internal sealed class LaunchedRows(IDeviceProcesses processes, LinearData data, 
 
     private int Classes => Math.Max(2, data.Outputs);
 
-    /// <summary>Whether the launcher of an experiment leaves its scores to the processes.</summary>
-    public static bool Suit(Experiment experiment) =>
-        experiment is { Runtime.IsReal: true, Profile: { IsFit: false, IsOfPeers: false } }
-        && experiment.Problem is { Device: not (null or DeviceChoice.Cpu), Stream: null, OfRows: LogisticLoss or SoftmaxLoss };
-
     /// <summary>The other end: reads a request, and returns the work that answers it.</summary>
     /// <param name="from">The request.</param>
-    /// <param name="model">The nodes of the process; null for a process without any.</param>
-    public static Func<Action<BinaryWriter>> Serve(BinaryReader from, MemberModel? model)
+    /// <param name="problem">The problem of the process's nodes; null for none.</param>
+    /// <param name="nodes">These nodes.</param>
+    public static Func<Action<BinaryWriter>> Serve(BinaryReader from, Problem? problem, IReadOnlyList<int> nodes)
     {
         (int node, bool isTest, int rows, bool countsCells) = (from.ReadInt32(), from.ReadBoolean(), from.ReadInt32(), from.ReadBoolean());
         double[] x = Padding.Copy(ReadNumbers(from));
         return () =>
         {
-            int place = model?.Own.ToList().IndexOf(node) ?? -1;
+            int place = nodes.ToList().IndexOf(node);
             IObjective? own =
                 place < 0 ? null
-                : isTest ? model!.Problem?.TestRows
-                : model!.Problem?.Objectives[place];
+                : isTest ? problem?.TestRows
+                : problem?.Objectives[place];
             if (own is null || DeviceObjective.Behind(own) is not { Device: { HasFailedCheck: false } device } held || held.Rows != rows)
                 return to => WriteNumbers(to, []);
             RowScore score = device.Score(x);
