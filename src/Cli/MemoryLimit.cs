@@ -106,7 +106,10 @@ internal sealed class MemoryLimit : IDisposable
             if (least > MostShare * _limit)
                 throw new InputException(
                     $"memory: found a limit of {Text(_limit)}, but this process needs more than {Text(least)}; {Cure(_limit)}"
-                );
+                )
+                {
+                    IsShortage = true,
+                };
             Widen(least + need.Possible);
             LimitHeap(_buffers);
         }

@@ -24,7 +24,7 @@ public static class AtomicFile
         string full = Path.GetFullPath(path);
         string folder = Path.GetDirectoryName(full) ?? throw new ArgumentException($"{path} names no file");
         Directory.CreateDirectory(folder);
-        string unfinished = Path.Combine(folder, $".{Path.GetFileName(full)}.{Environment.ProcessId}.tmp");
+        string unfinished = UnfinishedOf(full);
         try
         {
             using (StoppableFile to = new(unfinished, stop)) write(to);
@@ -35,6 +35,10 @@ public static class AtomicFile
             DiskFile.Delete(unfinished);
         }
     }
+
+    /// <summary>A hidden name beside a file that no other writer takes. Processes in containers often have the same number.</summary>
+    internal static string UnfinishedOf(string path) =>
+        Path.Combine(Path.GetDirectoryName(path)!, $".{Path.GetFileName(path)}.{Guid.NewGuid().ToString()[..8]}.tmp");
 
     /// <summary>
     /// From now on, a file that another program holds open does not end the caller's work: its new content gets a name beside it.

@@ -11,6 +11,9 @@ public sealed class InputException(string message) : Exception(ControlCharacters
     /// <summary>What <c>gossip install</c> would bring, if that is all that is missing.</summary>
     public string? Installable { get; init; }
 
+    /// <summary>Whether memory is lacking, so that fewer nodes may fit.</summary>
+    internal bool IsShortage { get; init; }
+
     /// <summary>The column of a table that the mistake is about; null for other mistakes.</summary>
     internal string? Column { get; private init; }
 

@@ -8,4 +8,7 @@ public sealed class RunFailedException : Exception
 
     /// <summary>A failure with the exception behind it, such as that of a user's objective.</summary>
     internal RunFailedException(string line, Exception? cause) : base(line, cause) { }
+
+    /// <inheritdoc cref="InputException.IsShortage"/>
+    internal bool IsShortage { get; init; }
 }

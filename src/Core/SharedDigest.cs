@@ -9,6 +9,8 @@ namespace Gossip.Core;
 /// </summary>
 internal static class SharedDigest
 {
+    public const int Length = 4 * PartBytes;
+
     private const int PartBytes = 8;
 
     private static readonly string[] s_differences =

@@ -39,7 +39,9 @@ internal static class NodeCommand
         string file = parsed.GetValue(File)!;
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         NodeAssignment? layout = NodeOptions.LayoutOf(parsed);
-        ResultFiles.Withdraw(parsed.GetValue(Out), isReplica: layout is not null);
+        bool isOfPool = NodeOptions.Nodes.Of(parsed) == "any";
+        // A pool's other members may have written its result already.
+        if (!isOfPool) ResultFiles.Withdraw(parsed.GetValue(Out), isReplica: layout is not null);
         Experiment experiment = Experiment.Read(file, [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption), ProcessPlan.ToCluster("gossip node")]);
         bool isVirtual = experiment.Runtime.IsVirtualCluster;
         if (layout is not null && isVirtual) throw InputException.At(NodeOptions.Replicas.Place(parsed), "a number of processes", "--nodes, as required in virtual time");
@@ -53,6 +55,8 @@ internal static class NodeCommand
         {
             Name = NodeOptions.Name.Of(parsed) ?? (layout is null ? null : NodeOptions.ReplicaName(parsed, layout)),
             NodeText = NodeOptions.Nodes.Of(parsed) ?? "",
+            AnyNodes = isOfPool,
+            MostNodes = NodeOptions.MostNodesOf(parsed),
             Layout = layout,
             AfterWait = ProcessSettings.IsOn("needs-all") ? AfterWait.Fail : AfterWait.GiveUp,
             Seeds = NodeOptions.Seeds.Of(parsed),

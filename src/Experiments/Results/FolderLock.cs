@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Results;
 
 namespace Gossip.Experiments.Running;
 
@@ -10,23 +11,35 @@ public sealed class FolderLock : IDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private readonly IReadOnlyList<string> _made;
-    private readonly FileStream _file;
+    private readonly LockFile _file;
 
-    private FolderLock(FileStream file, IReadOnlyList<string> made) => (_file, _made) = (file, made);
+    private FolderLock(LockFile file, IReadOnlyList<string> made) => (_file, _made) = (file, made);
+
+    /// <summary>Cancelled when another job has taken the folder over, because this process was stopped for long.</summary>
+    internal CancellationToken Lost => _file.Lost;
 
     /// <summary>Makes the folder where it is missing, and locks it. A folder that is in use, or that cannot be written to, is an <see cref="InputException"/>.</summary>
     /// <param name="folder">The folder.</param>
     /// <param name="writer">The writer's name, where writers of different names share the folder.</param>
     /// <param name="patience">How long to wait for an earlier writer to end.</param>
     /// <param name="stop">Ends the waiting.</param>
-    public static FolderLock Take(string folder, string? writer = null, TimeSpan patience = default, CancellationToken stop = default)
+    public static FolderLock Take(string folder, string? writer = null, TimeSpan patience = default, CancellationToken stop = default) =>
+        Take(folder, writer, LockKind.Plain, patience, stop);
+
+    /// <summary>Waits until no other member of a job reads or changes the folder as a whole. No member has a name with a control character.</summary>
+    internal static FolderLock TakeTurn(string folder) => Take(folder, "\tturn", LockKind.Lease, TimeSpan.FromMinutes(1));
+
+    /// <summary>Takes a lock of some kind. A lease waits beyond its patience, until the holder has shown that it lives or has fallen silent.</summary>
+    internal static FolderLock Take(string folder, string? writer, LockKind kind, TimeSpan patience = default, CancellationToken stop = default)
     {
-        string name = writer is null ? ".lock" : $".{Uri.EscapeDataString(writer)}.lock";
+        string path = Path.Combine(Path.GetFullPath(folder), writer is null ? ".lock" : $".{Uri.EscapeDataString(writer)}.lock");
         long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds;
+        LockFile.Holder holder = new(path);
         while (true)
         {
-            if (TryTake(Path.GetFullPath(folder), name) is { } held) return held;
-            if (Environment.TickCount64 >= deadline) throw new InputException($"{folder}: another process writes to this folder; wait until it ends, or choose another folder");
+            if (TryTake(path, kind) is { } held) return held;
+            bool mayBeDead = kind != LockKind.Plain && holder.MayBeDead();
+            if (!mayBeDead && Environment.TickCount64 >= deadline) throw new InputException($"{folder}: another process writes to this folder; wait until it ends, or choose another folder");
             stop.WaitHandle.WaitOne(Pause);
             stop.ThrowIfCancellationRequested();
         }
@@ -39,18 +52,15 @@ public sealed class FolderLock : IDisposable
         Remove(_made);
     }
 
-    private static FolderLock? TryTake(string folder, string name)
+    private static FolderLock? TryTake(string path, LockKind kind)
     {
+        string folder = Path.GetDirectoryName(path)!;
         List<string> made = [];
         for (string? missing = folder; missing is not null && !Directory.Exists(missing); missing = Path.GetDirectoryName(missing)) made.Add(missing);
         try
         {
             Directory.CreateDirectory(folder);
-            return new(new(Path.Combine(folder, name), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1, FileOptions.DeleteOnClose), made);
-        }
-        catch (IOException error) when (DiskFile.IsHeld(error))
-        {
-            return null;
+            return LockFile.TryOpen(path, kind) is { } file ? new(file, made) : null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -52,6 +52,12 @@ internal interface IMemberContext
     /// <summary>Whether the files in <see cref="Folder"/> are those of an earlier start of this run.</summary>
     bool Continues { get; }
 
+    /// <summary>The process's place in its pool; null outside one.</summary>
+    PoolSeat? Pool { get; }
+
+    /// <summary>Where a pool keeps its progress, since it writes to its output folder only at its end; null outside a pool.</summary>
+    Results.ProgressFile? PoolProgress { get; }
+
     /// <summary>The member's file with some ending in its folder of checkpoints; null without such a folder.</summary>
     string? CheckpointFile(string ending);
 

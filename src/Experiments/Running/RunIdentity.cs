@@ -59,6 +59,10 @@ internal sealed record RunIdentity(IReadOnlyList<IdentityPart> Parts, IReadOnlyL
     /// <summary>The parts that differ at all. A finished run keeps its result only without any, and an unfinished one goes on with some.</summary>
     public IEnumerable<Difference> ChangesFrom(RunIdentity stored) => Differences(stored, TightTolerance);
 
+    /// <summary>The same with the nodes of another process of the run, and the parts that only that one knows.</summary>
+    public RunIdentity WithNodesOf(RunIdentity other) =>
+        new([.. Parts.UnionBy(other.Parts.Where(part => part.IsOfNode), part => part.Name)], [.. Nodes!.Union(other.Nodes ?? []).Order()]);
+
     public bool HasNodesOf(RunIdentity other) => Nodes is null || other.Nodes is null || Nodes.SequenceEqual(other.Nodes);
 
     /// <summary>Whether this process has seen all inputs of another, so that it can tell for both whether they have changed.</summary>
@@ -120,6 +124,9 @@ internal enum PartKind
 internal sealed record IdentityPart(PartKind Kind, string Key, string Value, string Item = "", bool IsDefault = false)
 {
     public string Name => Item.Length == 0 ? Key : $"{Key} ({Item})";
+
+    /// <summary>Whether only a process that has some node knows it.</summary>
+    public bool IsOfNode => Kind == PartKind.Code || Key == "Rows";
 }
 
 /// <summary>A part as it is now, and as it was stored; null where an identity lacks it.</summary>

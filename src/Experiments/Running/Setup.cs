@@ -115,6 +115,9 @@ public abstract class Setup : IDisposable
     /// <summary>The id of the study of which this process is one site; null where it has the rows of all nodes.</summary>
     internal string? Study { get; set; }
 
+    /// <summary>What its report says of the pool that it has run in.</summary>
+    internal IReadOnlyList<Report.ReportEntry> PoolFacts { get; set; } = [];
+
     /// <summary>Told once in words: what the user should know while it runs.</summary>
     internal Action<string>? Notice { get; set; }
 

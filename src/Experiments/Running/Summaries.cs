@@ -88,6 +88,7 @@ internal static class Summaries
             .. (summary.Measures ?? []).Keys.Except([RunFolder.Lacks, RunFolder.Sites]).Select(name => new ReportEntry(Column.Of(name).Title, Display.Number(summary.MeasureOf(name) ?? double.NaN))),
             .. OfCluster(summary.Cluster, setup),
             .. run.Away.Length > 0 ? [new("away", run.Away)] : (ReportEntry[])[],
+            .. setup.PoolFacts,
             .. Remarks.Among(Cautions(setup, run, summary)),
             new("seed", $"{summary.Seed}"),
             new("digest", summary.Digest),

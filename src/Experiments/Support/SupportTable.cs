@@ -16,6 +16,7 @@ internal static class SupportTable
     /// <summary>The rules in the order in which they are asked. The user hears of the first broken one.</summary>
     public static IReadOnlyList<Rule> Rules { get; } =
     [
+        .. PoolRules.All,
         .. FamilyList.RulesAround(CommonRules.All),
         .. AdaptiveRules.All,
         .. CompressionRules.All,

@@ -136,5 +136,6 @@ internal sealed record DeviceFault(string Problem, string Cure, bool MayPass, pa
     /// <summary>The error that ends a run.</summary>
     public Exception On(string device) => WithLine($"{device} {Problem}; {Cure}");
 
-    public Exception WithLine(string line) => MayPass ? new RunFailedException(line) : new InputException(line);
+    public Exception WithLine(string line) =>
+        MayPass ? new RunFailedException(line) { IsShortage = Problem == Full.Problem } : new InputException(line);
 }

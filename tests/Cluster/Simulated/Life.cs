@@ -15,6 +15,7 @@ internal sealed class Life : ICluster
     private const double MessageSeconds = 1e-5;
 
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly List<Actor> _actors = [];
     private Action<ActorFailure> _fail = _ => { };
     private Action _removed = () => { };
     private ClusterListener? _listener;
@@ -70,7 +71,22 @@ internal sealed class Life : ICluster
         );
     }
 
-    public ICanTell Spawn(ActorPlan plan) => new Actor(this, plan);
+    public void Expel(Address member) => World.Membership.Down(this, member);
+
+    public ICanTell Spawn(ActorPlan plan)
+    {
+        _actors.Add(new(this, plan));
+        return _actors[^1];
+    }
+
+    /// <summary>A gradient that has begun is awaited, and those that wait for the processor are dropped.</summary>
+    public Task StopActors()
+    {
+        double seconds = _actors.Select(actor => actor.Stop()).DefaultIfEmpty().Max();
+        _actors.Clear();
+        Machine.FreeAt = World.Now + seconds;
+        return Task.Delay(TimeSpan.FromSeconds(seconds), Machine);
+    }
 
     public void ReportTo(Action<ActorFailure> fail, Action<string> notice, Action removed) => (_fail, _removed) = (fail, removed);
 
@@ -130,6 +146,8 @@ internal sealed class Life : ICluster
         private readonly string _name;
         private readonly double[] _freeAt;
         private readonly NodeBehaviour _behaviour;
+        private readonly List<(double Begins, double Ends)> _work = [];
+        private bool _isStopped;
 
         public Actor(Life life, ActorPlan plan)
         {
@@ -137,16 +155,31 @@ internal sealed class Life : ICluster
             _behaviour = plan.Behave(Compute);
         }
 
-        public void Tell(object message, IActorRef? sender) => _life.InTurn(MessageSeconds, _name, () => _behaviour.Receive(message));
+        public void Tell(object message, IActorRef? sender) => InTurn(MessageSeconds, () => _behaviour.Receive(message));
+
+        /// <summary>Returns the seconds until its present work has ended.</summary>
+        public double Stop()
+        {
+            _isStopped = true;
+            return _work.Where(work => work.Begins <= _life.World.Now).Select(work => work.Ends - _life.World.Now).Append(0).Max();
+        }
+
+        private void InTurn(double seconds, Action action) => _life.InTurn(seconds, _name, () =>
+            {
+                if (!_isStopped)
+                    action();
+            });
 
         private void Compute(Work work)
         {
             (double now, double seconds) = (_life.World.Now, _life.World.WorkSeconds(work.Node) / Math.Min(1, work.Speed));
-            ref double freeAt = ref _freeAt[work.Node % _freeAt.Length];
+            ref double freeAt = ref _life.World.HasOneProcessorEach ? ref _life.Machine.FreeAt : ref _freeAt[work.Node % _freeAt.Length];
             freeAt = Math.Max(now, freeAt) + seconds;
-            _life.InTurn(freeAt - now, _name, () =>
-                Tell(GradientActor.Do(work with { Speed = 1 }, _life.Machine) with { Seconds = seconds }, null)
-            );
+            _work.RemoveAll(earlier => earlier.Ends < now);
+            _work.Add((freeAt - seconds, freeAt));
+            // The clock of a real gradient runs while it shares the processor.
+            double took = _life.World.HasOneProcessorEach ? freeAt - now : seconds;
+            InTurn(freeAt - now, () => Tell(GradientActor.Do(work with { Speed = 1 }, _life.Machine) with { Seconds = took }, null));
         }
     }
 }

@@ -15,6 +15,9 @@ internal sealed class Machine(World world, string name) : Platform
     /// <summary>Raised when the process ends, for its sockets.</summary>
     public event Action? Ending;
 
+    /// <summary>The second at which its processor has done all its work, where it has only one.</summary>
+    public double FreeAt;
+
     public World World => world;
 
     public string Name => name;

@@ -21,6 +21,7 @@ internal sealed class Membership(World world)
 
     private readonly Dictionary<Life, Standing> _lives = [];
     private readonly HashSet<(Life By, Life Whom)> _expelled = [];
+    private readonly List<(Life By, Life Whom)> _downed = [];
 
     public static Member MemberOf(Life life, MemberStatus status, int age = int.MaxValue) =>
         Create(null, life.SelfUniqueAddress, age, status, life.Roles, AppVersion.Zero);
@@ -39,6 +40,13 @@ internal sealed class Membership(World world)
         Life?[] lives = [.. hosts.Select(host => _lives.Keys.LastOrDefault(life => life.Machine.Name == host))];
         return lives.All(life => life is { IsRunning: true, SelfMember.Status: MemberStatus.Up })
             && lives.All(one => lives.All(other => Hears(one!, other!) && !_lives[one!].Unreachable.Contains(other)));
+    }
+
+    /// <summary>One life marks another as down. Only its own side hears of that, so the other keeps the members that it knew.</summary>
+    public void Down(Life by, Address member)
+    {
+        if (_lives[by].Roll is { } roll && roll.Keys.FirstOrDefault(life => life.SelfUniqueAddress.Address == member) is { } other)
+            _downed.Add((by, other));
     }
 
     /// <summary>One round of gossip, and another after each period.</summary>
@@ -89,6 +97,9 @@ internal sealed class Membership(World world)
     /// <summary>What some members do that hear each other, directly or through others.</summary>
     private void Decide(Roll roll, List<Life> side)
     {
+        if (_downed.Where(down => side.Contains(down.By)).Select(down => down.Whom).Intersect(roll.Keys).ToArray() is [_, ..] downed)
+            Expel(roll, side, downed);
+        _downed.RemoveAll(down => side.Contains(down.By));
         Life[] unreachable = Unreachable(roll, side);
         Life[] missed = [.. unreachable.Where(life => roll[life].Status != MemberStatus.Down)];
         if (missed.Length == 0 && roll.All(seat => side.Contains(seat.Key) || seat.Value.Status == MemberStatus.Down))

@@ -22,6 +22,7 @@ internal sealed class Process
     private readonly Action _interrupt;
     private readonly List<string> _said = [];
     private int _measurements;
+    private MemberSight? _sight;
 
     public Process(World world, GossipNodeOptions options, Func<GossipNodeOptions, GossipNode> make)
     {
@@ -52,6 +53,12 @@ internal sealed class Process
 
     /// <summary>The common model at that measurement.</summary>
     public double[] Model { get; private set; } = [];
+
+    /// <summary>The same in the units of the data, with its intercept last.</summary>
+    public double[] Coefficients => _sight!.Model is { } model ? [.. model.Terms[0].Coefficients, model.Terms[0].Intercept] : [];
+
+    /// <summary>Called after each measurement that has a model.</summary>
+    public Action? Measured { get; set; }
 
     /// <summary>The digest of its experiment, as its checkpoints have it.</summary>
     public ReadOnlyMemory<byte> Digest { get; private set; }
@@ -145,6 +152,10 @@ internal sealed class Process
     {
         (Time, Model) = (sight.Progress.Time, [.. sight.Parameters]);
         _measurements++;
+        if (Model.Length == 0)
+            return;
+        _sight = sight;
+        Measured?.Invoke();
     }
 
     private int Conclude(ProcessEnd end, string? folder)

@@ -53,6 +53,9 @@ internal sealed class World : IDisposable
     /// <summary>The seconds of a node's next gradient or local round.</summary>
     public Func<int, double> WorkSeconds { get; set; } = _ => 1e-3;
 
+    /// <summary>Whether the nodes of a process take turns on one processor. Else each has its own.</summary>
+    public bool HasOneProcessorEach { get; set; }
+
     /// <summary>
     /// The lines that processes have sent each other beside their exchanges and sums, such as paces, orders and absences.
     /// </summary>

@@ -19,7 +19,19 @@ public sealed record GossipNodeOptions
     /// <summary>The numbers of the nodes or clients to host, from 0. An invitation needs none, since its sites get one node each.</summary>
     public IReadOnlyList<int> Nodes { get; init; } = [];
 
-    /// <summary>A name that is unique in the cluster, and the same at every start. Default: n and the nodes, or a site's machine.</summary>
+    /// <summary>Whether this member is one of a pool, and hosts whatever nodes it is dealt, in the place of <see cref="Nodes"/>.</summary>
+    public bool AnyNodes { get; init; }
+
+    /// <summary>The most nodes that this member of a pool can hold. Default: as many as prove to fit into its memory and its GPUs.</summary>
+    public int? MostNodes { get; init; }
+
+    /// <summary>Gives the table of a node that this member of a pool is dealt, in the place of <see cref="Rows"/>.</summary>
+    public Func<int, GivenRows>? RowsOf { get; init; }
+
+    /// <summary>Gives the objective of a node that this member of a pool is dealt, in the place of <see cref="Objectives"/>.</summary>
+    public Func<int, IObjective>? ObjectiveOf { get; init; }
+
+    /// <summary>A name that is unique in the cluster, and the same at every start. Default: n and the nodes, or the machine's.</summary>
     public string? Name { get; init; }
 
     /// <summary>The table of each of the <see cref="Nodes"/>, or the one table of a site. They take the place of <c>problem.data</c>.</summary>

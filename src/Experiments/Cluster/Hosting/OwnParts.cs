@@ -17,12 +17,20 @@ internal static class OwnParts
         Refuse(experiment, options);
         if (options.Given.Module is { } module)
             experiment = ExperimentReader.PeersIfNeeded(experiment, _ => NetworkModels.HasTrainingMode(experiment, module));
+        return OfNodes(experiment, options);
+    }
+
+    /// <summary>Puts in only the parts of the nodes.</summary>
+    public static Experiment OfNodes(Experiment experiment, GossipNodeOptions options)
+    {
         GivenParts given = options.Given with
         {
             Rows = ByNode(options.Rows, options, "rows", (rows, node, _) => (rows with { Node = node }).Copy()),
-            Objectives = ByNode(options.Objectives, options, "objectives", (f, _, k) => new GivenObjective(f, $"Objectives[{k}]")),
+            Objectives = ByNode(options.Objectives, options, "objectives", (f, node, k) => new GivenObjective(f, PlaceOf(node, k))),
         };
         return experiment with { Given = given, EachModel = [.. experiment.EachModel.Select(model => model with { Given = given })] };
+
+        string PlaceOf(int? node, int k) => options.AnyNodes ? $"ObjectiveOf({node})" : $"Objectives[{k}]";
     }
 
     private static Experiment OnDevice(Experiment experiment, GossipNodeOptions options)
@@ -95,7 +103,7 @@ internal static class OwnParts
     {
         if (parts is null)
             return null;
-        int?[] nodes = options.Nodes.Count == 0 ? [null] : [.. options.Nodes.Cast<int?>()];
+        int?[] nodes = options is { Nodes.Count: 0, AnyNodes: false } ? [null] : [.. options.Nodes.Cast<int?>()];
         if (parts.Count(part => part is not null) is var found && (found != nodes.Length || found != parts.Count))
             throw InputException.At(options.Place(setting), $"{found}", $"{nodes.Length}, one for each node of this process");
         return [.. Enumerable.Range(0, nodes.Length).OrderBy(k => nodes[k]).Select(k => own(parts[k], nodes[k], k))];

@@ -18,11 +18,14 @@ internal sealed class ProcessFiles : IDisposable
     /// <exception cref="InputException">Another process writes there, or a file cannot be written.</exception>
     public ProcessFiles(ProcessPlan plan, MemberCheckpoints? checkpoints, CancellationToken stop)
     {
-        Checkpoints = checkpoints;
         try
         {
+            // A member of a pool passes its model from one hand to the next by checkpoints.
+            if (checkpoints is null && plan.Options.AnyNodes)
+                checkpoints = MemberCheckpoints.OfPool(Hold(new Scratch()).Folder);
+            Checkpoints = checkpoints;
             if (checkpoints is not null)
-                Hold(FolderLock.Take(checkpoints.Folder, plan.Name, s_endPatience, stop));
+                Lost = Hold(checkpoints.Lock(s_endPatience, stop)).Lost;
             if (plan.Options.Events is { } events)
             {
                 Hold(FolderLock.Take(Path.GetDirectoryName(Path.GetFullPath(events))!, Path.GetFileName(events), stop: stop));
@@ -42,6 +45,9 @@ internal sealed class ProcessFiles : IDisposable
 
     public MemberCheckpoints? Checkpoints { get; }
 
+    /// <summary>Cancelled when another process has taken the checkpoints over.</summary>
+    public CancellationToken Lost { get; }
+
     public EventRecorder? Recorder { get; }
 
     public UpdateLog? Updates { get; }
@@ -52,7 +58,9 @@ internal sealed class ProcessFiles : IDisposable
     public static MemberCheckpoints? CheckpointsOf(ProcessPlan plan)
     {
         string? beside = plan.Options.Folder is { } results ? Path.Combine(results, RunFolder.Checkpoints) : null;
-        return (plan.KeptCheckpoints ?? beside) is { } folder ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation) : null;
+        return (plan.KeptCheckpoints ?? beside) is not { } folder ? null
+            : plan.Options.AnyNodes ? MemberCheckpoints.OfPool(Path.GetFullPath(folder))
+            : new(Path.GetFullPath(folder), plan.Name, plan.Invitation);
     }
 
     public void Dispose()
@@ -66,5 +74,12 @@ internal sealed class ProcessFiles : IDisposable
     {
         _open.Push(opened);
         return opened;
+    }
+
+    private sealed class Scratch : IDisposable
+    {
+        public string Folder { get; } = Directory.CreateTempSubdirectory("gossip-pool-").FullName;
+
+        public void Dispose() => Directory.Delete(Folder, recursive: true);
     }
 }

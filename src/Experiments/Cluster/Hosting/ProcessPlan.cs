@@ -9,6 +9,7 @@ using Gossip.Methods.Messages;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
+using Gossip.Objectives;
 
 namespace Gossip.Experiments.Cluster.Hosting;
 
@@ -44,7 +45,9 @@ internal sealed record ProcessPlan(
 
     /// <summary>A replica that came after the set-up could never take part in a run without an end, so its set-up needs all.</summary>
     public AbsencePolicy Absence =>
-        AbsenceRules.PolicyOf(Experiment, Kind, Options is { Layout: not null, IsEndless: true } ? AfterWait.Fail : Options.AfterWait);
+        Options.AnyNodes
+            ? AbsenceRules.InPool(AbsenceRules.PolicyOf(Experiment, Kind))
+            : AbsenceRules.PolicyOf(Experiment, Kind, Options is { Layout: not null, IsEndless: true } ? AfterWait.Fail : Options.AfterWait);
 
     private ClusterKind Kind =>
         Invitation is not null ? ClusterKind.Invited
@@ -59,13 +62,15 @@ internal sealed record ProcessPlan(
     /// <exception cref="InputException">An option is wrong, or does not suit the experiment.</exception>
     public static ProcessPlan Of(Experiment experiment, GossipNodeOptions options)
     {
-        if (options is { NodeText: "", Layout: null })
+        options = PoolOptions.Checked(options);
+        if (options is { NodeText: "", Layout: null, AnyNodes: false })
             throw InputException.At(options.Place("nodes"), "nothing", "the numbers of the nodes to host, such as [0]");
         if (OfSites(options) is { } setting)
             throw InputException.At(options.Place(setting), "an option of a site", "an invitation as well, or no such option");
         experiment = OwnParts.Into(OnCluster(experiment), options);
         if (experiment.Runtime.IsVirtualCluster && !options.IsEndless)
             throw experiment.Refusal("runtime.time", "real: only 'gossip cluster' drives a run in virtual time");
+        experiment = options.AnyNodes ? PoolOptions.Counted(experiment) : experiment;
         ClusterSecurity security = ClusterSecurity.Of(experiment, options.Security);
         // A server's noise follows from the secret, so that a new leader repeats a round with the same noise.
         if (security.SecondSecret is not null && experiment is { Privacy: not null, Profile.HasServer: true })
@@ -75,7 +80,7 @@ internal sealed record ProcessPlan(
                 "none: another secret could release a round twice"
             );
         MemberAddress address = AddressOf(options, options.Replicas, (seeds, host, outer) =>
-            new(seeds, host ?? "127.0.0.1", outer, options.Port)
+            new(seeds, host ?? PoolOptions.UsualHost(options, security, seeds) ?? "127.0.0.1", outer, options.Port)
         );
         experiment = options.WithParent ? experiment with { DeviceNotes = [] } : experiment;
         ProcessPlan plan = new(experiment, options, options.Name ?? $"n{options.NodeText}", address, security);
@@ -117,6 +122,13 @@ internal sealed record ProcessPlan(
         : layout is null ? NodeSetup.NodesOf(Options.NodeText, Options.Place("nodes"))
         : Experiment.Serves ? (_, _) => [layout.Replica]
         : NodeSetup.NodesOf(layout, Options.Place("replicas"));
+
+    /// <summary>The plan of a member of a pool for one hand, with the caller's parts for these nodes.</summary>
+    public ProcessPlan With(IReadOnlyList<int> nodes, IReadOnlyList<IObjective>? objectives, IReadOnlyList<GivenRows>? rows)
+    {
+        GossipNodeOptions own = Options with { Nodes = nodes, NodeText = NodeList.Text(nodes), Objectives = objectives, Rows = rows };
+        return this with { Options = own, Experiment = OwnParts.OfNodes(Experiment, own) };
+    }
 
     /// <summary>The options of its hosts, without nodes and listeners.</summary>
     public HostOptions HostOptions(string? checkpoints, Ledger? ledger) =>

@@ -61,7 +61,11 @@ internal sealed class ProcessStages(
     /// <summary>The plan of a run that replaces the stored one, where that has an earlier edition; else null.</summary>
     public ProcessPlan? OfNewRun { get; init; }
 
-    public async Task<ProcessEnd> Run()
+    public async Task<ProcessEnd> Run() => await RunFrom(new(HostOptions(), Verdict.Keep));
+
+    /// <summary>The options of the process's hosts, without nodes.</summary>
+    /// <exception cref="InputException">The process needs a folder for its results.</exception>
+    public HostOptions HostOptions()
     {
         bool hasFolder = _asked.Folder is not null || (_asked.WithParent && files.Checkpoints is not null);
         if (!hasFolder && ((_experiment.Profile.EndsByItself && _asked.IsEndless) || _experiment.EachModel.Count > 0))
@@ -70,7 +74,7 @@ internal sealed class ProcessStages(
                 "nothing",
                 $"a folder for the results: {_experiment.Method.Name} ends by itself"
             );
-        HostOptions options = plan.HostOptions(files.Checkpoints?.Folder, files.Ledger) with
+        return plan.HostOptions(files.Checkpoints?.Folder, files.Ledger) with
         {
             Notice = line => Notice(NoticeKind.General, line),
             NoticeOfKind = Notice,
@@ -78,7 +82,6 @@ internal sealed class ProcessStages(
             Log = observer.IsVerbose ? observer.Tell : null,
             Traces = observer.Traces,
         };
-        return await RunFrom(new(options, Verdict.Keep));
     }
 
     private async Task<ProcessEnd> RunFrom(Restart start)
@@ -104,8 +107,8 @@ internal sealed class ProcessStages(
     {
         using CancellationTokenSource building = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Lobby lobby = new(options, health, Announce);
-        using Member? member = role.IsMember ? new(_experiment, RequestOf(options, earlier, lobby, building.Token)) : null;
-        Task<Built> built = _platform.OnOwnThread(() => observer.Show(progress => Build(options.Layout, member, progress, building.Token)));
+        using Member? member = role.IsMember ? MemberOf(options, earlier, lobby.Enter, building.Token) : null;
+        Task<Built> built = BuildAside(options, member, building.Token);
         ClusterHost? host = null;
         try
         {
@@ -141,6 +144,7 @@ internal sealed class ProcessStages(
                 ? await role.Start(setup, member, options, lobby.Host)
                 : (lobby.Host!, null);
             Connect(host, setup, member, transfer);
+            Announce(host);
             await using IAsyncDisposable? watching = observer.Watch(setup, options, host);
             TimeSpan saving = ClusterClient.TimeFor((long)setup.OwnNodes.Count * setup.Dimension) + (transfer?.Patience ?? TimeSpan.Zero);
             HostExit? exit = await End(host, member, saving);
@@ -168,7 +172,15 @@ internal sealed class ProcessStages(
         }
     }
 
-    private MemberRequest RequestOf(HostOptions options, Verdict earlier, Lobby lobby, CancellationToken building)
+    /// <summary>The process as a member, before it has built its nodes.</summary>
+    public Member MemberOf(HostOptions options, Verdict earlier, Func<Member, IReadOnlyList<int>, int, ClusterHost> enter, CancellationToken building) =>
+        new(_experiment, RequestOf(options, earlier, enter, building));
+
+    /// <summary>Builds the nodes on a thread of their own.</summary>
+    public Task<Built> BuildAside(HostOptions options, Member? member, CancellationToken building) =>
+        _platform.OnOwnThread(() => observer.Show(progress => Build(options.Layout, member, progress, building)));
+
+    private MemberRequest RequestOf(HostOptions options, Verdict earlier, Func<Member, IReadOnlyList<int>, int, ClusterHost> enter, CancellationToken building)
     {
         NodeSetup.OwnOf? given = plan.NodesIn(options.Layout);
         string? said = plan.HasServer && _experiment.Clients.Count is { } clients ? $"there are {clients} clients" : null;
@@ -187,7 +199,8 @@ internal sealed class ProcessStages(
             Given = given is null ? null : all => given(all, said),
             Layout = options.Layout,
             Absence = options.Absence,
-            Enter = lobby.Enter,
+            Pool = options.Pool,
+            Enter = enter,
             Measured = observer.Measured,
             Members = observer.Members,
             Wall = _asked.TimeProvider,
@@ -202,7 +215,7 @@ internal sealed class ProcessStages(
             return new(null, onInputs);
         NodeSetup.Refuse(_experiment, files.Ledger);
         IGate? gate = member?.Request.Gate;
-        MemoryNeeds needs = new(_experiment, layout, isInvited: gate is not null);
+        MemoryNeeds needs = new(_experiment, layout, isInvited: gate is not null) { Hand = _asked.AnyNodes ? _asked.Nodes : null };
         SetupOptions setup = new()
         {
             Folder = _asked.Plans,
@@ -292,7 +305,7 @@ internal sealed class ProcessStages(
     }
 
     /// <summary>Says what the user should know before the first training.</summary>
-    private void Introduce(NodeSetup setup, Member? member)
+    public void Introduce(NodeSetup setup, Member? member)
     {
         if (_isIntroduced)
             return;
@@ -309,7 +322,7 @@ internal sealed class ProcessStages(
     }
 
     /// <summary>Lets the probes, the visitors and the run reach a host.</summary>
-    private void Connect(ClusterHost host, NodeSetup setup, Member? member, CheckpointTransfer? transfer)
+    public void Connect(ClusterHost host, NodeSetup setup, Member? member, CheckpointTransfer? transfer)
     {
         if (host is ProcessHost live)
         {
@@ -323,7 +336,6 @@ internal sealed class ProcessStages(
         else
             health.Trust();
         files.Ledger?.Exhausted = () => ((ProcessHost)host).Hold(Trust.Ledger.Spent);
-        Announce(host);
     }
 
     /// <summary>Waits for a reason to end, and stops the host. Returns the host's own reason, if it had one.</summary>
@@ -375,7 +387,7 @@ internal sealed class ProcessStages(
     }
 
     /// <summary>Says once where the process listens.</summary>
-    private void Announce(ClusterHost host)
+    public void Announce(ClusterHost host)
     {
         if (_isAnnounced)
             return;
@@ -405,7 +417,7 @@ internal sealed class ProcessStages(
     }
 
     /// <summary>The failure in a host's end, of which the observer has then heard; null for none.</summary>
-    private HostExit? Told(HostExit? end)
+    public HostExit? Told(HostExit? end)
     {
         if (FailureIn(end) is { } failure)
             observer.Fail(failure);
@@ -417,14 +429,14 @@ internal sealed class ProcessStages(
         await work.WaitAsync(patience, _asked.TimeProvider, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>Fits, peers and finished runs stay in the lobby.</summary>
-    private static bool NeedsHost(NodeSetup setup, Member? member) => setup.InLobby is null && member is not { WasOver: true };
+    public static bool NeedsHost(NodeSetup setup, Member? member) => setup.InLobby is null && member is not { WasOver: true };
 
     private static HostExit? FailureIn(HostExit? end) => end is { Code: not 0 } ? end : null;
 
     private static Task EndOf(Member? member) => member?.Ended ?? Background.Never;
 
     /// <summary>The nodes of the process; null where the verdict on its stored run makes it start again.</summary>
-    private sealed record Built(NodeSetup? Nodes, Verdict Verdict);
+    public sealed record Built(NodeSetup? Nodes, Verdict Verdict);
 
     /// <summary>What the process goes through its stages with.</summary>
     private sealed record Restart(HostOptions Options, Verdict Verdict);

@@ -42,10 +42,12 @@ internal sealed class Member : IMember, IDisposable
         History = request.Checkpoints is null ? null : new(experiment, request);
         _earlier = History?.Agreement?.State;
         Id = MemberDigest.IdOf(Digest, request.Invitation);
-        Continues = Folder is not null && HasOwnFiles(Folder);
+        // A pool keeps all that it continues from beside its checkpoints.
+        Continues = IsOfPool || (Folder is not null && HasOwnFiles(Folder));
         if (Folder is not null && !request.WithParent)
         {
-            RunOutput.Check(experiment, Folder, isNew: !Continues, atSite: true);
+            using FolderLock? turn = IsOfPool ? FolderLock.TakeTurn(Folder.Path) : null;
+            RunOutput.Check(experiment, Folder, isNew: IsOfPool || !Continues, atSite: true);
             RunExports.Check(experiment);
         }
         State = new() { EndsWithResult = request.Ends, Pause = request.Ends ? MemberWords.Starting : null };
@@ -54,7 +56,7 @@ internal sealed class Member : IMember, IDisposable
             {
                 IsMasked = experiment.Exchange.Secure == true,
                 // Even a single replica sets up as a member, or no further one could join it. Results of earlier releases have no set-up.
-                IsReplica = request.Layout is not null && (Decided(Decision.Result) is null || HasToldRows),
+                IsReplica = request.IsReplica && (Decided(Decision.Result) is null || HasToldRows),
             };
     }
 
@@ -118,6 +120,8 @@ internal sealed class Member : IMember, IDisposable
 
     public bool HasRunClocks => _work?.Run.HasRunClocks == true;
 
+    private bool IsOfPool => Request.Pool is not null;
+
     /// <summary>Compares the built nodes with those of the stored run. Then it takes the seat that a stored set-up has not needed so far.</summary>
     public Verdict CompareNodes(NodeSetup setup)
     {
@@ -126,7 +130,11 @@ internal sealed class Member : IMember, IDisposable
             verdict = CompareConstants(setup.Model?.Problem);
         if (verdict.StartsAgain || WasOver)
             return verdict;
-        MakeRoom();
+        // The nodes of a pool may be saved and dealt anew before the first measurement.
+        if (IsOfPool)
+            History!.Store(RunPhase.Training);
+        else
+            MakeRoom();
         if (_isSetUpTogether)
             Join();
         return verdict;
@@ -155,7 +163,7 @@ internal sealed class Member : IMember, IDisposable
         }
         IReadOnlyList<string> late = _earlier!.Latecomers;
         bool mustCompare = _earlier.HasGivenUpMember && History is { MayTrainAnew: true, Reopens: false };
-        if (Others is null || Request.WithParent || (late.Count == 0 && !mustCompare))
+        if (Others is null || IsOfPool || Request.WithParent || (late.Count == 0 && !mustCompare))
             return;
         if (late.Count > 0)
         {
@@ -192,6 +200,8 @@ internal sealed class Member : IMember, IDisposable
         lock (_storing)
             if (_seat is { KeepsState: true })
                 History?.Store(state, Digest);
+        if (state.Log.On(Decision.Result) is not null)
+            Request.Pool?.Amend(claim => claim with { HasResult = true });
     }
 
     public void Stand(Quorum quorum, double patience, bool ends, bool trainsOn)
@@ -250,6 +260,7 @@ internal sealed class Member : IMember, IDisposable
             seat.Lane.Dispose();
         }
         _work?.Run.Dispose();
+        _work?.PoolProgress?.Flush();
     }
 
     private Setup SetupOf(NodeSetup setup) =>
@@ -309,7 +320,8 @@ internal sealed class Member : IMember, IDisposable
         {
             IsOfSites = Request.Invitation is not null,
             WantsResult = Request.Ends,
-            MayTrainAnew = History?.MayTrainAnew == true,
+            MayTrainAnew = History?.MayTrainAnew == true && !IsOfPool,
+            IsOfPool = IsOfPool,
         };
     }
 

@@ -64,6 +64,21 @@ internal sealed record MemberAddress(IReadOnlyList<PeerAddress> Seeds, string Ho
         );
     }
 
+    /// <summary>The address at which other machines may reach this one: towards the first seed, or else of the card with a gateway.</summary>
+    public static string OfThisMachine(IReadOnlyList<PeerAddress> seeds)
+    {
+        if (seeds is [var seed, ..] && Resolve(seed.Host) is [var first, ..])
+            return $"{AddressTowards(first, seed.Port)}";
+        IEnumerable<IPAddress> own =
+            from card in NetworkInterface.GetAllNetworkInterfaces()
+            where card.OperationalStatus == OperationalStatus.Up
+            orderby card.GetIPProperties().GatewayAddresses.Count descending
+            from each in card.GetIPProperties().UnicastAddresses
+            where each.Address.AddressFamily == AddressFamily.InterNetwork && !IPAddress.IsLoopback(each.Address)
+            select each.Address;
+        return $"{own.FirstOrDefault() ?? IPAddress.Loopback}";
+    }
+
     /// <summary>The options of a process at this address, before it has nodes.</summary>
     public HostOptions OptionsOf(string name, ClusterSecurity security) =>
         new()

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
@@ -12,7 +13,8 @@ internal sealed class MemberCheckpoints
 {
     private const string Mark = "gossip identity 1";
 
-    private static readonly TimeSpan s_turnPatience = TimeSpan.FromMinutes(1);
+    /// <summary>The name under which all members of a pool keep their files, so that any machine can go on from them.</summary>
+    private const string Pool = "pool";
 
     private readonly string _name;
     private bool _isUnused;
@@ -35,7 +37,18 @@ internal sealed class MemberCheckpoints
 
     public bool IsInvited { get; }
 
+    public bool IsOfPool { get; private init; }
+
     public string OwnState => OwnFile(AgreementFile.Ending);
+
+    /// <summary>The files that make a finished run of a pool, the result last.</summary>
+    private string[] ResultFiles => [OwnFile(ProgressFile.Ending), OwnFile(NodeCheckpoints.Identity), OwnState];
+
+    public static MemberCheckpoints OfPool(string root) => new(root, Pool) { IsOfPool = true };
+
+    /// <summary>Keeps other runs from writing this member's files.</summary>
+    public FolderLock Lock(TimeSpan patience, CancellationToken stop) =>
+        FolderLock.Take(Folder, Uri.UnescapeDataString(_name), IsOfPool ? LockKind.Shared : LockKind.Lease, patience, stop);
 
     /// <summary>Opens a file behind its mark; null where there is no such file.</summary>
     /// <exception cref="InputException">The file is damaged, or of a later release.</exception>
@@ -85,7 +98,37 @@ internal sealed class MemberCheckpoints
         if (identity is null)
             return;
         using FolderLock turn = TakeTurn();
-        Write(new(OwnFile(NodeCheckpoints.Identity), identity, phase));
+        StoredMember? others = IsOfPool ? ReadMember(OwnFile(NodeCheckpoints.Identity)) : null;
+        if (others is null)
+            Write(new(OwnFile(NodeCheckpoints.Identity), identity, phase));
+        else if (phase >= others.Phase)
+            Write(others with { Identity = identity.WithNodesOf(others.Identity), Phase = phase });
+    }
+
+    /// <summary>Stores the agreement of a pool, unless another member has stored a result.</summary>
+    public void StoreUnlessEnded(AgreementFile agreement)
+    {
+        using FolderLock turn = TakeTurn();
+        if (!HasResult(OwnState))
+            agreement.Write(OwnState);
+    }
+
+    /// <summary>The finished run of a pool, for a member with another folder.</summary>
+    public byte[] PackResult()
+    {
+        using FolderLock turn = TakeTurn();
+        return JsonSerializer.SerializeToUtf8Bytes(ResultFiles.Select(file => File.Exists(file) ? DiskFile.ReadBytes(file) : null));
+    }
+
+    /// <summary>Takes the files of <see cref="PackResult"/>, unless it has a result.</summary>
+    public void UnpackResult(byte[] packed)
+    {
+        using FolderLock turn = TakeTurn();
+        if (HasResult(OwnState))
+            return;
+        foreach ((string file, byte[]? content) in ResultFiles.Zip(JsonSerializer.Deserialize<byte[]?[]>(packed)!))
+            if (content is not null)
+                AtomicFile.WriteBytes(file, to => to.Write(content));
     }
 
     /// <summary>Moves a run that has ended into a subfolder, unless another member has done so. The counts of spent privacy stay.</summary>
@@ -101,6 +144,7 @@ internal sealed class MemberCheckpoints
         IEnumerable<string> ofMembers =
         [
             .. EarlierRun.HashFiles(this),
+            .. IsOfPool ? (string[])[OwnFile(ProgressFile.Ending), OwnFile(NodeCheckpoints.Absences)] : [],
             .. FilesOfMembers(AgreementFile.Ending),
             .. run.Members.OrderBy(member => member.Phase).Select(member => member.File),
         ];
@@ -176,8 +220,7 @@ internal sealed class MemberCheckpoints
         return new(members, own, study, hasEnded);
     }
 
-    /// <summary>No member has a name with a control character, so this lock is nobody's own.</summary>
-    private FolderLock TakeTurn() => FolderLock.Take(Folder, "\tturn", s_turnPatience);
+    private FolderLock TakeTurn() => FolderLock.TakeTurn(Folder);
 
     private string[] Files(string pattern) => Directory.Exists(Folder) ? Directory.GetFiles(Folder, pattern) : [];
 

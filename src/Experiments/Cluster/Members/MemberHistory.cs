@@ -25,6 +25,7 @@ internal sealed class MemberHistory
     private RunIdentity? _identity;
     private Verdict? _pending;
     private Problem? _problem;
+    private int _decided;
 
     public MemberHistory(Experiment experiment, MemberRequest request)
     {
@@ -32,7 +33,8 @@ internal sealed class MemberHistory
         _start = new(_checkpoints)
         {
             Experiment = experiment,
-            IsReplica = request.Layout is not null,
+            IsReplica = request.IsReplica,
+            HasMetPool = request.Pool?.Deal.Version > 0,
             WantsResult = request.Ends,
         };
         bool hasTrained = Found.Members.Count > 0 || NodeCheckpoints.AreIn(_checkpoints.Folder) || EarlierRun.HashFiles(_checkpoints).Any();
@@ -53,6 +55,9 @@ internal sealed class MemberHistory
     /// <summary>Whether other inputs make a finished run train anew in the same folder.</summary>
     public bool MayTrainAnew => !_checkpoints.IsInvited && _experiment.Privacy is null;
 
+    /// <summary>The hashes of the files that the experiment names.</summary>
+    public IEnumerable<string> Files => _identity!.Parts.Where(part => part.Kind == PartKind.Contents && !part.IsOfNode).Select(part => part.Value);
+
     private StoredRun Found => _start.Found;
 
     /// <summary>A parent decides for its processes, and a service goes on under any keys that suit its model.</summary>
@@ -67,7 +72,7 @@ internal sealed class MemberHistory
         IEnumerable<IdentityPart> inputs = IdentityParts.OfInputs(
             _experiment,
             _request.Hashes,
-            Found.HasEnded && !_beginsAnew ? null : OwnFiles(sites)
+            (Found.HasEnded && !_beginsAnew) || _checkpoints.IsOfPool ? null : OwnFiles(sites)
         );
         if (_experiment.Problem.Program is not null && _request.Hashes.Of(_request.Data ?? "") is { } table)
             inputs = inputs.Append(IdentityParts.Contents("--data", table));
@@ -101,6 +106,7 @@ internal sealed class MemberHistory
         Agreement is { State: { IsOver: true, Latecomers: [] } state }
         && (Reopens || !state.HasGivenUpMember)
         && MayTrainAnew
+        && !_checkpoints.IsOfPool
         && !_start.IsPrivate
         && !SeesAll(nodes);
 
@@ -119,7 +125,8 @@ internal sealed class MemberHistory
     public Verdict CompareTopic(string topic)
     {
         bool hasTrainedCode = Agreement is not null && Found.Own is not null && IdentityParts.CodeOf(_experiment) is not null;
-        return Agreement is { State.IsOver: true } || hasTrainedCode ? _start.Anew($"its set-up had no {topic}") : Verdict.Keep;
+        // A member of a pool that had all nodes has asked nobody for their sums.
+        return Agreement is { State.IsOver: true } || (hasTrainedCode && !_checkpoints.IsOfPool) ? _start.Anew($"its set-up had no {topic}") : Verdict.Keep;
     }
 
     /// <summary>Whether this process alone can tell that the inputs of all nodes are the same.</summary>
@@ -147,17 +154,31 @@ internal sealed class MemberHistory
         );
         lock (_writing)
         {
-            if (_pending is null)
+            if (_checkpoints.IsOfPool)
+                StoreNews(file);
+            else if (_pending is null)
                 file.Write(_checkpoints.OwnState);
             else
                 _unwritten = file;
         }
     }
 
+    /// <summary>A pool stores only what is decided, since any of its parts would decide alike. Its run is over with its result.</summary>
+    private void StoreNews(AgreementFile file)
+    {
+        if (file.State.Log.Confirmed <= _decided || file.State.Log.Confirmed < file.State.Log.Decisions.Count)
+            return;
+        _decided = file.State.Log.Confirmed;
+        _checkpoints.StoreUnlessEnded(file with { State = file.State with { IsOver = file.HasResult } });
+    }
+
     /// <summary>Near an optimum, rounding alone changes a gradient much. So only a run that could train anew compares these answers.</summary>
     private void AddAnswersAt(byte[] result)
     {
         if (!MayTrainAnew || _problem is null || _identity is not { Unknown: null } || IdentityParts.CodeOf(_experiment) is not { } key)
+            return;
+        // The machines of a pool may round differently, and a program's files are compared anyway.
+        if (_checkpoints.IsOfPool && _experiment.Given.Objectives is null)
             return;
         double[] model = MemberResult.Parse(result).Model;
         if (model.Length == _problem.Dimension)

@@ -1,7 +1,9 @@
+using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Cluster.Members;
@@ -16,7 +18,10 @@ internal sealed class MemberRecord : IDisposable
     public MemberRecord(MemberModel model, IEnumerable<string> programMeasures, IMemberContext member)
     {
         (_member, Columns) = (member, new(Names(model).Union(programMeasures)));
-        _rows = member.Continues ? Earlier(member.Folder![RunFolder.Metrics]) : [];
+        _rows =
+            member.PoolProgress is { } kept ? Parse(kept.Read())
+            : member.Continues ? Earlier(member.Folder![RunFolder.Metrics])
+            : [];
         Count = _rows.Count;
     }
 
@@ -31,7 +36,7 @@ internal sealed class MemberRecord : IDisposable
     public void Add(Row row)
     {
         _member.BeginOutput();
-        if (_member.Folder is { } folder)
+        if (_member is { Folder: { } folder, Pool: null })
             _file ??= new(folder[RunFolder.Metrics], Columns, _rows);
         if (!_member.Ends)
             _rows.Clear();
@@ -39,6 +44,8 @@ internal sealed class MemberRecord : IDisposable
         Count++;
         _file?.Add(row);
         _file?.Flush();
+        if (_member.PoolProgress is { } kept && _rows.ToArray() is var rows)
+            kept.Keep(row.Time, () => JsonSerializer.SerializeToUtf8Bytes(rows.Select(each => each.Cells()), Folds.Json));
     }
 
     /// <summary>Closes the file. Returns all measurements, with those of the agreed result as the last.</summary>
@@ -84,6 +91,12 @@ internal sealed class MemberRecord : IDisposable
             .Append(Columns.ElapsedSeconds)
             .Concat(AbsentWork.ColumnsOf(experiment));
     }
+
+    private List<Row> Parse(byte[]? kept) =>
+        [
+            .. from cells in kept is null ? [] : JsonSerializer.Deserialize<Dictionary<string, double>[]>(kept, Folds.Json)!
+            select Columns.Row(cells.Select(cell => (cell.Key, cell.Value))),
+        ];
 
     private List<Row> Earlier(string path)
     {

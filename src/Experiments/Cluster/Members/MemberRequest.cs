@@ -27,6 +27,12 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
     /// <summary>The process's place among equal ones; null for other processes.</summary>
     public Nodes.Live.NodeAssignment? Layout { get; init; }
 
+    /// <summary>The process's place in its pool; null outside one.</summary>
+    public Nodes.Cluster.Membership.PoolSeat? Pool { get; init; }
+
+    /// <summary>Whether the process is one of several with the same command.</summary>
+    public bool IsReplica => Layout is not null || Pool is not null;
+
     /// <summary>Who waits for a missing member, and for how long.</summary>
     public required AbsencePolicy Absence { get; init; }
 

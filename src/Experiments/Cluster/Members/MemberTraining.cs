@@ -266,6 +266,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             _clock.Continue(pulse.Reading.Clock, pulse.Reading);
         _state.Pulse = pulse;
         _state.Report = report;
+        if (pulse is { IsSettled: true, IsStarting: false } && report.Away.Count == 0)
+            _site.Pool?.Advance(_state.Round, Time, pulse.Unit);
     }
 
     private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, Time, _counts, _state.Pulse);

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
@@ -26,8 +27,11 @@ internal sealed class MemberWork : IMemberContext
     {
         (_member, _request, Setup, _host, _beganAt) = (member, member.Request, setup, host, member.Now);
         setup.Study = member.Id;
+        // Several models are all fitted again after a change.
+        if (Pool is not null && member.Experiment.EachModel.Count == 0)
+            PoolProgress = new(CheckpointFile(ProgressFile.Ending)!, Platform);
         Run = setup.AsMember(this);
-        SettingsHash = MemberDigest.OfEnd(member.Experiment, Run.MustMatch);
+        SettingsHash = MemberDigest.OfEnd(member.Experiment, Pool is null ? Run.MustMatch : Run.MustMatch.Concat(member.History!.Files));
     }
 
     public Setup Setup { get; }
@@ -63,6 +67,10 @@ internal sealed class MemberWork : IMemberContext
 
     public bool Ends => _request.Ends;
 
+    public PoolSeat? Pool => _request.Pool;
+
+    public ProgressFile? PoolProgress { get; }
+
     public string? CheckpointFile(string ending) => _request.Checkpoints?.OwnFile(ending);
 
     public void Notice(string line) => _request.Notice(line);
@@ -81,7 +89,7 @@ internal sealed class MemberWork : IMemberContext
             return;
         _hasOutput = true;
         _member.History?.Store(RunPhase.Training);
-        if (Folder is not null && !_request.WithParent)
+        if (Folder is not null && !_request.WithParent && Pool is null)
             RunOutput.Prepare(Setup, Folder, Output(), isNew: !Continues, keepsNodes: true, isStored: _member.WasOver);
     }
 
@@ -89,8 +97,11 @@ internal sealed class MemberWork : IMemberContext
     {
         Progress("writing the results");
         BeginOutput();
+        PoolProgress?.Flush();
         if (_request.WithParent)
             AtomicFile.WriteBytes(Folder![MemberRequest.ResultFile], to => to.Write(result));
+        else if (Pool is not null)
+            (result, Summary) = await Task.Run(() => PoolResult.Publish(Setup, result, _request, Output()));
         else if (Folder is { } folder)
             Summary = await Task.Run(() => Setup.Conclude(result, folder, Output()));
         if (!_request.WithParent)

@@ -165,7 +165,7 @@ public sealed record ClusterStatus
         };
         if (status.IsOfPeers) status = status with { Members = second.Sum(r => r.Peers?.Count ?? 0), Time = second.Max(r => r.Time) };
         string[] excluded = status.Excluded.IsEmpty ? [] : [$"excluded: {Gossip.Experiments.Processes.NodeList.Text(status.Excluded)}"];
-        string[] ordered = [.. inIt.Where(r => r.Rates.Length > 0).Take(1).Select(r => $"rates on request: {r.Rates}"), .. excluded];
+        string[] ordered = [.. inIt.Where(r => r.Rates.Length > 0).Take(1).Select(r => $"rates on request: {r.Rates}"), .. excluded, .. ChangesOfPool(second)];
         bool isHeld = second.Any(r => r.IsHeld);
         return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? [second.Any(r => r.Paused == Trust.Ledger.Spent) ? Trust.Ledger.Spent : "its clocks are paused on request", .. ordered] : [.. ordered] };
     }
@@ -192,7 +192,7 @@ public sealed record ClusterStatus
     {
         foreach (string lane in Silent) yield return $"the process at {lane} does not answer";
         if (reports.Count == 0) yield return "no process reports its state";
-        foreach (ProcessReport report in reports)
+        foreach (ProcessReport report in reports.Where(report => !report.IsSpare))
         {
             if (report.Paused.Length > 0 && !report.IsHeld) yield return $"{report.Name}: {report.Paused}";
             else if (report.Epoch == 0 && !report.IsPeer) yield return $"{report.Name}: {report.Standing}";
@@ -207,6 +207,11 @@ public sealed record ClusterStatus
         foreach (EdgeStatus edge in Edges.Where(e => e.IsShort))
             yield return $"edge {edge.I}-{edge.J} delivers {NumberFormat.Number(edge.RealisedRate)} exchanges per unit of time instead of {NumberFormat.Number(edge.PlannedRate)}";
     }
+
+    /// <summary>The last changes of a pool, a note each.</summary>
+    private static IEnumerable<string> ChangesOfPool(IReadOnlyList<ProcessReport> reports) =>
+        from change in (reports.Select(r => r.PoolChanges).MaxBy(changes => changes?.Count ?? 0) ?? []).TakeLast(5)
+        select $"pool: {Cluster.Members.PoolWords.Change(change)}";
 
     /// <summary>All but a server, which is reported as one more.</summary>
     private static IEnumerable<NodeReport> NodesOf(ProcessReport r) => r.Nodes.Where(n => n.Node < r.AllNodes || r.AllNodes == 0);

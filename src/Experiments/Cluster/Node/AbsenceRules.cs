@@ -40,6 +40,16 @@ internal static class AbsenceRules
         };
     }
 
+    /// <summary>The same in a pool, where no node is given up, and a server's result waits too.</summary>
+    public static AbsencePolicy InPool(AbsencePolicy policy) =>
+        policy with
+        {
+            Mode = policy.Mode == AbsenceMode.GoOnWithout ? AbsenceMode.Majority : policy.Mode,
+            AfterWait = AfterWait.GiveUp,
+            WaitToStart = double.PositiveInfinity,
+            WaitForReturn = double.PositiveInfinity,
+        };
+
     /// <summary>The nodes that are still away although any gradient should have ended by a date. Nobody gives them up, since their processes live.</summary>
     public static int[] NeverReturning(Experiment experiment, IEnumerable<ProcessReport> reports, DateTimeOffset date)
     {

@@ -177,7 +177,7 @@ internal sealed class ServiceListener : ClusterListener
     private int _beatsWithRival;
 
     public ServiceListener(ServiceHost host, ICluster cluster)
-        : base(host, cluster) => (_host, _orders) = (host, new(host, cluster));
+        : base(host, cluster) => (_host, _orders) = (host, new(host, host, cluster));
 
     protected override void FollowMembers()
     {

@@ -73,6 +73,8 @@ internal sealed class FitSetup : Setup
         {
             WithholdsHistogram = _minCount > 1,
             Show = site.Show,
+            Pool = site.Pool,
+            Kept = site.PoolProgress,
         };
 
     internal override Outcome OutcomeOf(byte[] result)

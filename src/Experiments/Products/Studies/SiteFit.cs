@@ -21,6 +21,21 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
     private FitProgress _progress = new();
     private double[] _best = [];
 
+    /// <summary>The process's place in its pool; null outside one.</summary>
+    public Nodes.Cluster.Membership.PoolSeat? Pool { get; init; }
+
+    /// <summary>Keeps the best parameters of a pool, for the member's next hand and for new machines; null keeps none.</summary>
+    public Results.ProgressFile? Kept
+    {
+        get;
+        init
+        {
+            field = value;
+            if (value?.Read() is { } bytes && FitMessage.Parse(bytes) is var (earlier, best))
+                (_progress, _best) = (earlier, best.X);
+        }
+    }
+
     public IEnumerable<string> MustMatch => [$"{setup.Dimension}", IdentityParts.Preparation(setup.Features)];
 
     /// <summary>Whether the histogram for the AUC stays here, since its bins may hold single rows.</summary>
@@ -43,11 +58,13 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
         MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
         FirstTable? described = quorum.IsComplete || setup.Parts.OwnFirstTable is not { } mine ? null : await Together(round, mine);
         FitLeader? leader = null;
-        byte[] message = await round.Fold(new FitMessage(_progress, new(_best, Wanted.None)).ToBytes(), Further, Begin);
+        byte[] message = await round.Fold(Own().ToBytes(), Further, Begin);
         for (SumRequest? request = null; message.Length > 0; )
         {
             FitMessage heard = FitMessage.Parse(message);
             request = Hear(heard, request);
+            Kept?.Keep(_progress.Passes, Own().ToBytes);
+            Pool?.Advance(round, _progress.Passes, unit: 0);
             byte[] own = await Task.Run(() => Answer(heard, masks)).WaitAsync(round.Over);
             message = await round.Fold(own, heard.IsWide ? MaskedSums.AddWide : Add, total => Step(request, total));
         }
@@ -90,6 +107,8 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
     private static double[] Numbers(byte[] bytes) => [.. MemoryMarshal.Cast<byte, double>(bytes)];
 
     private static byte[] Bytes(double[] numbers) => [.. MemoryMarshal.AsBytes(numbers.AsSpan())];
+
+    private FitMessage Own() => new(_progress, new(_best, Wanted.None));
 
     private FitMembers MembersOf(Quorum quorum) =>
         IsExact

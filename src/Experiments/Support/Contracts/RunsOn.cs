@@ -16,7 +16,10 @@ internal enum RunsOn
     /// <summary><c>gossip invite</c> and <c>gossip join</c>.</summary>
     Sites = 8,
 
-    RealTime = RealCluster | Sites,
+    /// <summary><c>gossip node --nodes any</c>, which must also keep the rules of <see cref="RealCluster"/>.</summary>
+    Pool = 16,
+
+    RealTime = RealCluster | Sites | Pool,
 
     Processes = VirtualCluster | RealTime,
 

@@ -43,7 +43,7 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
     /// <param name="options">The nodes, and all else that is this member's own.</param>
     /// <exception cref="InputException">An option is wrong, or does not suit the experiment.</exception>
     public GossipNode(Experiment experiment, GossipNodeOptions options)
-        : this(ProcessPlan.Of(experiment, options), options.Folder is { } folder ? FolderLock.Take(folder) : null) { }
+        : this(ProcessPlan.Of(experiment, options), Lock(options)) { }
 
     private GossipNode(ProcessPlan plan, FolderLock? held)
     {
@@ -152,7 +152,9 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
     {
         string folder = options.Folder ?? Path.Combine("runs", Invitations.NameOf(invitation, file));
         string? withheld = options.AllowPrograms ? null : remedy;
-        FolderLock held = FolderLock.Take(folder);
+        if (options.AnyNodes)
+            throw InputException.At(options.Place("any-nodes"), "true", "false: an invited site keeps its own rows, so its node cannot move");
+        FolderLock held = Lock(options with { Folder = folder })!;
         string? made = null;
         try
         {
@@ -185,13 +187,10 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
             ProcessEnd end;
             using (ProcessFiles files = new(Plan, checkpoints, stop))
             {
-                ProcessPlan? kept = InStoredEdition(checkpoints, observer);
-                ProcessPlan plan = kept ?? Plan;
-                IProcessRole role = plan.Experiment.Serves
-                    ? new ServiceRole(plan, files, observer, Services)
-                    : new TrainingRole(plan, files);
-                ProcessStages stages = new(plan, files, observer, health, role, stop) { OfNewRun = kept is null ? null : Plan };
-                end = await Guarded(Withheld, stages.Run);
+                using CancellationTokenSource ended = CancellationTokenSource.CreateLinkedTokenSource(stop, files.Lost, held?.Lost ?? default);
+                end = await Guarded(Withheld, StagesOf(files, observer, ended.Token));
+                if (ended.IsCancellationRequested && !stop.IsCancellationRequested)
+                    throw new RunFailedException($"{Name}: another process has taken its folder over, while this one was stopped");
             }
             if (end.Failure is { Code: ProcessEnd.BadInput })
                 Undo();
@@ -208,6 +207,20 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
             checkpoints?.DiscardUnused(isShared: Plan.KeptCheckpoints is not null);
             Remove(Unpacked);
         }
+    }
+
+    private static FolderLock? Lock(GossipNodeOptions options) =>
+        options.Folder is { } folder ? FolderLock.Take(folder, writer: null, options.AnyNodes ? LockKind.Shared : LockKind.Lease) : null;
+
+    private Func<Task<ProcessEnd>> StagesOf(ProcessFiles files, ProcessObserver observer, CancellationToken stop)
+    {
+        ProcessPlan? kept = InStoredEdition(files.Checkpoints, observer);
+        ProcessPlan plan = kept ?? Plan;
+        ProcessPlan? ofNewRun = kept is null ? null : Plan;
+        if (plan.Options.AnyNodes)
+            return new PoolStages(plan, files, observer, Health, stop) { OfNewRun = ofNewRun }.Run;
+        IProcessRole role = plan.Experiment.Serves ? new ServiceRole(plan, files, observer, Services) : new TrainingRole(plan, files);
+        return new ProcessStages(plan, files, observer, Health, role, stop) { OfNewRun = ofNewRun }.Run;
     }
 
     /// <summary>The plan in the earlier edition of a stored run; null where it has none, or the experiment names one.</summary>

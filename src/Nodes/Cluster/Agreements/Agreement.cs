@@ -85,6 +85,12 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         while (!_mayLeave)
         {
             Answer();
+            if (plan.IsOfPool && _replicator.Log.On(Decision.Result) is { } agreed)
+            {
+                await (self.SettingsHash is null ? Task.CompletedTask : self.Write(agreed.Value));
+                _mayLeave = true;
+                return;
+            }
             Quorum quorum = new(plan, round.Members, _replicator.Log);
             round.Tree = quorum.Tree;
             _patience.See(quorum, HasBegun);
@@ -123,7 +129,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             return await Settle(round, quorum, _asked!.Value.Question);
         if ((mayDecide || !ends) && AreReady(all, ends))
             return await Train(round, quorum, ends);
-        bool mayBeLate = plan.WantsResult && HasBegun && quorum.IsMinority;
+        bool mayBeLate = plan is { WantsResult: true, IsOfPool: false } && HasBegun && quorum.IsMinority;
         if (mayBeLate && _patience.Waited > Doubt)
             self.Tell(MayHaveFinished);
         // An exclusion may have come since the roll call.
@@ -165,7 +171,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     private async Task<bool> Train(SumRound round, Quorum quorum, bool ends)
     {
-        if (ends)
+        if (ends && !plan.IsOfPool)
             await _replicator.NoteMembers(round, quorum);
         _hasTrained = true;
         _patience.GoOn(withoutMissing: ends);

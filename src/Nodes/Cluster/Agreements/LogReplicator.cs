@@ -24,13 +24,16 @@ internal sealed class LogReplicator(AgreementPlan plan, AgreementState state, Ac
         IEnumerable<string> withoutResult = versions.Where(each => !each.HasResult).Select(each => round.Members[each.Member].Name);
         if (withoutResult.FirstOrDefault(informed.Contains) is { } renewed)
             return renewed;
-        Version latest = versions.MaxBy(version => (version.Ballot, version.Decisions))!;
+        // Each part of a pool has all nodes, and so decides alike. But one may have come further.
+        Version latest = plan.IsOfPool
+            ? versions.MaxBy(version => (version.HasResult, version.Decisions, version.Ballot))!
+            : versions.MaxBy(version => (version.Ballot, version.Decisions))!;
         if (latest.Decisions == 0)
             return null;
         DecisionLog log = Log;
         if (versions.Any(version => (version.Ballot, version.Decisions) != (latest.Ballot, latest.Decisions)))
             log = DecisionLog.Parse(await round.Broadcast(latest.Member == round.Self ? log.ToBytes() : null));
-        log = log with { Confirmed = versions.Max(version => version.Confirmed) };
+        log = log with { Confirmed = Math.Min(log.Decisions.Count, versions.Max(version => version.Confirmed)) };
         AgreementState adopted = AgreementState with { Log = log, Informed = informed.Length > 0 ? informed : AgreementState.Informed };
         if (new Quorum(plan, round.Members, log).IsMajority)
             await Confirm(round, adopted);

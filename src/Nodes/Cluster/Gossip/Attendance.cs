@@ -41,7 +41,7 @@ internal sealed class Attendance(LiveHost host)
     /// <param name="owners">The member that has each node; null for none.</param>
     public (ImmutableArray<uint> Incarnations, ImmutableArray<int> Away) Follow(Member?[] owners)
     {
-        uint[] lives = [.. owners.Select(owner => owner is null ? 0 : MemberRoles.Of(owner)!.Incarnation)];
+        uint[] lives = [.. owners.Select(owner => owner is null ? 0 : host.RolesOf(owner)!.Incarnation)];
         int[] nodes = [.. Enumerable.Range(0, lives.Length).Where(IsOfRun)];
         foreach (int node in nodes)
         {

@@ -52,6 +52,7 @@ public sealed class LiveHost : ProcessHost
             Applied = Applied(options),
             Screen = NewScreen(),
             SharesModel = definition.SharesModel,
+            WeighsUnits = options.Pool is not null,
         })];
         Pacer = new(Clock, Clocks, _nodes, options)
         {
@@ -70,7 +71,8 @@ public sealed class LiveHost : ProcessHost
             }
             own[k].Objective.Recall(from.X);
             _nodes[k].Resume(from);
-            Notice(string.Create(CultureInfo.InvariantCulture, $"node {from.Node} resumes from its checkpoint after {from.Gradients} gradients"));
+            if (options.Pool is null)
+                Notice(string.Create(CultureInfo.InvariantCulture, $"node {from.Node} resumes from its checkpoint after {from.Gradients} gradients"));
         }
         if (DeviceRows.NoteOf(own[0].Objective, alone.Kernel.Method) is { } note) Notice(note);
         Attendance = new(this);
@@ -109,7 +111,7 @@ public sealed class LiveHost : ProcessHost
     /// <summary>Starts a process with its nodes. A port that is taken, or a damaged checkpoint, is an <see cref="InputException"/>.</summary>
     public static Task<LiveHost> Start(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
     {
-        NodeCheckpoint?[] checkpoints = [.. own.Select(o => options.CheckpointFolder is { } folder ? NodeCheckpoint.Find(folder, o.Node, definition.Dimension + o.Objective.MemoryLength(), definition.Digest.Span) : null)];
+        NodeCheckpoint?[] checkpoints = CheckpointsOf(definition, own, options);
         LiveHost host = new(definition, own, options.For(definition.Graph.Nodes, own.Count, definition.Dimension / NumbersPerSecond), checkpoints);
         LiveRows first = host._nodes[0].Rows;
         first.AimAt(first.Time);
@@ -310,6 +312,21 @@ public sealed class LiveHost : ProcessHost
         uint[] incarnations = new uint[_definition.Graph.Nodes];
         foreach (int node in OwnNodes) incarnations[node] = Roles.Incarnation;
         return Planner.Of([.. incarnations]);
+    }
+
+    /// <summary>A learner's memory has its place in its own stream, so it takes no other node's checkpoint.</summary>
+    private static NodeCheckpoint?[] CheckpointsOf(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
+    {
+        if (options.CheckpointFolder is not { } folder) return new NodeCheckpoint?[own.Count];
+        int[] nodes = [.. own.Select(hosted => hosted.Node)];
+        bool inherits = options.Pool is not null && (definition.SharesModel || own[0].Objective.MemoryLength() == 0);
+        return inherits ? NodeCheckpoint.Inherit(folder, nodes, definition.Graph.Nodes, Find) : [.. nodes.Select(Find)];
+
+        NodeCheckpoint? Find(int node)
+        {
+            IObjective objective = own[Math.Max(0, Array.IndexOf(nodes, node))].Objective;
+            return NodeCheckpoint.Find(folder, node, definition.Dimension + objective.MemoryLength(), definition.Digest.Span);
+        }
     }
 
     /// <summary>Reports have all rows of a node at once, and what its objective remembers. The code of a single number is longer than that, and so are the means at the start of an era.</summary>

@@ -44,10 +44,13 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds for which a member must stay unreachable before it is expelled. Nobody is admitted meanwhile.</summary>
     public double StableAfter { get; init; } = ClusterConfig.LeastStableAfter;
 
+    /// <summary>Whether the process is of a pool, in which each may begin alone, after a short look for the others.</summary>
+    public bool IsOfPool { get; init; }
+
     /// <summary>A new life does not help where the other process hangs, so each further one waits twice as long.</summary>
     private double Mute => Math.ScaleB(LeastMute, membership.UnansweredLives);
 
-    private bool MayBegin => wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self);
+    private bool MayBegin => IsOfPool || wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self);
 
     /// <summary>To be called several times a second; true where it is time to ask those whom it <see cref="Asks"/>.</summary>
     public bool Beat(double now)
@@ -146,8 +149,8 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// </summary>
     private bool IsTurn(double now)
     {
-        if (known.All(address => address == self || Heard(now).Any(other => other.Self == address))) return true;
-        double turn = _began + Turn + (wasMember ? 0 : seeds.TakeWhile(seed => seed != self).Count() * NextTurn);
+        if (!IsOfPool && known.All(address => address == self || Heard(now).Any(other => other.Self == address))) return true;
+        double turn = _began + Turn + (wasMember || IsOfPool ? 0 : seeds.TakeWhile(seed => seed != self).Count() * NextTurn);
         return now > turn && (now > turn + JoinPatience || !_silent.Any(other => now < other.Value.At + Fresh && !_heard.ContainsKey(other.Key)));
     }
 

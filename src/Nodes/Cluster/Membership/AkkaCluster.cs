@@ -15,7 +15,12 @@ internal sealed class AkkaCluster(HostOptions options, MemberRoles roles, Switch
     private static readonly TimeSpan s_handoverTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(50);
 
+    private readonly List<IActorRef> _actors = [];
     private volatile IActorRef _listener = ActorRefs.Nobody;
+    private Action? _removed;
+
+    /// <summary>How often the actors were stopped. Their names are free only a moment after they have ended.</summary>
+    private int _generation;
 
     public ActorSystem System { get; } =
         ActorSystem.Create(
@@ -45,19 +50,34 @@ internal sealed class AkkaCluster(HostOptions options, MemberRoles roles, Switch
 
     public Task Leave() => Cluster.LeaveAsync();
 
+    public void Expel(Address member) => Cluster.Down(member);
+
     public void Send(Address member, string line) =>
         System.ActorSelection(new RootActorPath(member) / "user" / ListenerName).Tell(line, _listener);
 
     public ICanTell Spawn(ActorPlan plan)
     {
         string dispatcher = plan.IsSmall ? ActorPlan.SharedThread : Akka.Dispatch.Dispatchers.DefaultDispatcherId;
-        return System.ActorOf(Props.Create(() => new GossipActor(plan, options.Wall)).WithDispatcher(dispatcher), plan.Name);
+        Props props = Props.Create(() => new GossipActor(plan, options.Wall)).WithDispatcher(dispatcher);
+        _actors.Add(System.ActorOf(props, _generation == 0 ? plan.Name : $"{plan.Name}.{_generation}"));
+        return _actors[^1];
+    }
+
+    public Task StopActors()
+    {
+        Task stopped = Task.WhenAll([.. _actors.Select(actor => actor.WatchAsync())]);
+        _actors.ForEach(System.Stop);
+        _actors.Clear();
+        _generation++;
+        return Task.WhenAny(stopped, System.WhenTerminated);
     }
 
     public void ReportTo(Action<ActorFailure> fail, Action<string> notice, Action removed)
     {
         Supervision.Of(System)!.ReportTo(fail, notice);
-        Cluster.RegisterOnMemberRemoved(removed);
+        // Akka keeps each callback for good, and with it the nodes of an earlier host.
+        if (Interlocked.Exchange(ref _removed, removed) is null)
+            Cluster.RegisterOnMemberRemoved(() => _removed());
     }
 
     /// <summary>After a handover, the actor's name is free a moment later than the earlier actor has ended.</summary>

@@ -43,6 +43,7 @@ internal sealed class ClusterBootstrap : IMembership
         _admission = new(Address, host.Digest, [.. host.Options.Seeds.Select(AddressOf)], [.. host.Seeds.Select(AddressOf)], host.WasMember, this)
         {
             StableAfter = host.Options.StableAfter ?? ClusterConfig.LeastStableAfter,
+            IsOfPool = host.Options.Pool is not null,
         };
     }
 

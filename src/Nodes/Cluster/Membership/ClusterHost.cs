@@ -39,6 +39,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         if (options.Handover is { } place)
         {
             (Port, Wire, Roles, _digest, _seeds) = (place.Port, place.Wire, place.Roles, place.Digest, place.Known);
+            Roles = Roles with { Incarnation = options.Hand?.Life ?? Roles.Incarnation };
             return;
         }
         TransportOptions lane = new()
@@ -69,6 +70,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         Port = Platform.Open(lane);
         Wire = Port.OpenLane();
         Roles = new([.. nodes], incarnation) { Layout = options.Layout, Process = options.Name, IsInSums = options.Member is not null, OnlyRelays = options.OnlyRelays };
+        Roles = Roles with { IsDealt = options.Pool is not null };
         if (SecretKey.IsChosen(options.Secret)) Notice("warning: a secret that a person chose can be guessed offline by anybody who reaches a port; 'gossip secret' makes a safe one");
         bool isOffGraph = options.SiteNames.Count > 0 && !options.SiteNames.Contains(options.Name);
         Wire.Refused += refusal =>
@@ -114,6 +116,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     internal Transport Wire { get; }
 
+    /// <summary>Whether its pool has dealt its nodes anew. It then acts on no change of the members any more.</summary>
+    internal bool IsOutdated => Options is { Pool: { } pool, Hand: { } hand } && pool.Outdates(hand);
+
     /// <summary>The bytes that it has sent on its lane.</summary>
     internal long BytesSent => Wire.Peers.Sum(p => p.BytesSent);
 
@@ -143,7 +148,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     bool ICandidate.IsEnding => Ended.IsCompleted || _stopped.IsCancellationRequested;
 
-    IReadOnlyCollection<PeerAddress> ICandidate.Seeds => _seeds;
+    IReadOnlyCollection<PeerAddress> ICandidate.Seeds => _seeds.Union(Options.Pool?.Addresses ?? []);
 
     void ICandidate.Notice(string line) => Notice(line);
 
@@ -203,8 +208,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>What a member says of itself; null where its name is not that of a site, whatever it says.</summary>
-    internal MemberRoles? AdmittedRolesOf(Member member) => MemberRoles.Of(member) is { } roles && Port.MayBeSite(roles.Process) ? roles : null;
+    /// <summary>What a member says of itself, with its hand in a pool; null where its name is not that of a site, whatever it says.</summary>
+    internal MemberRoles? AdmittedRolesOf(Member member) =>
+        MemberRoles.Of(member) is { } roles && Port.MayBeSite(roles.Process) ? Options.Pool?.RolesOf(member, roles) ?? roles : null;
 
     /// <summary>The same, with the node that the roster gives a site.</summary>
     internal MemberRoles? RolesOf(Member member) =>
@@ -227,6 +233,24 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         {
             _turn.Release();
         }
+    }
+
+    /// <summary>Saves its nodes, and then yields. <see cref="FreeNodes"/> must follow.</summary>
+    internal async Task<Handover> Retire()
+    {
+        await Finish().ConfigureAwait(false);
+        Handover place = await Yield().ConfigureAwait(false);
+        Wire.BufferReceived = null;
+        Wire.ExchangeBuffers = null;
+        return place;
+    }
+
+    /// <summary>Frees what a host holds that has retired, once its gradients have ended.</summary>
+    internal async Task FreeNodes()
+    {
+        await _yielded!.StopActors().ConfigureAwait(false);
+        DisposeClocks();
+        DisposeNodes();
     }
 
     /// <summary>Where it stands, in more or less detail.</summary>
@@ -259,6 +283,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         if (_ended.TrySetResult(new(0, "moved") { Next = layout }))
             Notice(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"there are now {layout.Replicas} processes, not {from}: switching to the nodes of process {layout.Replica} of {layout.Replicas}"));
     }
+
+    /// <summary>Ends, to go on with its next hand in the pool.</summary>
+    internal void Redeal() => _ended.TrySetResult(new(0, "dealt anew") { IsRedealt = true });
 
     /// <summary>Keeps the address of another process, to find the way back through it.</summary>
     internal void Remember(Address address)

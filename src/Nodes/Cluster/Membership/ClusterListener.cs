@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Cluster;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Membership;
@@ -20,7 +21,9 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
     {
         _entrance.Beat();
         host.Register.Feed(cluster.State);
-        FollowMembers();
+        RefuseMixedPool();
+        host.Options.Pool?.Follow(cluster);
+        FollowDeal();
     }
 
     /// <summary>A member has come or gone, or has become reachable or unreachable.</summary>
@@ -29,10 +32,12 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
     /// <summary>Takes a line of another process.</summary>
     public void Hear(string text, Address sender, Action<string> answer)
     {
-        if (NodeLine.In(text) is { } line)
-            HearNodes(line, sender);
-        else
+        if (NodeLine.In(text) is not { } line)
             _entrance.Heard(text, sender, answer);
+        else if (host.Options.Pool?.Heard(line, sender) != true)
+            HearNodes(line, sender);
+        else if (host.IsOutdated)
+            FollowDeal();
     }
 
     /// <summary>Does long work beside the listener, and takes its result in turn. A failure ends the process.</summary>
@@ -44,6 +49,24 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
 
     /// <summary>Takes a <see cref="NodeLine"/>.</summary>
     protected virtual void HearNodes(string line, Address sender) { }
+
+    /// <summary>A life that is still being admitted keeps its listener, which has asked for the way in.</summary>
+    private void FollowDeal()
+    {
+        if (!host.IsOutdated)
+            FollowMembers();
+        else if (cluster.SelfMember.Status == MemberStatus.Up)
+            host.Redeal();
+    }
+
+    private void RefuseMixedPool()
+    {
+        bool isOfPool = host.Options.Pool is not null;
+        if (host.Options.OnlyRelays || cluster.SelfMember is not { Status: MemberStatus.Up } self)
+            return;
+        if (host.Register.Reached.Any(other => MemberRoles.IsOfPool(other) != isOfPool && !MemberRoles.IsRelay(other) && other.IsOlderThan(self)))
+            host.Fail(2, $"{host.Name}: the other members have {(isOfPool ? "fixed nodes" : "--nodes any")}; give all of them --nodes any, or none");
+    }
 
     private void Finish<T>(Task<T> done, Action<T> take)
     {

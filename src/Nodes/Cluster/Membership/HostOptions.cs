@@ -133,6 +133,12 @@ public sealed record HostOptions
     /// <summary>The place in the cluster that the host takes over; null for a host that joins by itself.</summary>
     internal Handover? Handover { get; init; }
 
+    /// <summary>The process's place in a pool; null where its nodes are given.</summary>
+    internal PoolSeat? Pool { get; init; }
+
+    /// <summary>The hand that the host plays in that pool. It ends when the deal gives the process another. Null for a host without one.</summary>
+    internal Hand? Hand { get; init; }
+
     /// <summary>Told what a person should know, one line each.</summary>
     public Action<string> Notice { get; init; } = _ => { };
 

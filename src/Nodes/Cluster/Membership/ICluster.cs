@@ -22,11 +22,17 @@ internal interface ICluster
     /// <summary>Done when the others have let this life go.</summary>
     Task Leave();
 
+    /// <summary>Removes a member that cannot be reached, without waiting for a majority.</summary>
+    void Expel(Address member);
+
     /// <summary>Sends a line to the listener of another process. It may be lost.</summary>
     void Send(Address member, string line);
 
     /// <summary>Starts a gossip actor, with its gradient actors.</summary>
     ICanTell Spawn(ActorPlan plan);
+
+    /// <summary>Stops all gossip actors. Done when their gradients have ended.</summary>
+    Task StopActors();
 
     /// <summary>Names who hears that an actor has failed, that Akka has an error, and that this life is no member any more.</summary>
     void ReportTo(Action<ActorFailure> fail, Action<string> notice, Action removed);

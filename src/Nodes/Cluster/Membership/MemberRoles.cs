@@ -14,7 +14,7 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
 {
-    private const string InSums = "sums", Relays = "relay";
+    private const string InSums = "sums", Relays = "relay", OfPool = "pool";
 
     /// <summary>The layout that its nodes follow from; null where they were given.</summary>
     public NodeAssignment? Layout { get; init; }
@@ -30,6 +30,9 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
     /// <summary>Whether it has no data, and is there only to relay.</summary>
     public bool OnlyRelays { get; init; }
 
+    /// <summary>Whether its nodes follow from the deal of a pool.</summary>
+    public bool IsDealt { get; init; }
+
     /// <summary>The oldest member first.</summary>
     public static Comparer<Member> ByAge { get; } = Comparer<Member>.Create((a, b) => a.Equals(b) ? 0 : a.IsOlderThan(b) ? -1 : 1);
 
@@ -40,6 +43,7 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
         $"name={Convert.ToHexString(Encoding.UTF8.GetBytes(Process))}",
         .. IsInSums ? (string[])[InSums] : [],
         .. OnlyRelays ? (string[])[Relays] : [],
+        .. IsDealt ? (string[])[OfPool] : [],
         .. Layout is null ? (string[])[] :
         [
             string.Create(CultureInfo.InvariantCulture, $"replica={Layout.Replica}"),
@@ -103,6 +107,9 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
 
     /// <summary>Whether a member is there only to relay.</summary>
     public static bool IsRelay(Member member) => member.HasRole(Relays);
+
+    /// <summary>Whether a member takes any nodes that it is dealt.</summary>
+    public static bool IsOfPool(Member member) => member.HasRole(OfPool);
 
     /// <summary>The member that speaks for all: Akka's leader, or the first other member where that one only relays.</summary>
     public static Address? Leader(ICluster cluster) =>

@@ -10,6 +10,7 @@ namespace Gossip.Nodes.Cluster.Node;
 /// <param name="Weight">
 /// The seconds for which the model has been in a cluster, each times the number of the nodes that took part. A new era inherits it.
 /// So it grows fastest in the largest part of a split cluster, and does not grow while a machine is suspended.
+/// Each part of a pool has all nodes, so there it counts units of time in the place of seconds.
 /// </param>
 internal sealed record Lineage(int Name, double Weight)
 {
@@ -106,7 +107,7 @@ internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
 internal sealed class Census
 {
     /// <summary>Parts notice their split, and nodes write their checkpoints, up to about so many seconds apart.</summary>
-    private const double Skew = 5;
+    public const double Skew = 5;
 
     private readonly CensusEntry[] _entries;
 

@@ -124,6 +124,9 @@ internal sealed class LiveNode(
     /// <inheritdoc cref="LiveRun.SharesModel"/>
     public bool SharesModel { get; init; }
 
+    /// <summary>Whether the <see cref="Weight"/> grows by units of time, as in a pool, and not by seconds.</summary>
+    public bool WeighsUnits { get; init; }
+
     /// <summary>Length d of a row.</summary>
     public int Dimension => Epoch.Kernel.Dimension;
 
@@ -209,6 +212,8 @@ internal sealed class LiveNode(
         Invariants.Assert(time >= Time && time <= NextTick.Time && Exchange.Link is null, "time passes no event");
         if (Epoch.Away.IsEmpty)
             TimeWithAll += time - Time;
+        if (WeighsUnits && Model.HasLearned)
+            Model.AddWeight(time - Time);
         Time = time;
     }
 
@@ -280,7 +285,7 @@ internal sealed class LiveNode(
     {
         // A node that nobody hears still counts all members, for as long as it hears them. But its exchange never ends.
         bool isUnanswered = Exchange.Link is not null && now > Exchange.BegunAt + Cluster.Churn.AbsencePolicy.Silence;
-        if (Model.HasLearned && HasStarted && !isUnanswered && now < _checkedAt + Asleep)
+        if (!WeighsUnits && Model.HasLearned && HasStarted && !isUnanswered && now < _checkedAt + Asleep)
             Model.AddWeight(now - _checkedAt);
         _checkedAt = now;
         // The others no longer answer in this era, so a message that is lost stays lost.

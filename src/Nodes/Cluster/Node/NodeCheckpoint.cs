@@ -33,6 +33,28 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     /// <summary>The <see cref="PooledPoint.Scales"/> at its first point; empty where they are not known.</summary>
     public double[] Scales { get; init; } = [];
 
+    /// <summary>How far the model has come. Servers on a graph have no weight.</summary>
+    private double Progress => ProgressOf(Weight, Time);
+
+    /// <summary>
+    /// What nodes of a pool start from. Each has its own checkpoint, unless that of another node has come clearly further: the folder may
+    /// lack the node, or have it from long ago.
+    /// </summary>
+    /// <param name="folder">The folder.</param>
+    /// <param name="own">The nodes.</param>
+    /// <param name="nodes">The number of all nodes.</param>
+    /// <param name="find">Finds the checkpoint of a node.</param>
+    public static NodeCheckpoint?[] Inherit(string folder, IReadOnlyList<int> own, int nodes, Func<int, NodeCheckpoint?> find)
+    {
+        NodeCheckpoint? best = find(Enumerable.Range(0, nodes).MaxBy(node => ProgressIn(PathOf(folder, node))));
+        return [.. own.Select(node => Better(node, find(node)))];
+
+        NodeCheckpoint? Better(int node, NodeCheckpoint? saved) =>
+            best is null || saved?.Progress >= best.Progress - Cluster.Node.Census.Skew * nodes
+                ? saved
+                : best with { Node = node, X = [.. best.X], Share = null };
+    }
+
     /// <summary>The newest whole checkpoint of a node in a folder, of so many numbers; null where there is none. One of another experiment is an <see cref="InputException"/>.</summary>
     public static NodeCheckpoint? Find(string folder, int node, int numbers, ReadOnlySpan<byte> digest)
     {
@@ -79,11 +101,15 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     /// <summary>Whether a folder has a checkpoint of a node.</summary>
     public static bool IsIn(string folder, int node) => File.Exists(PathOf(folder, node));
 
-    /// <summary>Writes it to a folder, which is made where it is missing.</summary>
-    public void Write(string folder, ReadOnlyMemory<byte> digest)
+    /// <summary>Writes it to a folder, which is made where it is missing. In a shared one, it leaves a file that has come further.</summary>
+    public void Write(string folder, ReadOnlyMemory<byte> digest, bool isShared = false)
     {
         Directory.CreateDirectory(folder);
-        ChecksummedFile.Write(PathOf(folder, Node), PathOf(folder, Node) + ".previous", to =>
+        string path = PathOf(folder, Node);
+        if (isShared) ChecksummedFile.Replace(path, () => ProgressIn(path) <= Progress, Content);
+        else ChecksummedFile.Write(path, path + ".previous", Content);
+
+        void Content(BinaryWriter to)
         {
             to.Write(Mark);
             to.Write(digest.Span);
@@ -109,8 +135,20 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
             to.Write(Share.Objective);
             to.Write(Share.Time);
             Write(to, Share.Numbers);
-        });
+        }
     }
+
+    private static double ProgressOf(double weight, double time) => weight > 0 ? weight : time;
+
+    /// <summary>The <see cref="Progress"/> of a file, without reading its model; −1 for none.</summary>
+    private static double ProgressIn(string path) => ChecksummedFile.Peek(path, fallback: -1, read: from =>
+    {
+        if (from.ReadString() != Mark) return 0;
+        from.BaseStream.Position += SharedDigest.Length + sizeof(int) + sizeof(uint);
+        (double time, _, int count) = (from.ReadDouble(), from.ReadInt64(), from.ReadInt32());
+        from.BaseStream.Position += (long)Math.Max(0, count) * sizeof(double);
+        return ProgressOf(from.ReadDouble(), time);
+    });
 
     private static bool IsKnown(string mark) => mark is Mark or UnnamedMark or EarlierMark;
 

@@ -21,6 +21,9 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     /// <summary>Where they go.</summary>
     public string Folder => folder;
 
+    /// <summary>Whether other members of a pool may write the same files. A checkpoint then never replaces one that has come further.</summary>
+    public bool IsShared { get; init; }
+
     /// <summary>Why the last ones could not be written; empty where they were.</summary>
     public string Trouble
     {
@@ -49,7 +52,7 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
         WriteLater(node, version, numbers, NodeCheckpoint.PathOf(folder, node), buffer =>
         {
             NodeCheckpoint copy = state(buffer);
-            return () => copy.Write(folder, digest);
+            return () => copy.Write(folder, digest, IsShared);
         });
 
     /// <summary>Has a checkpoint written on another thread. It waits only where the buffer still holds another version that is being written.</summary>

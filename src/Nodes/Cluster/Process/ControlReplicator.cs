@@ -5,10 +5,19 @@ using Gossip.Nodes.Cluster.Process;
 
 namespace Gossip.Nodes.Live;
 
-/// <summary>Spreads orders, absences and spent privacy among the processes of a cluster.</summary>
-internal sealed class ControlReplicator(ProcessHost host, ICluster cluster)
+/// <summary>A host that keeps the orders in force.</summary>
+internal interface IOrderKeeper
 {
-    private readonly Broadcast _orders = new(cluster, host.Platform, ControlState.None.ToLine(), () => host.Orders.ToLine());
+    ControlState Orders { get; }
+
+    /// <summary>Takes orders that somebody else has heard, if they are later.</summary>
+    void Adopt(ControlState orders);
+}
+
+/// <summary>Spreads orders, absences and spent privacy among the processes of a cluster.</summary>
+internal sealed class ControlReplicator(ClusterHost host, IOrderKeeper keeper, ICluster cluster)
+{
+    private readonly Broadcast _orders = new(cluster, host.Platform, ControlState.None.ToLine(), () => keeper.Orders.ToLine());
     private readonly Broadcast _absences = new(cluster, host.Platform, Absences.None.ToLine(), () => host.Register.Records.ToLine());
     private readonly SpendingReplicator? _spending = host.Options.Spending is { } spending ? new(spending, host, cluster) : null;
 
@@ -31,7 +40,7 @@ internal sealed class ControlReplicator(ProcessHost host, ICluster cluster)
         }
         if (ControlState.Parse(line) is not { } orders) return _spending?.Heard(line) == true;
         _orders.Answer(line, sender);
-        host.Adopt(orders);
+        keeper.Adopt(orders);
         return true;
     }
 }

@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Membership;
@@ -10,10 +11,12 @@ namespace Gossip.Nodes.Cluster.Process;
 /// A member of a cluster whose nodes do not exist yet, because they depend on sums over the members. It passes its place on to the host of
 /// the nodes by <see cref="ClusterHost.Yield"/>.
 /// </summary>
-internal sealed class LobbyHost : ClusterHost
+internal sealed class LobbyHost : ClusterHost, IOrderKeeper
 {
     /// <summary>The lane stays when the nodes begin, and their dimension is not known yet.</summary>
     private const int LongestVector = int.MaxValue / sizeof(double);
+
+    private readonly Lock _ordering = new();
 
     private LobbyHost(HostOptions options, int allNodes, ReadOnlyMemory<byte> digest)
         : base(options, options.Nodes, digest, LongestVector, IncarnationAfter(0, options))
@@ -22,11 +25,20 @@ internal sealed class LobbyHost : ClusterHost
         _ = new ReportHandler(Wire, Report, Stop, Obey);
     }
 
+    /// <summary>The orders that a member of a pool keeps for its next nodes.</summary>
+    public ControlState Orders { get; private set; } = ControlState.None;
+
     internal override int AllNodes { get; }
 
     /// <summary>Starts a member of the run with this digest. A port that is taken is an <see cref="InputException"/>.</summary>
     public static Task<LobbyHost> Start(HostOptions options, int allNodes, ReadOnlyMemory<byte> digest) =>
         Started(new LobbyHost(options, allNodes, digest));
+
+    public void Adopt(ControlState orders)
+    {
+        lock (_ordering)
+            Orders = Orders.Merge(orders);
+    }
 
     internal override Task<ProcessReport> Report(Detail detail)
     {
@@ -37,6 +49,8 @@ internal sealed class LobbyHost : ClusterHost
             Standing = state.Standing,
             AllNodes = AllNodes,
             Measured = state.Measured,
+            PoolChanges = Options.Pool?.Deal.Changes,
+            IsSpare = Options is { Pool: not null, Hand: null },
         };
         return Task.FromResult(state.Describe?.Invoke(report) ?? report);
     }
@@ -45,6 +59,11 @@ internal sealed class LobbyHost : ClusterHost
 
     private void Obey(OperatorCommand order)
     {
+        if (Options is { Pool: not null, Hand: null } && order.Word is not ("rates" or "exclude"))
+        {
+            Adopt(Orders.After(order, Platform.GetUtcNow().ToUnixTimeMilliseconds()));
+            return;
+        }
         if (Options.Member!.Finish is not { } finish)
             throw InputException.At(order.Word, "a run that has not started", "one that trains; Ctrl-C ends a process that waits");
         if (order.Word != OperatorCommand.Stop.Word)
@@ -56,8 +75,14 @@ internal sealed class LobbyHost : ClusterHost
 /// <summary>The listener of a <see cref="LobbyHost"/>: it joins the cluster, and passes the members on to the sums.</summary>
 internal sealed class LobbyListener(LobbyHost host, ICluster cluster) : ClusterListener(host, cluster)
 {
+    /// <summary>A member of a pool may stay here for long, and the others rely on it to pass orders and absences on.</summary>
+    private readonly ControlReplicator? _control = host.Options.Pool is null ? null : new(host, host, cluster);
+
+    protected override void HearNodes(string line, Address sender) => _control?.Heard(line, sender);
+
     protected override void FollowMembers()
     {
+        _control?.Beat();
         host.Options.Member!.Watcher?.Invoke(Cluster);
         Member self = Cluster.SelfMember;
         if (self.Status != MemberStatus.Up)

@@ -22,7 +22,7 @@ internal abstract class MembershipListener : ClusterListener
     private string _waitingFor = "";
 
     protected MembershipListener(ProcessHost host, ICluster cluster) : base(host, cluster) =>
-        (_host, _orders, _changedAt) = (host, new(host, cluster), host.Platform.GetTimestamp());
+        (_host, _orders, _changedAt) = (host, new(host, host, cluster), host.Platform.GetTimestamp());
 
     public override void Change()
     {
@@ -74,7 +74,7 @@ internal abstract class MembershipListener : ClusterListener
 
     private void Look()
     {
-        if (Cluster.SelfMember.Status != MemberStatus.Up) return;
+        if (Cluster.SelfMember.Status != MemberStatus.Up || _host.IsOutdated) return;
         _host.Register.Feed(Cluster.State);
         SharePace();
         Member?[] owners = Owners();

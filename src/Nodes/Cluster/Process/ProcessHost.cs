@@ -17,7 +17,7 @@ namespace Gossip.Nodes.Live;
 
 /// <summary>A process of a cluster in real time, with its clock, its checkpoints and the orders in force. What its nodes do is said by who derives from it.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class ProcessHost : ClusterHost
+public abstract class ProcessHost : ClusterHost, IOrderKeeper
 {
     private static readonly TimeSpan CertificateWarning = TimeSpan.FromDays(3), QuitAfter = TimeSpan.FromSeconds(2), ShowDivergenceFor = TimeSpan.FromSeconds(5);
     private readonly Lock _ordering = new();
@@ -30,7 +30,7 @@ public abstract class ProcessHost : ClusterHost
     private protected ProcessHost(HostOptions options, IReadOnlyList<int> nodes, ReadOnlyMemory<byte> digest, int numbers, uint incarnation, double checkSeconds = 0.01)
         : base(options, nodes, digest, numbers, incarnation)
     {
-        Checkpoints = options.CheckpointFolder is { } folder ? new(folder, Notice, options.Wall) : null;
+        Checkpoints = options.CheckpointFolder is { } folder ? new(folder, Notice, options.Wall) { IsShared = options.Pool is not null } : null;
         Post = new(Wire, options.Float32);
         Clock = new(options.Unit, options.Wall);
         Clocks = new(Clock, checkSeconds);
@@ -95,6 +95,10 @@ public abstract class ProcessHost : ClusterHost
 
     /// <summary>Whether there is anything to let time go on for.</summary>
     private protected abstract bool IsReady { get; }
+
+    ControlState IOrderKeeper.Orders => Orders;
+
+    void IOrderKeeper.Adopt(ControlState orders) => Adopt(orders);
 
     /// <summary>Stops this process's clocks until <see cref="Release"/>; its neighbours then wait for it.</summary>
     public void Hold(string why = "held")
@@ -187,6 +191,7 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Starts a host, or disposes of it where it cannot start.</summary>
     private protected static new async Task<THost> Started<THost>(THost host) where THost : ProcessHost
     {
+        host.Pacer.Paces.AnswersNewHands = host.Options.Pool is not null;
         host.Pacer.Beat();
         host.Options.Spending?.Host(host.OwnNodes, host.AllNodes);
         _ = host.Stopped.Register(() => host.Options.Spending?.Host([], host.AllNodes));
@@ -297,6 +302,7 @@ public abstract class ProcessHost : ClusterHost
             CheckpointAge = Checkpoints?.Age(CheckpointKeys) ?? double.NaN,
             CheckpointFailures = Checkpoints?.Failures ?? 0,
             Measured = Options.Member?.Measured,
+            PoolChanges = Options.Pool?.Deal.Changes,
             Trouble = string.Join("; ", Troubles()),
         };
 

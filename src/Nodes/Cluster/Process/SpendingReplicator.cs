@@ -5,7 +5,7 @@ using Gossip.Nodes.Live;
 namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>Connects a process's <see cref="SharedSpending"/> to Akka's membership.</summary>
-internal sealed class SpendingReplicator(SharedSpending spending, ProcessHost host, ICluster cluster)
+internal sealed class SpendingReplicator(SharedSpending spending, ClusterHost host, ICluster cluster)
 {
     /// <summary>Called several times a second. Joining members count too: they may be about to take a node over.</summary>
     public void Beat()

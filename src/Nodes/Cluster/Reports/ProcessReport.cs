@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Text.Json.Serialization;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Wire;
 
@@ -117,6 +118,16 @@ public sealed record ProcessReport(
     /// <summary>Whether one of its nodes is about to join an era, and may still have an old model.</summary>
     [JsonInclude]
     internal bool IsStarting { get; set; }
+
+    /// <summary>The latest changes of its pool; null outside a pool.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<PoolChange>? PoolChanges { get; set; }
+
+    /// <summary>Whether it is a member of a pool that has no nodes.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsSpare { get; set; }
 
     /// <summary>Its time as that of the run; 0 where all its nodes are excluded.</summary>
     internal double RunTime => Nodes.IsEmpty && Excluded.Count > 0 ? 0 : Time;

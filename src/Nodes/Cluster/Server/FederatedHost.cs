@@ -39,8 +39,9 @@ public sealed class FederatedHost : ProcessHost
             Counted = recording is null ? null : (in UpdateRecord record, ReadOnlySpan<double> _) => recording.Counted(record),
         };
         Process = new(all, clients, Roles.Incarnation, Post, (client, round, slot) => Compute(new(client, round, Clock.Now, slot)), calls);
-        if (options.CheckpointFolder is { } folder && ServerCheckpoint.Find(folder, Process.Seat, all.Digest.Span, Process.Kept, Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients)))
+        if (options.CheckpointFolder is { } folder && ServerCheckpoint.Find(folder, CheckpointSeat, all.Digest.Span, Process.Kept, Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients)))
             Notice(string.Create(CultureInfo.InvariantCulture, $"found a checkpoint of the server after {ReplicatedServerState.Counts(Process.Kept.State, all.Federation.Dimension).Rounds} rounds"));
+        Process.Server.IsOfPool = options.Pool is not null;
         if (Checkpoints is not null) Process.Kept.Write = Write;
         if (Checkpoints is not null && all.Federation.Method.Privacy is not null) Process.Kept.IsSafe = WriteEachRound;
         Wire.Received = (PeerAddress _, in EdgeHeader header, ReadOnlySpan<double> vector) =>
@@ -67,7 +68,10 @@ public sealed class FederatedHost : ProcessHost
 
     private protected override bool IsReady => _hasServer;
 
-    private protected override IEnumerable<int> CheckpointKeys => [Process.Seat];
+    private protected override IEnumerable<int> CheckpointKeys => [CheckpointSeat];
+
+    /// <summary>The number in the name of its checkpoint. A pool has one for all seats, since these change.</summary>
+    internal int CheckpointSeat => Options.Pool is null ? Process.Seat : 0;
 
     /// <summary>Starts a process with its clients. A port that is taken, or a damaged checkpoint, is an <see cref="InputException"/>.</summary>
     public static async Task<FederatedHost> Start(LiveFederation all, IReadOnlyList<int> clients, HostOptions options, FederatedRecording? recording = null)
@@ -115,7 +119,8 @@ public sealed class FederatedHost : ProcessHost
     }
 
     /// <summary>Writes down what the process keeps for whoever holds the server, and waits for the disk; false where that fails.</summary>
-    private bool Write() => Checkpoints!.Write(Process.Seat, folder => ServerCheckpoint.Write(folder, Process.Seat, All.Digest, Process.Kept));
+    private bool Write() =>
+        Checkpoints!.Write(CheckpointSeat, folder => ServerCheckpoint.Write(folder, CheckpointSeat, All.Digest, Process.Kept, Checkpoints.IsShared));
 
     /// <summary>A private round is on disk before anybody sees its model: after a crash, it would be released again.</summary>
     private bool WriteEachRound()

@@ -57,7 +57,7 @@ internal sealed class FederatedNodes : NodeBehaviour
     protected override void Write(double[]? mean)
     {
         if (_process.Kept.Term > 0)
-            ServerCheckpoint.WriteLater(_host.Checkpoints!, _process.Seat, _host.All.Digest, _process.Kept);
+            ServerCheckpoint.WriteLater(_host.Checkpoints!, _host.CheckpointSeat, _host.All.Digest, _process.Kept);
     }
 
     protected override NodesReport Report(Detail detail)

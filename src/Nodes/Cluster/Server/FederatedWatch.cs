@@ -26,7 +26,7 @@ internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<
     protected override void Consider(Member?[] owners)
     {
         IEnumerable<Member?> reached = owners.Select(owner => _host.Register.Reaches(owner) ? owner : null);
-        _host.TimeAway.Take([.. reached.Select(owner => owner is null ? 0 : MemberRoles.Of(owner)!.Incarnation)]);
+        _host.TimeAway.Take([.. reached.Select(owner => owner is null ? 0 : _host.RolesOf(owner)!.Incarnation)]);
         Tell();
     }
 

@@ -80,7 +80,10 @@ internal sealed class NeighbourhoodHost : ProcessHost
     public static Task<NeighbourhoodHost> Start(LiveFederation all, IReadOnlyList<int> nodes, HostOptions options)
     {
         Federation federation = all.Federation;
-        NodeCheckpoint[] starts = [.. nodes.Select(node => Saved(node) ?? new(node, 0, 0, 0, all.Start ?? []))];
+        IEnumerable<NodeCheckpoint?> saved = options is { Pool: not null, CheckpointFolder: { } shared }
+            ? NodeCheckpoint.Inherit(shared, nodes, federation.Clients, Saved)
+            : nodes.Select(Saved);
+        NodeCheckpoint[] starts = [.. nodes.Zip(saved, (node, found) => found ?? new(node, 0, 0, 0, all.Start ?? []))];
         return Started(new NeighbourhoodHost(all, options.For(federation.Clients, nodes.Count, 0), starts));
 
         NodeCheckpoint? Saved(int node) =>

@@ -37,8 +37,9 @@ internal static class ServerCheckpoint
         return term > 0;
     }
 
-    /// <summary>Writes what a process keeps.</summary>
-    public static void Write(string folder, int seat, ReadOnlyMemory<byte> digest, Replica replica) => Write(folder, seat, digest, StampOf(replica), replica.State);
+    /// <summary>Writes what a process keeps. In a shared folder, it leaves a file with a later version.</summary>
+    public static void Write(string folder, int seat, ReadOnlyMemory<byte> digest, Replica replica, bool isShared = false) =>
+        Write(folder, seat, digest, StampOf(replica), replica.State, isShared);
 
     /// <summary>Copies what a process keeps, and has the copy written on another thread.</summary>
     public static void WriteLater(CheckpointWriter writer, int seat, ReadOnlyMemory<byte> digest, Replica replica)
@@ -47,15 +48,18 @@ internal static class ServerCheckpoint
         writer.WriteLater(seat, stamp, replica.State.Length, PathOf(writer.Folder, seat), copy =>
         {
             replica.State.CopyTo(copy, 0);
-            return () => Write(writer.Folder, seat, digest, stamp, copy);
+            return () => Write(writer.Folder, seat, digest, stamp, copy, writer.IsShared);
         });
     }
 
-    private static void Write(string folder, int seat, ReadOnlyMemory<byte> digest, Stamp stamp, double[] state)
+    private static void Write(string folder, int seat, ReadOnlyMemory<byte> digest, Stamp stamp, double[] state, bool isShared)
     {
         Directory.CreateDirectory(folder);
         string path = PathOf(folder, seat);
-        ChecksummedFile.Write(path, path + ".previous", to =>
+        if (isShared) ChecksummedFile.Replace(path, () => VersionIn(path) <= stamp.Version, Content);
+        else ChecksummedFile.Write(path, path + ".previous", Content);
+
+        void Content(BinaryWriter to)
         {
             to.Write(Mark);
             to.Write(digest.Span);
@@ -65,8 +69,15 @@ internal static class ServerCheckpoint
             for (int k = 0; k < state.Length; k += Part) to.Write(MemoryMarshal.AsBytes(state.AsSpan(k, Math.Min(Part, state.Length - k))));
             to.Write(stamp.Promised);
             to.Write(stamp.PromisedTo);
-        });
+        }
     }
+
+    private static long VersionIn(string path) => ChecksummedFile.Peek(path, fallback: 0, read: from =>
+    {
+        from.ReadString();
+        from.BaseStream.Position += SharedDigest.Length + sizeof(int) + sizeof(ulong);
+        return from.ReadInt64();
+    });
 
     private static Stamp StampOf(Replica replica) => new(replica.Term, replica.Version, replica.Promised, replica.PromisedTo);
 

@@ -86,7 +86,7 @@ internal sealed class MemberSums
     /// <summary>A hash of the members, which is never 0.</summary>
     private static ulong ViewOf(IEnumerable<SumMember> members)
     {
-        string text = string.Join('\n', members.Select(member => $"{member.Incarnation} {member.Name}"));
+        string text = string.Join('\n', members.Select(member => $"{member.Incarnation} {member.Name} {string.Join(',', member.Nodes)}"));
         return BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text))) | 1;
     }
 }

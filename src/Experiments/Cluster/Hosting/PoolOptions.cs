@@ -1,0 +1,81 @@
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Experiments.Cluster.Hosting;
+
+/// <summary>Checks the options of a member of a pool, and has their defaults.</summary>
+internal static class PoolOptions
+{
+    /// <summary>The options with a name, and with the empty parts of a member that has no nodes yet.</summary>
+    /// <exception cref="InputException">An option does not suit a pool, or needs one.</exception>
+    public static GossipNodeOptions Checked(GossipNodeOptions options)
+    {
+        if (!options.AnyNodes)
+            return OnlyOfPools(options) is { } lone
+                ? throw InputException.At(options.Place(lone), "an option of a pool", $"{Any(options)} as well, or no such option")
+                : options;
+        if (OnlyOfFixedNodes(options) is var (setting, cure))
+            throw InputException.At(options.Place(setting), $"this option beside {Any(options)}", cure);
+        if (options.MostNodes < 1)
+            throw InputException.At(options.Place("most-nodes"), $"'{options.MostNodes}'", "a whole number ≥ 1");
+        // Several processes of one machine differ in their ports. One that takes any port is a new member at each start.
+        string suffix = options.Port > 0 ? $"{options.Port}" : Guid.NewGuid().ToString()[..4];
+        return options with
+        {
+            Name = options.Name ?? $"{options.PublicHost ?? Environment.MachineName}-{suffix}",
+            Objectives = options.ObjectiveOf is null ? null : [],
+            Rows = options.RowsOf is null ? null : [],
+        };
+    }
+
+    /// <summary>The experiment with the number of its nodes, which a pool deals out before it builds them.</summary>
+    /// <exception cref="InputException">The nodes of the experiment cannot be dealt out.</exception>
+    public static Experiment Counted(Experiment experiment)
+    {
+        SupportTable.Require(experiment, RunsOn.Pool);
+        if (experiment.Runtime.IsVirtualCluster)
+            throw experiment.Refusal("runtime.time", "real: the machines of a pool come and go in real time");
+        if (NodeCount.Of(experiment) is not null)
+            return experiment;
+        if (!experiment.Profile.HasServer)
+            throw experiment.Refusal("graph", "a graph, whose nodes the pool deals out");
+        return MemberModel.TablesOf(experiment)?.NodesInData() is { } clients
+            ? experiment.With("clients.count", clients)
+            : throw experiment.Refusal("clients.count", "the number of all clients");
+    }
+
+    /// <summary>
+    /// Where a member of a pool listens that has named no host; null for loopback. Without a secret or a certificate, it stays there.
+    /// </summary>
+    public static string? UsualHost(GossipNodeOptions options, ClusterSecurity security, IReadOnlyList<PeerAddress> seeds) =>
+        options.AnyNodes && (security.Secret is not null || security.Certificate is not null || options.IsInsecure)
+            ? MemberAddress.OfThisMachine(seeds)
+            : null;
+
+    private static string Any(GossipNodeOptions options) => options.Place("nodes") == "Nodes" ? "AnyNodes" : "--nodes any";
+
+    private static string? OnlyOfPools(GossipNodeOptions options) =>
+        options switch
+        {
+            { MostNodes: not null } => "most-nodes",
+            { ObjectiveOf: not null } => "objective-of",
+            { RowsOf: not null } => "rows-of",
+            _ => null,
+        };
+
+    private static (string Setting, string Cure)? OnlyOfFixedNodes(GossipNodeOptions options) =>
+        options switch
+        {
+            { Nodes.Count: > 0 } => ("nodes", "one of the two"),
+            { Objectives: not null } => ("objectives", "ObjectiveOf: a member of a pool may be dealt any node"),
+            { Rows: not null } => ("rows", "RowsOf: a member of a pool may be dealt any node"),
+            { Events: not null } => ("events", "fixed nodes: the events of a pool cannot be replayed"),
+            { WithParent: true } => ("with-parent", "fixed nodes"),
+            _ => null,
+        };
+}

@@ -1,0 +1,44 @@
+using Gossip.Core;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Report;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Cluster.Membership;
+
+namespace Gossip.Experiments.Cluster.Members;
+
+/// <summary>What the log, the status and the report say of a pool.</summary>
+internal static class PoolWords
+{
+    /// <summary>The lines that tell what is new in a deal of so many nodes.</summary>
+    public static IEnumerable<string> News(Deal before, Deal deal, int nodes)
+    {
+        if (!before.Hands.SequenceEqual(deal.Hands))
+        {
+            yield return $"pool: {Hands(deal)}";
+            int dealt = deal.Hands.Values.Sum(hand => hand.Nodes.Length);
+            if (dealt < nodes)
+                yield return $"pool: the members can hold only {dealt} of {nodes} nodes; waiting for a machine with room for {nodes - dealt} more";
+        }
+        if (before.Version > 0 && deal.Changes is [.., var last] && last != before.Changes.LastOrDefault())
+            yield return $"pool: all nodes train again; {Change(last)}";
+    }
+
+    public static string Change(PoolChange change) =>
+        $"at time {NumberFormat.Number(change.Time)}, {change.Cause}, which cost {change.Seconds:0.0} s";
+
+    public static IEnumerable<ReportEntry> Facts(Deal deal)
+    {
+        if (!deal.Hands.IsEmpty)
+            yield return new("pool at the end", Hands(deal));
+        if (!deal.Changes.IsEmpty)
+            yield return new("changes of the pool", string.Join("; ", deal.Changes.Select(Change)));
+    }
+
+    private static string Hands(Deal deal) =>
+        string.Join(
+            "; ",
+            from hand in deal.Hands.Values.OrderBy(hand => hand.Name, NaturalOrder.Comparer)
+            select $"{hand.Name} {(hand.Nodes.IsEmpty ? "is a spare" : $"has {NodeList.Named(hand.Nodes)}")}"
+        );
+}

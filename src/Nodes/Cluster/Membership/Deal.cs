@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using Gossip.Nodes.Cluster.Churn;
+
+namespace Gossip.Nodes.Cluster.Membership;
+
+/// <summary>The nodes of one member of a pool.</summary>
+/// <param name="Name">The member's name.</param>
+/// <param name="Nodes">Its nodes, in order; none for a spare.</param>
+/// <param name="Life">The version of the deal that gave them. It serves as their incarnation.</param>
+internal sealed record Hand(string Name, ImmutableArray<int> Nodes, uint Life)
+{
+    public static Hand None { get; } = new("", [], 0);
+
+    public bool Equals(Hand? other) => Life == other?.Life && Nodes.SequenceEqual(other.Nodes);
+
+    public override int GetHashCode() => (int)Life;
+}
+
+/// <summary>What a member of a pool tells the dealer of itself.</summary>
+/// <param name="Most">The most nodes that it can hold.</param>
+/// <param name="Cards">Its GPUs, or 1. Nodes are dealt in proportion to these.</param>
+internal sealed record Claim(int Most, int Cards)
+{
+    /// <summary>The time of the run up to which it has a model.</summary>
+    public double Progress { get; init; }
+
+    /// <summary>The nodes that it had last. It gets them again if they are free.</summary>
+    public ImmutableArray<int> Held { get; init; } = [];
+
+    public bool HasResult { get; init; }
+}
+
+/// <summary>
+/// Who has which nodes in a pool. Of two deals the later holds, so they merge in any order and need no majority.
+/// </summary>
+/// <param name="Version">Grows with each change.</param>
+/// <param name="Dealer">The life that has written it.</param>
+/// <param name="Hands">The hand of each member, by the id of its life.</param>
+internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary<long, Hand> Hands)
+{
+    public static Deal None { get; } = new(0, 0, ImmutableSortedDictionary<long, Hand>.Empty);
+
+    /// <summary>The members that have the result. While there is one, no node moves.</summary>
+    public ImmutableArray<long> Finished { get; init; } = [];
+
+    /// <summary>Whether all members have the result.</summary>
+    public bool IsOver { get; init; }
+
+    /// <summary>The latest changes, oldest first.</summary>
+    public ImmutableList<PoolChange> Changes { get; init; } = [];
+
+    public bool IsLater(uint version, long dealer) => (Version, Dealer).CompareTo((version, dealer)) > 0;
+
+    /// <summary>
+    /// Shares nodes out among members, as evenly as their cards and their room allow, and moves as few as that takes.
+    /// </summary>
+    /// <param name="nodes">The number of all nodes.</param>
+    /// <param name="members">What each member claims, and the nodes that it has now; the oldest first.</param>
+    /// <returns>The nodes of each member. Some are left over if the members have too little room.</returns>
+    public static int[][] Share(int nodes, IReadOnlyList<(Claim Claim, ImmutableArray<int> Nodes)> members)
+    {
+        int[] counts = Counts(nodes, members);
+        List<int>[] hands = [.. members.Select((member, k) => member.Nodes.Take(counts[k]).ToList())];
+        SortedSet<int> free = [.. Enumerable.Range(0, nodes).Except(hands.SelectMany(hand => hand))];
+        for (int k = 0; k < hands.Length; k++)
+            Fill(k, members[k].Claim.Held.Where(free.Contains));
+        for (int k = 0; k < hands.Length; k++)
+            Fill(k, free);
+        return Array.ConvertAll(hands, hand => hand.Order().ToArray());
+
+        void Fill(int k, IEnumerable<int> offered)
+        {
+            int[] taken = [.. offered.Take(counts[k] - hands[k].Count)];
+            hands[k].AddRange(taken);
+            free.ExceptWith(taken);
+        }
+    }
+
+    /// <summary>Among equal members, one whose hand changes anyway gives or takes first, since each change restarts a host.</summary>
+    private static int[] Counts(int nodes, IReadOnlyList<(Claim Claim, ImmutableArray<int> Nodes)> members)
+    {
+        int[] all = [.. Enumerable.Range(0, members.Count)];
+        int[] counts = [.. members.Select(member => Math.Min(member.Nodes.Length, member.Claim.Most))];
+        while (counts.Sum() < nodes && Taker() is { } taker)
+            counts[taker]++;
+        while (Taker() is { } taker && Giver() is var giver && Load(taker, 1) < Load(giver, 0))
+            Move(giver, taker);
+        // A spare's model would never meet the others.
+        int[] holders = [.. all.Where(k => counts[k] > 0)];
+        int furthest = all.MaxBy(k => members[k].Claim.Progress);
+        if (holders is [_, ..] && holders.All(k => members[k].Claim.Progress < members[furthest].Claim.Progress))
+            Move(Giver(), furthest);
+        return counts;
+
+        double Load(int k, int more) => (counts[k] + more) / (double)members[k].Claim.Cards;
+
+        bool Stays(int k) => counts[k] > 0 && counts[k] == members[k].Nodes.Length;
+
+        int? Taker() =>
+            all.Where(k => counts[k] < members[k].Claim.Most).Cast<int?>().MinBy(k => (Load(k!.Value, 1), Stays(k.Value), -k));
+
+        int Giver() => all.MaxBy(k => (Load(k, 0), !Stays(k), k));
+
+        void Move(int from, int to)
+        {
+            counts[from]--;
+            counts[to]++;
+        }
+    }
+}

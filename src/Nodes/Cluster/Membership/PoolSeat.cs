@@ -1,0 +1,189 @@
+using System.Text.Json;
+using Akka.Actor;
+using Akka.Cluster;
+using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Cluster.Membership;
+
+/// <summary>
+/// One process's place in a pool, which outlasts its hosts. It tells the oldest member its <see cref="Membership.Claim"/>, and keeps the
+/// latest <see cref="Membership.Deal"/>. While it is the oldest itself, it deals. For several threads.
+/// </summary>
+/// <param name="nodes">The number of all nodes.</param>
+/// <param name="claim">What the process says of itself at first.</param>
+/// <param name="platform">Its clock.</param>
+/// <param name="heard">Takes each new deal after the one before it, in the turn of a listener.</param>
+internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action<Deal, Deal> heard)
+{
+    private const string Word = "pool ";
+
+    /// <summary>The seconds after which a claim is repeated. The answer brings a deal that was lost.</summary>
+    private const double Again = 1;
+
+    private const int KeptChanges = 100;
+
+    private readonly Lock _gate = new();
+    private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private ICluster? _life;
+    private Dealer? _dealer;
+    private (Address? Dealer, Claim? Claim, double At) _told;
+
+    /// <summary>The deal under which the run's time has last advanced, to which time, and when; null before that.</summary>
+    private (Deal Deal, double Time, double At)? _advanced;
+    private PoolChange? _unrecorded;
+
+    public Claim Claim { get; private set; } = claim;
+
+    public Deal Deal { get; private set; } = Deal.None;
+
+    public Hand Hand => Deal.Hands.GetValueOrDefault(Self, Hand.None);
+
+    /// <summary>Done at the next deal.</summary>
+    public Task Changed => _changed.Task;
+
+    /// <summary>Whether the process would fetch the result from a member that has it.</summary>
+    public bool AcceptsResult { get; set; } = true;
+
+    /// <summary>A member from which to fetch the result; null if there is none, or no need.</summary>
+    public PeerAddress? Finisher =>
+        AcceptsResult && !Claim.HasResult && !Deal.Finished.IsEmpty && MemberRoles.Present(_life!).FirstOrDefault(HasFinished) is { } member
+            ? MemberRoles.LaneOf(member)
+            : null;
+
+    /// <summary>Addresses at which other members may be, beside the seeds.</summary>
+    public IReadOnlyList<PeerAddress> Addresses { get; set; } = [];
+
+    private long Self => _life?.SelfUniqueAddress.Uid ?? 0;
+
+    public void Amend(Func<Claim, Claim> change)
+    {
+        lock (_gate)
+            Claim = change(Claim);
+    }
+
+    /// <summary>Whether a host with this hand has no further part in the run.</summary>
+    public bool Outdates(Hand hand) => !Claim.HasResult && (hand != Hand || Finisher is not null);
+
+    /// <summary>What a member would say of itself if it had been started with its hand. A spare takes no part in sums.</summary>
+    public MemberRoles RolesOf(Member member, MemberRoles own)
+    {
+        Hand hand = Deal.Hands.GetValueOrDefault(Dealer.IdOf(member), Hand.None);
+        return own with { Nodes = hand.Nodes, Incarnation = hand.Life, IsInSums = !hand.Nodes.IsEmpty };
+    }
+
+    /// <summary>Hears that all nodes train with the members of a round, the time of the run, and the seconds of a unit of it.</summary>
+    public void Advance(SumRound round, double time, double unit)
+    {
+        lock (_gate)
+        {
+            Claim = Claim with { Progress = Math.Max(Claim.Progress, time) };
+            if (!HoldersIn(Deal).SetEquals(round.Members.Select(member => (member.Name, member.Incarnation))))
+                return;
+            double now = platform.GetElapsedTime(0).TotalSeconds;
+            if (_advanced is var (before, then, at) && !HoldersIn(before).SetEquals(HoldersIn(Deal)))
+                _unrecorded = new(time, CauseOf(before, Deal), Math.Max(0, now - at - (time - then) * unit));
+            _advanced = (Deal, time, now);
+        }
+    }
+
+    /// <summary>To be called several times a second, by the listener of the process's host.</summary>
+    public void Follow(ICluster cluster)
+    {
+        lock (_gate)
+        {
+            // The deal of another part of the pool means nothing in this one.
+            if (_life != cluster)
+                (_life, _dealer, _told, Deal) = (cluster, null, default, Deal.None);
+            Member? oldest = MemberRoles.Present(cluster).FirstOrDefault(MemberRoles.IsOfPool);
+            if (cluster.SelfMember.Status != MemberStatus.Up || oldest is null)
+                return;
+            if (oldest.UniqueAddress == cluster.SelfUniqueAddress)
+                DealOut(cluster);
+            else
+                TellClaim(oldest.Address);
+        }
+    }
+
+    /// <summary>Takes a line of another process; false if it is about something else.</summary>
+    public bool Heard(string line, Address sender)
+    {
+        if (!line.StartsWith(Word, StringComparison.Ordinal))
+            return false;
+        Message message = JsonSerializer.Deserialize<Message>(line.AsSpan(Word.Length))!;
+        lock (_gate)
+        {
+            if (_life?.State.Members.Any(member => Dealer.IdOf(member) == message.From) != true)
+                return true;
+            if (message.Deal is { } deal && deal.IsLater(Deal.Version, Deal.Dealer))
+                Take(deal);
+            bool isKnown = (message.Version, message.Dealer) == (Deal.Version, Deal.Dealer);
+            bool isOutdated = Deal.IsLater(message.Version, message.Dealer);
+            // A new dealer must first learn of a later deal, which a member sends in answer to an earlier one.
+            if (message.Claim is { } other && (isKnown || isOutdated))
+                (_dealer ??= new(nodes, _life, platform)).Hear(message.From, other);
+            if (!isKnown)
+                Send(sender, deal: Deal);
+        }
+        return true;
+    }
+
+    private static HashSet<(string Name, uint Life)> HoldersIn(Deal deal) =>
+        [.. deal.Hands.Values.Where(hand => !hand.Nodes.IsEmpty).Select(hand => (hand.Name, hand.Life))];
+
+    private static string CauseOf(Deal before, Deal after)
+    {
+        string[] causes = [.. Only(before, after, "went"), .. Only(after, before, "came")];
+        return causes.Length == 0 ? "nodes moved" : string.Join(", ", causes);
+
+        static IEnumerable<string> Only(Deal one, Deal other, string verb) =>
+            one.Hands.Where(each => !other.Hands.ContainsKey(each.Key)).Select(each => each.Value.Name).ToArray() is [_, ..] names
+                ? [$"{Core.WordList.Of(names, 4)} {verb}"]
+                : [];
+    }
+
+    private bool HasFinished(Member member) => Dealer.IdOf(member) != Self && Deal.Finished.Contains(Dealer.IdOf(member));
+
+    private void DealOut(ICluster cluster)
+    {
+        _dealer ??= new(nodes, cluster, platform);
+        _dealer.Hear(Self, Claim);
+        Deal? next = _dealer.Consider(Deal);
+        if (_unrecorded is { } change)
+            next = (next ?? _dealer.After(Deal)) with { Changes = [.. Deal.Changes.TakeLast(KeptChanges - 1), change] };
+        _unrecorded = null;
+        if (next is null)
+            return;
+        Take(next);
+        foreach (Member member in MemberRoles.Present(cluster).Where(member => member.UniqueAddress != cluster.SelfUniqueAddress))
+            Send(member.Address, deal: next);
+    }
+
+    private void TellClaim(Address dealer)
+    {
+        _unrecorded = null;
+        double now = platform.GetElapsedTime(0).TotalSeconds;
+        bool isNews = (dealer, Claim.Most, Claim.HasResult) != (_told.Dealer, _told.Claim?.Most, _told.Claim?.HasResult);
+        if (!isNews && now < _told.At + Again)
+            return;
+        _told = (dealer, Claim, now);
+        Send(dealer, Claim);
+    }
+
+    private void Take(Deal next)
+    {
+        Deal before = Deal;
+        Deal = next;
+        heard(before, next);
+        Interlocked.Exchange(ref _changed, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
+    }
+
+    private void Send(Address to, Claim? own = null, Deal? deal = null) =>
+        NodeLine.Send(_life!, to, Word + JsonSerializer.Serialize(new Message(Self, Deal.Version, Deal.Dealer, own, deal)));
+
+    /// <summary>A claim or a deal, with the version of the sender's deal.</summary>
+    private sealed record Message(long From, uint Version, long Dealer, Claim? Claim, Deal? Deal);
+}

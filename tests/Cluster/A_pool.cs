@@ -1,0 +1,247 @@
+using Gossip.Cluster.Tests.Simulated;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>Whole processes of a pool, which come and go. All seconds are simulated.</summary>
+public sealed class A_pool
+{
+    [Theory]
+    [InlineData("dadao")]
+    [InlineData("async-fedavg")]
+    [InlineData("newton")]
+    [InlineData("lbfgs")]
+    public Task Ends_at_the_optimum_of_all_rows_after_a_machine_is_lost_for_good(string method) => World.Each(10, async world =>
+        {
+            world.CableOf = (_, _) => new(Delay: method is "newton" or "lbfgs" ? 0.1 : 1e-3);
+            PoolJob job = new(world, nodes: 6, method);
+            job.Start(0, 1, 2);
+            await job[0].Measures(2);
+
+            job[world.Random.Next(3)].Kill();
+
+            await job.ShouldEndAtOptimum(tolerated: method == "dadao" ? 1e-7 : 1e-4);
+        });
+
+    [Fact]
+    public Task Begins_with_one_machine_and_gives_a_newcomer_its_part() => World.Each(10, async world =>
+        {
+            PoolJob job = new(world, nodes: 6, gradientSeconds: 0.3);
+            job.Start(0);
+            await job.Trains(0, units: 10);
+
+            job.Start(1);
+
+            await job[0].Tells("pool: p0 has nodes 0-2; p1 has nodes 3-5");
+            await job[1].Tells("pool: all nodes train again; at time .*, p1 came, which cost");
+            await job.ShouldEndAtOptimum();
+            File.ReadAllText(job[1]["out/report.html"]).ShouldContain("p1 came, which cost");
+        });
+
+    [Theory]
+    [InlineData(3, false, 20)]
+    [InlineData(2, false, 20)]
+    [InlineData(3, true, 3)]
+    public Task Trains_with_all_nodes_again_soon_after_a_loss(int machines, bool hasNotice, double seconds) => World.Each(10, async world =>
+        {
+            PoolJob job = new(world, nodes: 6, gradientSeconds: 0.02) { Changes = ["cluster.min-time-scale=0.1", "record.every=1"] };
+            job.Start([.. Enumerable.Range(0, machines)]);
+            await job.Trains(0, units: 10);
+            Process lost = job[world.Random.Next(machines)];
+            Process other = job.Running.First(process => process != lost);
+            double lostAt = world.Now;
+
+            (hasNotice ? (Action)lost.Interrupt : lost.Kill)();
+
+            await other.Tells($"all nodes train again.*{lost.Name} went");
+            (world.Now - lostAt).ShouldBeLessThan(seconds);
+            await world.Run(10 - (world.Now - lostAt));
+            lost.Code.ShouldBe(hasNotice ? 130 : 137);
+        });
+
+    [Fact]
+    public Task Goes_on_with_its_last_machine() => World.Each(10, async world =>
+        {
+            PoolJob job = new(world, nodes: 5);
+            job.Start(0, 1, 2, 3);
+            await job.Trains(3, units: 30);
+            double lostAt = world.Now;
+
+            Array.ForEach(job.Running[..3], process => process.Kill());
+
+            await job[3].Tells("pool: p3 has nodes 0-4");
+            (world.Now - lostAt).ShouldBeLessThan(20);
+            await job.ShouldEndAtOptimum();
+        });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public Task Gives_a_spare_the_result(bool isShared) => World.Each(10, async world =>
+        {
+            PoolJob job = new(world, nodes: 3) { IsShared = isShared };
+            job.Start(0, 1, 2, 3);
+
+            await job[0].Tells("is a spare");
+
+            await job.ShouldEndAtOptimum();
+            Directory.GetDirectories(job.OutOf(job[0]), "earlier*").ShouldBeEmpty();
+        });
+
+    [Fact]
+    public Task Waits_and_says_what_it_lacks_while_not_all_nodes_fit() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 6);
+            job.Start(own => own with { MostNodes = 2 }, 0, 1);
+
+            await job[0].Tells("the members can hold only 4 of 6 nodes; waiting for a machine with room for 2 more");
+            await world.Run(100);
+
+            job.GradientTimes.ShouldBeEmpty();
+            job.Start(2);
+            await job.ShouldEndAtOptimum();
+        });
+
+    [Theory]
+    [InlineData("dadao")]
+    [InlineData("async-fedavg")]
+    [InlineData("lbfgs")]
+    public Task Goes_on_from_the_shared_checkpoints_when_all_have_vanished(string method) => World.Each(10, async world =>
+        {
+            world.CableOf = (_, _) => new(Delay: method == "lbfgs" ? 0.5 : 1e-3);
+            PoolJob job = new(world, nodes: 4, method) { IsShared = true };
+            job.Start(0, 1);
+            await job.Trains(0, units: method == "lbfgs" ? 2 : 20);
+            (double time, double left) = (job.Time, job.FractionLeft(job[0]));
+            await world.Run(2.5);
+
+            Array.ForEach(job.Running, process => process.Kill());
+            job.Start(2, 3, 4);
+
+            await job[2].Measures();
+            job[2].Time!.Value.ShouldBeGreaterThanOrEqualTo(time, job[0].Said + job[2].Said);
+            job.FractionLeft(job[2]).ShouldBeLessThan(10 * left + 1e-9);
+            await job.ShouldEndAtOptimum(tolerated: method == "dadao" ? 1e-7 : 1e-4);
+        });
+
+    [Theory]
+    [InlineData("dadao", 3)]
+    [InlineData("dadao", 2)]
+    [InlineData("async-fedavg", 3)]
+    public Task Takes_the_better_model_of_a_machine_that_has_trained_alone(string method, int nodes) => World.Each(10, async world =>
+        {
+            PoolJob job = new(world, nodes, method, gradientSeconds: 1);
+            world.Connects = (from, to) => (from == "p0") == (to == "p0");
+            job.Start(0);
+            await world.Until(() => job[0].Time > 0 && job.FractionLeft(job[0]) < 1e-3);
+            job.Start(1, 2);
+            await job[1].Measures();
+            double left = job.FractionLeft(job[0]);
+
+            world.Connects = (_, _) => true;
+
+            await job[1].Tells("all nodes train again.*p0 came");
+            await job[0].Measures();
+            job.FractionLeft(job[0]).ShouldBeLessThan(3 * left);
+        });
+
+    [Fact]
+    public Task Hands_its_stored_result_to_a_late_machine_and_trains_anew_on_other_keys() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.02) { IsShared = true };
+            job.Start(0, 1);
+            await job.ShouldEndAtOptimum();
+            string summary = Path.Combine(job.Result!, "summary.json");
+            (DateTime written, int gradients) = (File.GetLastWriteTimeUtc(summary), job.GradientTimes.Count);
+
+            job.Start(2);
+
+            await job.ShouldEndAtOptimum();
+            (File.GetLastWriteTimeUtc(summary), job.GradientTimes.Count).ShouldBe((written, gradients));
+            Directory.GetDirectories(job.Result!, "earlier*", SearchOption.AllDirectories).ShouldBeEmpty();
+
+            job.Changes = ["problem.l2=1"];
+            job.Start(0, 3);
+
+            await job.ShouldEndAtOptimum();
+            File.Exists(Path.Combine(job.Result!, "earlier", "model.json")).ShouldBeTrue();
+        });
+
+    [Fact]
+    public Task Finds_its_members_by_the_addresses_in_the_shared_folder() => World.Each(10, async world =>
+        {
+            PoolJob job = new(world, nodes: 4) { IsShared = true };
+
+            job.Start(own => own with { Seeds = $"{world.AddressOf(own.Name!)}" }, 0, 1);
+
+            await job[0].Tells("pool: p0 has nodes .*; p1 has nodes");
+        });
+
+    [Fact]
+    public Task Refuses_a_member_with_fixed_nodes() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 1);
+            job.Start(0);
+            await job[0].Measures();
+
+            job.Start(own => own with { AnyNodes = false, Layout = new(0, 2, 1) }, 1);
+
+            (await job[1].Ends()).ShouldBe(2);
+            job[1].Said.ShouldContain("give all of them --nodes any, or none");
+            await job.ShouldEndAtOptimum();
+        });
+
+    /// <summary>
+    /// Kills, notices, freezes, cuts, newcomers and lost disks. A machine that nothing happens to never sees its model set back.
+    /// </summary>
+    [Fact]
+    public async Task Ends_at_the_optimum_of_all_rows_whatever_happens()
+    {
+        foreach (ulong seed in World.Seeds(Drawn_accidents.Count))
+            await World.With(seed, async world =>
+            {
+                Random random = world.RandomFor("schedule");
+                string method = random.GetItems(["dadao", "dadao", "dadao", "async-fedavg", "lbfgs"], 1)[0];
+                world.CableOf = (_, _) => new(Delay: method == "lbfgs" ? 0.3 : 1e-3);
+                PoolJob job = new(world, random.Next(3, 7), method, hosts: 5, gradientSeconds: 0.3) { IsShared = random.Next(2) == 0 };
+                job.Start([.. Enumerable.Range(0, random.Next(1, 5))]);
+                double best = 1;
+                job[0].Measured = () =>
+                {
+                    double left = job.FractionLeft(job[0]);
+                    left.ShouldBeLessThan(1000 * best + 1e-7, "the model is set back");
+                    best = Math.Min(best, left);
+                };
+                for (int count = random.Next(2, 7); count > 0; count--)
+                {
+                    await world.Run(12 * random.NextDouble());
+                    if (job.Result is null)
+                        Strike(world, job, random);
+                }
+
+                for (double began = world.Now; job.Running.Length > 0; await world.Run(1))
+                    (world.Now - began).ShouldBeLessThan(1500, "the job has no end");
+
+                job.All.ShouldAllBe(process => process == null || process.Code == 0 || process.Code == 130 || process.Code == 137);
+                job[0].Code.ShouldBe(0);
+                foreach (Process done in job.All.OfType<Process>().Where(process => process.Code == 0))
+                    job.ShouldHaveOptimum(job.OutOf(done), tolerated: method == "dadao" ? 1e-7 : 1e-4);
+            });
+    }
+
+    /// <summary>Machine 0 may be stopped or cut off, but it lives, and keeps its disk.</summary>
+    private static void Strike(World world, PoolJob job, Random random)
+    {
+        int host = random.Next(job.All.Length);
+        double seconds = 2 + 25 * random.NextDouble();
+        if (job.All[host] is not { Code: null } victim)
+        {
+            if (job.All[host] is { } dead && random.Next(2) == 0)
+                Directory.Delete(dead[""], recursive: true);
+            job.Start(host);
+            return;
+        }
+        Mishap[] kinds = host == 0 ? [Mishap.Freeze, Mishap.Isolate] : [Mishap.Kill, Mishap.Kill, Mishap.Term, Mishap.Freeze, Mishap.Isolate, Mishap.Cut, Mishap.Mute];
+        Mishap kind = random.GetItems(kinds, 1)[0];
+        new Accident(kind, 0, kind is Mishap.Kill or Mishap.Term ? double.PositiveInfinity : seconds).Strike(world, [victim, job[0]], hang: () => { });
+    }
+}

@@ -1,0 +1,116 @@
+using System.Text.Json.Nodes;
+using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments;
+using Gossip.Experiments.Inspection;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>Simulated machines that run <c>gossip node --nodes any</c> with the file of <c>gossip new</c>, on rows with a known optimum.</summary>
+internal sealed class PoolJob
+{
+    private readonly World _world;
+    private readonly DrawnRows _rows;
+    private readonly string _path;
+    private readonly string _text;
+    private readonly string _seeds;
+
+    /// <param name="world">The world.</param>
+    /// <param name="nodes">The number of nodes, each with a file of its own.</param>
+    /// <param name="method">The method, as <c>gossip new</c> takes it.</param>
+    /// <param name="hosts">How many hosts may ever run a machine. All are seeds.</param>
+    /// <param name="gradientSeconds">The seconds of a gradient.</param>
+    public PoolJob(World world, int nodes, string method = "dadao", int hosts = 6, double gradientSeconds = 0.1)
+    {
+        (_world, _rows, _path) = (world, new(world.RandomFor("rows"), nodes, decades: 2), Path.Combine(world.Folder, "job.yaml"));
+        _rows.Write(Path.Combine(world.Folder, "rows"));
+        FirstExperiment first = new("rows", "y", method == "async-fedavg" ? FirstExperiment.Server : $"ring:{nodes}", 20_000)
+        {
+            Method = method,
+            Changes = ["problem.test=null"],
+        };
+        _text = first.Text(_path, new());
+        _seeds = string.Join(',', Enumerable.Range(0, hosts).Select(host => world.AddressOf($"p{host}")));
+        All = new Process?[hosts];
+        world.WorkSeconds = _ =>
+        {
+            GradientTimes.Add(world.Now);
+            return gradientSeconds;
+        };
+    }
+
+    /// <summary>The latest process at each host.</summary>
+    public Process?[] All { get; }
+
+    /// <summary>Whether all machines have one folder for their results and checkpoints.</summary>
+    public bool IsShared { get; init; }
+
+    /// <summary>Changes to the file, as for <c>--set</c>.</summary>
+    public string[] Changes { get; set; } = [];
+
+    public List<double> GradientTimes { get; } = [];
+
+    public Process[] Running => [.. All.OfType<Process>().Where(process => process.Code is null)];
+
+    /// <summary>The time of the run, as the furthest machine knows it.</summary>
+    public double Time => All.Max(process => process?.Time) ?? 0;
+
+    /// <summary>The folder of the first result; null while there is none.</summary>
+    public string? Result => All.OfType<Process>().Select(OutOf).FirstOrDefault(folder => File.Exists(Path.Combine(folder, "summary.json")));
+
+    public Process this[int host] => All[host]!;
+
+    public string OutOf(Process process) => IsShared ? Path.Combine(_world.Folder, "shared") : process["out"];
+
+    public void Start(params int[] hosts) => Start(own => own, hosts);
+
+    public void Start(Func<GossipNodeOptions, GossipNodeOptions> change, params int[] hosts)
+    {
+        foreach (int host in hosts)
+        {
+            All[host]?.Kill();
+            GossipNodeOptions options = new()
+            {
+                Name = $"p{host}",
+                AnyNodes = true,
+                Seeds = _seeds,
+                Folder = IsShared ? Path.Combine(_world.Folder, "shared") : "out",
+            };
+            All[host] = _world.Start(Experiment.Parse(_text, _path, Changes), change(options));
+        }
+    }
+
+    /// <summary>Lets time pass until the run's time has advanced by so many units, as one machine measures it.</summary>
+    public async Task Trains(int host, double units)
+    {
+        await this[host].Measures();
+        double goal = this[host].Time!.Value + units;
+        await _world.Until(() => this[host].Time >= goal);
+    }
+
+    /// <summary>Lets time pass until all machines have ended, each with code 0 and the optimum of all rows.</summary>
+    public async Task ShouldEndAtOptimum(double tolerated = 1e-7)
+    {
+        Process[] running = Running;
+        running.ShouldNotBeEmpty();
+        await _world.ShouldAllEndWell(running);
+        foreach (string folder in running.Select(OutOf).Distinct())
+            ShouldHaveOptimum(folder, tolerated);
+    }
+
+    public void ShouldHaveOptimum(string folder, double tolerated = 1e-7)
+    {
+        JsonNode summary = JsonNode.Parse(File.ReadAllText(Path.Combine(folder, "summary.json")))!;
+        (summary["lacks_data_of"]?.AsArray() ?? []).ShouldBeEmpty();
+        FractionLeft(DrawnRows.ModelIn(folder)).ShouldBeLessThan(tolerated);
+    }
+
+    /// <summary>The excess loss of a model in the units of the data, as a fraction of that of the model 0.</summary>
+    public double FractionLeft(double[] model)
+    {
+        double l2 = Experiment.Parse(_text, _path, Changes).Problem.L2 ?? 0;
+        return _rows.FractionLeft(model, _rows.Sites, [.. _rows.Deviations().Select(deviation => l2 * deviation * deviation)]);
+    }
+
+    /// <summary>The same of the model that a machine has measured last.</summary>
+    public double FractionLeft(Process process) => FractionLeft(process.Coefficients);
+}
