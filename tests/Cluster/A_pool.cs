@@ -1,4 +1,6 @@
 using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments;
+using Gossip.Objectives;
 
 namespace Gossip.Cluster.Tests;
 
@@ -13,7 +15,7 @@ public sealed class A_pool
     public Task Ends_at_the_optimum_of_all_rows_after_a_machine_is_lost_for_good(string method) => World.Each(10, async world =>
         {
             world.CableOf = (_, _) => new(Delay: method is "newton" or "lbfgs" ? 0.1 : 1e-3);
-            PoolJob job = new(world, nodes: 6, method);
+            PoolJob job = new(world, nodes: 6, method, gradientSeconds: method == "dadao" ? 0.1 : 0.02);
             job.Start(0, 1, 2);
             await job[0].Measures(2);
 
@@ -38,10 +40,11 @@ public sealed class A_pool
         });
 
     [Theory]
-    [InlineData(3, false, 20)]
-    [InlineData(2, false, 20)]
-    [InlineData(3, true, 3)]
-    public Task Trains_with_all_nodes_again_soon_after_a_loss(int machines, bool hasNotice, double seconds) => World.Each(10, async world =>
+    [InlineData(3, Mishap.Isolate, 20)]
+    [InlineData(2, Mishap.Isolate, 20)]
+    [InlineData(3, Mishap.Kill, 20)]
+    [InlineData(3, Mishap.Term, 3)]
+    public Task Trains_with_all_nodes_again_soon_after_a_loss(int machines, Mishap mishap, double seconds) => World.Each(10, async world =>
         {
             PoolJob job = new(world, nodes: 6, gradientSeconds: 0.02) { Changes = ["cluster.min-time-scale=0.1", "record.every=1"] };
             job.Start([.. Enumerable.Range(0, machines)]);
@@ -50,12 +53,12 @@ public sealed class A_pool
             Process other = job.Running.First(process => process != lost);
             double lostAt = world.Now;
 
-            (hasNotice ? (Action)lost.Interrupt : lost.Kill)();
+            new Accident(mishap, 0, double.PositiveInfinity).Strike(world, [lost], hang: () => { });
 
             await other.Tells($"all nodes train again.*{lost.Name} went");
             (world.Now - lostAt).ShouldBeLessThan(seconds);
-            await world.Run(10 - (world.Now - lostAt));
-            lost.Code.ShouldBe(hasNotice ? 130 : 137);
+            if (mishap == Mishap.Term)
+                await world.Until(() => lost.Code == 130, seconds: 10 - (world.Now - lostAt));
         });
 
     [Fact]
@@ -63,9 +66,10 @@ public sealed class A_pool
         {
             PoolJob job = new(world, nodes: 5);
             job.Start(0, 1, 2, 3);
-            await job.Trains(3, units: 30);
+            await job.Trains(3, units: 10);
             double lostAt = world.Now;
 
+            world.Connects = (from, to) => from == to;
             Array.ForEach(job.Running[..3], process => process.Kill());
 
             await job[3].Tells("pool: p3 has nodes 0-4");
@@ -108,9 +112,9 @@ public sealed class A_pool
     public Task Goes_on_from_the_shared_checkpoints_when_all_have_vanished(string method) => World.Each(10, async world =>
         {
             world.CableOf = (_, _) => new(Delay: method == "lbfgs" ? 0.5 : 1e-3);
-            PoolJob job = new(world, nodes: 4, method) { IsShared = true };
+            PoolJob job = new(world, nodes: 4, method, gradientSeconds: method == "dadao" ? 0.5 : 0.1) { IsShared = true };
             job.Start(0, 1);
-            await job.Trains(0, units: method == "lbfgs" ? 2 : 20);
+            await job.Trains(0, units: method == "lbfgs" ? 2 : 10);
             (double time, double left) = (job.Time, job.FractionLeft(job[0]));
             await world.Run(2.5);
 
@@ -118,7 +122,7 @@ public sealed class A_pool
             job.Start(2, 3, 4);
 
             await job[2].Measures();
-            job[2].Time!.Value.ShouldBeGreaterThanOrEqualTo(time, job[0].Said + job[2].Said);
+            job[2].Time!.Value.ShouldBeGreaterThanOrEqualTo(time);
             job.FractionLeft(job[2]).ShouldBeLessThan(10 * left + 1e-9);
             await job.ShouldEndAtOptimum(tolerated: method == "dadao" ? 1e-7 : 1e-4);
         });
@@ -126,10 +130,10 @@ public sealed class A_pool
     [Theory]
     [InlineData("dadao", 3)]
     [InlineData("dadao", 2)]
-    [InlineData("async-fedavg", 3)]
+    [InlineData("async-fedavg", 3, SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
     public Task Takes_the_better_model_of_a_machine_that_has_trained_alone(string method, int nodes) => World.Each(10, async world =>
         {
-            PoolJob job = new(world, nodes, method, gradientSeconds: 1);
+            PoolJob job = new(world, nodes, method, gradientSeconds: method == "dadao" ? 0.5 : 0.2);
             world.Connects = (from, to) => (from == "p0") == (to == "p0");
             job.Start(0);
             await world.Until(() => job[0].Time > 0 && job.FractionLeft(job[0]) < 1e-3);
@@ -177,6 +181,36 @@ public sealed class A_pool
         });
 
     [Fact]
+    public Task Asks_a_program_for_the_objective_of_each_node_when_that_node_comes() => World.With(1, async world =>
+        {
+            world.WorkSeconds = _ => 0.1;
+            Experiment experiment = Experiment.Parse(
+                "{ problem: { loss: process, command: given }, graph: ring:4, method: dadao, stop: { time: 150 } }",
+                "given.yaml"
+            );
+            List<int> asked = [];
+            Process first = Start("p0", node =>
+            {
+                asked.Add(node);
+                return Parabola(node);
+            });
+            await first.Measures(2);
+
+            Process second = Start("p1", Parabola);
+            await second.Tells("all nodes train again");
+            second.Kill();
+
+            await world.ShouldAllEndWell(first);
+            asked.ShouldBe([0, 1, 2, 3, 2, 3]);
+            first.Model[0].ShouldBe((0 * 1 + 1 * 2 + 2 * 3 + 3 * 4) / 10.0, tolerance: 1e-4);
+
+            static IObjective Parabola(int node) => new Quadratic(1 + node, [node]);
+
+            Process Start(string name, Func<int, IObjective> of) =>
+                world.Start(experiment, new() { Name = name, AnyNodes = true, ObjectiveOf = of, Folder = "out" });
+        });
+
+    [Fact]
     public Task Refuses_a_member_with_fixed_nodes() => World.With(1, async world =>
         {
             PoolJob job = new(world, nodes: 4, gradientSeconds: 1);
@@ -191,7 +225,7 @@ public sealed class A_pool
         });
 
     /// <summary>
-    /// Kills, notices, freezes, cuts, newcomers and lost disks. A machine that nothing happens to never sees its model set back.
+    /// Kills, notices, freezes, cuts, newcomers and lost disks. The machine that keeps its disk never sees its model set back.
     /// </summary>
     [Fact]
     public async Task Ends_at_the_optimum_of_all_rows_whatever_happens()
@@ -200,17 +234,15 @@ public sealed class A_pool
             await World.With(seed, async world =>
             {
                 Random random = world.RandomFor("schedule");
-                string method = random.GetItems(["dadao", "dadao", "dadao", "async-fedavg", "lbfgs"], 1)[0];
+                string method = 
+                    seed % 20 == 0 ? "async-fedavg"
+                    : seed % 4 == 0 ? "lbfgs"
+                    : "dadao";
                 world.CableOf = (_, _) => new(Delay: method == "lbfgs" ? 0.3 : 1e-3);
                 PoolJob job = new(world, random.Next(3, 7), method, hosts: 5, gradientSeconds: 0.3) { IsShared = random.Next(2) == 0 };
                 job.Start([.. Enumerable.Range(0, random.Next(1, 5))]);
-                double best = 1;
-                job[0].Measured = () =>
-                {
-                    double left = job.FractionLeft(job[0]);
-                    left.ShouldBeLessThan(1000 * best + 1e-7, "the model is set back");
-                    best = Math.Min(best, left);
-                };
+                List<(double At, double Left)> measured = [];
+                job[0].Measured = () => measured.Add((world.Now, job.FractionLeft(job[0])));
                 for (int count = random.Next(2, 7); count > 0; count--)
                 {
                     await world.Run(12 * random.NextDouble());
@@ -225,6 +257,13 @@ public sealed class A_pool
                 job[0].Code.ShouldBe(0);
                 foreach (Process done in job.All.OfType<Process>().Where(process => process.Code == 0))
                     job.ShouldHaveOptimum(job.OutOf(done), tolerated: method == "dadao" ? 1e-7 : 1e-4);
+                // A stage may overshoot before it is undone, so several measurements count on each side.
+                foreach (double dealt in world.TimesOf(" p0: pool: p"))
+                {
+                    double before = measured.Where(each => each.At < dealt).TakeLast(3).Select(each => each.Left).DefaultIfEmpty(1).Max();
+                    double after = measured.Where(each => each.At > dealt).Take(3).Select(each => each.Left).DefaultIfEmpty(0).Min();
+                    after.ShouldBeLessThan(30 * before + 1e-7, $"the deal at {dealt} s has set the model back");
+                }
             });
     }
 

@@ -19,16 +19,19 @@ internal sealed class PoolJob
     /// <param name="method">The method, as <c>gossip new</c> takes it.</param>
     /// <param name="hosts">How many hosts may ever run a machine. All are seeds.</param>
     /// <param name="gradientSeconds">The seconds of a gradient.</param>
-    public PoolJob(World world, int nodes, string method = "dadao", int hosts = 6, double gradientSeconds = 0.1)
+    /// <param name="write">Writes other rows into a folder, whose optimum is not known; null takes the drawn ones.</param>
+    public PoolJob(World world, int nodes, string method = "dadao", int hosts = 6, double gradientSeconds = 0.1, Action<string>? write = null)
     {
         (_world, _rows, _path) = (world, new(world.RandomFor("rows"), nodes, decades: 2), Path.Combine(world.Folder, "job.yaml"));
-        _rows.Write(Path.Combine(world.Folder, "rows"));
+        (write ?? _rows.Write)(Path.Combine(world.Folder, "rows"));
         FirstExperiment first = new("rows", "y", method == "async-fedavg" ? FirstExperiment.Server : $"ring:{nodes}", 20_000)
         {
             Method = method,
             Changes = ["problem.test=null"],
         };
         _text = first.Text(_path, new());
+        // A server has no goal, and its processes look at their clocks 500 times a second.
+        Changes = method == "async-fedavg" ? ["stop.time=60"] : [];
         _seeds = string.Join(',', Enumerable.Range(0, hosts).Select(host => world.AddressOf($"p{host}")));
         All = new Process?[hosts];
         world.WorkSeconds = _ =>
@@ -45,7 +48,7 @@ internal sealed class PoolJob
     public bool IsShared { get; init; }
 
     /// <summary>Changes to the file, as for <c>--set</c>.</summary>
-    public string[] Changes { get; set; } = [];
+    public string[] Changes { get; set; }
 
     public List<double> GradientTimes { get; } = [];
 

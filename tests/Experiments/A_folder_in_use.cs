@@ -55,5 +55,29 @@ public sealed class A_folder_in_use : IDisposable
         Refused(() => FolderLock.Take(_temp["kept"], "n0-3", stop: TestContext.Current.CancellationToken));
     }
 
+    [Fact]
+    public void Stays_with_a_job_that_gives_signs_of_life()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        using FolderLock first = FolderLock.Take(_temp["out"], null, Results.LockKind.Lease, stop: stop);
+
+        Refused(() => FolderLock.Take(_temp["out"], null, Results.LockKind.Lease, stop: stop));
+        Refused(() => FolderLock.Take(_temp["out"], null, Results.LockKind.Shared, stop: stop));
+        first.IsLost.ShouldBeFalse();
+    }
+
+    [Fact]
+    public void Is_shared_by_the_members_of_a_pool_and_by_nobody_else()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        using (FolderLock.Take(_temp["out"], null, Results.LockKind.Shared, stop: stop))
+        {
+            FolderLock.Take(_temp["out"], null, Results.LockKind.Shared, stop: stop).Dispose();
+            Refused(() => FolderLock.Take(_temp["out"], stop: stop));
+        }
+
+        Directory.Exists(_temp["out"]).ShouldBeFalse();
+    }
+
     private static void Refused(Action write) => Should.Throw<InputException>(write).Message.ShouldEndWith("another process writes to this folder; wait until it ends, or choose another folder");
 }

@@ -15,8 +15,8 @@ public sealed class FolderLock : IDisposable
 
     private FolderLock(LockFile file, IReadOnlyList<string> made) => (_file, _made) = (file, made);
 
-    /// <summary>Cancelled when another job has taken the folder over, because this process was stopped for long.</summary>
-    internal CancellationToken Lost => _file.Lost;
+    /// <summary>Whether another job has taken the folder over, because this process was stopped for long.</summary>
+    internal bool IsLost => _file.IsLost;
 
     /// <summary>Makes the folder where it is missing, and locks it. A folder that is in use, or that cannot be written to, is an <see cref="InputException"/>.</summary>
     /// <param name="folder">The folder.</param>

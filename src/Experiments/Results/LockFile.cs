@@ -21,22 +21,28 @@ internal sealed class LockFile : IDisposable
     private static readonly TimeSpan s_beat = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_silence = TimeSpan.FromSeconds(10);
     private static readonly HashSet<LockFile> s_leases = [];
+    private static readonly System.Collections.Concurrent.ConcurrentBag<FileStream> s_lost = [];
 
     /// <summary>The pool's threads may all be busy for longer than a lease lasts.</summary>
     private static readonly Lazy<Task> s_beating = new(() => Task.Factory.StartNew(BeatAll, default, TaskCreationOptions.LongRunning, TaskScheduler.Default));
 
     private readonly string _path;
     private readonly LockKind _kind;
-    private readonly CancellationTokenSource _lost = new();
+    private readonly FileStream _file;
     private readonly Lock _gate = new();
+    private bool _isDisposed;
 
-    /// <summary>The last is the present one. Closing an earlier one would delete that, since it has the same name.</summary>
-    private readonly List<FileStream> _files;
+    private LockFile(string path, LockKind kind, FileStream file) => (_path, _kind, _file) = (path, kind, file);
 
-    private LockFile(string path, LockKind kind, FileStream file) => (_path, _kind, _files) = (path, kind, [file]);
-
-    /// <summary>Cancelled when the lease has passed to another process.</summary>
-    public CancellationToken Lost => _lost.Token;
+    /// <summary>Whether the lease has passed to another process: the path leads to a file that does not show this one's signs of life.</summary>
+    public bool IsLost
+    {
+        get
+        {
+            lock (_gate)
+                return _kind == LockKind.Lease && Beat() is { } own && new FileInfo(_path) is { Exists: true } file && file.LastWriteTimeUtc != own;
+        }
+    }
 
     /// <summary>Null while another process holds the file.</summary>
     public static LockFile? TryOpen(string path, LockKind kind)
@@ -59,8 +65,12 @@ internal sealed class LockFile : IDisposable
             s_leases.Remove(this);
         lock (_gate)
         {
-            _files.ForEach(file => file.Dispose());
-            _files.Clear();
+            // Closing a file that is lost would delete the new holder's, which has the same name.
+            if (IsLost)
+                s_lost.Add(_file);
+            else
+                _file.Dispose();
+            _isDisposed = true;
         }
         // Whoever is the last to leave can take the file alone, which deletes it.
         if (_kind == LockKind.Shared && File.Exists(_path))
@@ -93,31 +103,23 @@ internal sealed class LockFile : IDisposable
         }
     }
 
-    /// <summary>Gives a sign of life. A path that does not show it leads to another file, since this one was deleted.</summary>
-    private void Beat()
+    /// <summary>Gives a sign of life, and returns its time as the file system has it; null where that fails.</summary>
+    private DateTime? Beat()
     {
         lock (_gate)
         {
+            if (_isDisposed)
+                return null;
             try
             {
-                if (_files is not [.., var file] || Touch(file))
-                    return;
-                if (Open(_path, _kind) is { } anew)
-                    _files.Add(anew);
-                else if (_kind == LockKind.Lease)
-                    _ = _lost.CancelAsync();
+                RandomAccess.Write(_file.SafeFileHandle, "\n"u8, 0);
+                return File.GetLastWriteTimeUtc(_file.SafeFileHandle);
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
                 // The checkpoints in the same folder tell of a disk that is full or gone.
+                return null;
             }
-        }
-
-        bool Touch(FileStream file)
-        {
-            RandomAccess.Write(file.SafeFileHandle, "\n"u8, 0);
-            DateTime own = File.GetLastWriteTimeUtc(file.SafeFileHandle);
-            return _kind == LockKind.Shared ? File.Exists(_path) : File.GetLastWriteTimeUtc(_path) == own;
         }
     }
 

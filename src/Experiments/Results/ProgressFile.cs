@@ -19,6 +19,7 @@ internal sealed class ProgressFile(string path, TimeProvider clock)
     private readonly Lock _gate = new();
     private (double Time, Func<byte[]> Content)? _unwritten;
     private long _writtenAt;
+    private ITimer? _timer;
 
     /// <summary>The time of the run in the file; 0 without one.</summary>
     public double Time => ChecksummedFile.Peek(path, from => from.ReadString() == Mark ? from.ReadDouble() : 0, fallback: 0);
@@ -31,14 +32,17 @@ internal sealed class ProgressFile(string path, TimeProvider clock)
                 : null
         );
 
-    /// <summary>Takes the content at some time of the run, and writes it unless it has just written.</summary>
+    /// <summary>Takes the content at some time of the run, and writes it within two seconds.</summary>
     public void Keep(double time, Func<byte[]> content)
     {
         lock (_gate)
         {
             _unwritten = (time, content);
-            if (clock.GetElapsedTime(_writtenAt) >= s_period)
+            TimeSpan wait = s_period - clock.GetElapsedTime(_writtenAt);
+            if (wait <= TimeSpan.Zero)
                 Flush();
+            else
+                _timer ??= clock.CreateTimer(_ => Flush(), null, wait, Timeout.InfiniteTimeSpan);
         }
     }
 
@@ -47,6 +51,8 @@ internal sealed class ProgressFile(string path, TimeProvider clock)
     {
         lock (_gate)
         {
+            _timer?.Dispose();
+            _timer = null;
             if (_unwritten is not var (time, content))
                 return;
             (_unwritten, _writtenAt) = (null, clock.GetTimestamp());

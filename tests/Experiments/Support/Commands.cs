@@ -26,7 +26,7 @@ internal sealed class Commands : IDisposable
                 "problem: { data: rows.csv, loss: torch, model: mlp }, method: { name: ad-psgd, step-size: 0.1 }, graph: ring:4, stop: { time: 2 }",
         };
 
-    public static RunsOn[] Places => [RunsOn.OneProcess, RunsOn.VirtualCluster, RunsOn.RealCluster, RunsOn.Sites];
+    public static RunsOn[] Places => [RunsOn.OneProcess, RunsOn.VirtualCluster, RunsOn.RealCluster, RunsOn.Sites, RunsOn.Pool];
 
     public static string TextOf(Example example) => $"{{ {Plain[example.Family]} }}";
 
@@ -35,6 +35,8 @@ internal sealed class Commands : IDisposable
         Refusal(() =>
         {
             File.WriteAllText(_temp["run.yaml"], TextOf(example));
+            if (place == RunsOn.Pool)
+                new GossipNode(Read(example, place), new() { AnyNodes = true }).Dispose();
             if (place == RunsOn.Sites)
                 Invitations.Make(_temp["run.yaml"], example.Changes.Select(Change.OfOption), [], null);
             else

@@ -53,6 +53,7 @@ internal sealed class SupportPage(Commands commands)
             RunsOn.OneProcess => "one process",
             RunsOn.VirtualCluster => "virtual cluster",
             RunsOn.RealCluster => "real cluster",
+            RunsOn.Pool => "pool",
             _ => "sites",
         };
 

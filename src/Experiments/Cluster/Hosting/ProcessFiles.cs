@@ -14,6 +14,7 @@ internal sealed class ProcessFiles : IDisposable
     private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(20);
 
     private readonly Stack<IDisposable> _open = [];
+    private readonly FolderLock? _held;
 
     /// <exception cref="InputException">Another process writes there, or a file cannot be written.</exception>
     public ProcessFiles(ProcessPlan plan, MemberCheckpoints? checkpoints, CancellationToken stop)
@@ -25,7 +26,7 @@ internal sealed class ProcessFiles : IDisposable
                 checkpoints = MemberCheckpoints.OfPool(Hold(new Scratch()).Folder);
             Checkpoints = checkpoints;
             if (checkpoints is not null)
-                Lost = Hold(checkpoints.Lock(s_endPatience, stop)).Lost;
+                _held = Hold(checkpoints.Lock(s_endPatience, stop));
             if (plan.Options.Events is { } events)
             {
                 Hold(FolderLock.Take(Path.GetDirectoryName(Path.GetFullPath(events))!, Path.GetFileName(events), stop: stop));
@@ -45,8 +46,8 @@ internal sealed class ProcessFiles : IDisposable
 
     public MemberCheckpoints? Checkpoints { get; }
 
-    /// <summary>Cancelled when another process has taken the checkpoints over.</summary>
-    public CancellationToken Lost { get; }
+    /// <summary>Whether another process has taken the checkpoints over.</summary>
+    public bool IsLost => _held?.IsLost == true;
 
     public EventRecorder? Recorder { get; }
 

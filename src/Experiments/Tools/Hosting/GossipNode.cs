@@ -187,10 +187,7 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
             ProcessEnd end;
             using (ProcessFiles files = new(Plan, checkpoints, stop))
             {
-                using CancellationTokenSource ended = CancellationTokenSource.CreateLinkedTokenSource(stop, files.Lost, held?.Lost ?? default);
-                end = await Guarded(Withheld, StagesOf(files, observer, ended.Token));
-                if (ended.IsCancellationRequested && !stop.IsCancellationRequested)
-                    throw new RunFailedException($"{Name}: another process has taken its folder over, while this one was stopped");
+                end = await WhileHeld(files, either => Guarded(Withheld, StagesOf(files, observer, either)), stop);
             }
             if (end.Failure is { Code: ProcessEnd.BadInput })
                 Undo();
@@ -211,6 +208,22 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
 
     private static FolderLock? Lock(GossipNodeOptions options) =>
         options.Folder is { } folder ? FolderLock.Take(folder, writer: null, options.AnyNodes ? LockKind.Shared : LockKind.Lease) : null;
+
+    /// <summary>Does the process's work, and stops it if its folders pass to another process.</summary>
+    private async Task<ProcessEnd> WhileHeld(ProcessFiles files, Func<CancellationToken, Task<ProcessEnd>> work, CancellationToken stop)
+    {
+        using CancellationTokenSource either = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task<ProcessEnd> working = work(either.Token);
+        while (await Task.WhenAny(working, Task.Delay(TimeSpan.FromSeconds(1), Platform.Of(Plan.Options.TimeProvider), CancellationToken.None)) != working)
+        {
+            if (!files.IsLost && _held?.IsLost != true)
+                continue;
+            await either.CancelAsync();
+            await working;
+            throw new RunFailedException($"{Name}: another process has taken its folder over, while this one was stopped");
+        }
+        return await working;
+    }
 
     private Func<Task<ProcessEnd>> StagesOf(ProcessFiles files, ProcessObserver observer, CancellationToken stop)
     {

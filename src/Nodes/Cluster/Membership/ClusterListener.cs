@@ -22,7 +22,7 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
         _entrance.Beat();
         host.Register.Feed(cluster.State);
         RefuseMixedPool();
-        host.Options.Pool?.Follow(cluster);
+        host.Options.Pool?.Follow(cluster, host.Wire);
         FollowDeal();
     }
 

@@ -13,7 +13,7 @@ namespace Gossip.Nodes.Cluster.Membership;
 /// <param name="platform">Its clock.</param>
 internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform)
 {
-    /// <summary>How long machines that start together, or one that is being admitted, are awaited.</summary>
+    /// <summary>How long machines are awaited that start together, are being admitted, or may replace one that has crashed.</summary>
     private const double Gathering = 2;
 
     /// <summary>A move that can wait does so for this many times the cost of the last change, within limits.</summary>
@@ -27,6 +27,7 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     private const double Asleep = 2;
 
     private readonly Dictionary<long, Claim> _claims = [];
+    private readonly HashSet<long> _leavers = [];
     private Dictionary<long, double> _missedAt = [];
     private long[] _members = [];
     private double _changedAt;
@@ -44,8 +45,11 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     {
         Member[] present = [.. MemberRoles.Present(cluster).Where(MemberRoles.IsOfPool)];
         long[] ids = [.. present.Select(IdOf)];
-        if (!ids.SequenceEqual(_members))
-            (_members, _changedAt) = (ids, Now);
+        // Whoever comes ends no wait for nodes that have no member.
+        if (!ids.SequenceEqual(_members) && (deal.Hands.IsEmpty || deal.Hands.Keys.All(_members.Contains)))
+            _changedAt = Now;
+        _members = ids;
+        _leavers.UnionWith(cluster.State.Members.Where(member => member.Status is MemberStatus.Leaving or MemberStatus.Exiting).Select(IdOf));
         if (!HasExpelledUnreachable() || !ids.All(_claims.ContainsKey))
             return null;
         ImmutableArray<long> finished = [.. ids.Where(id => _claims[id].HasResult)];
@@ -76,7 +80,7 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
         double thrifty = Math.Clamp(Thrift * (deal.Changes.LastOrDefault()?.Seconds ?? 0), Gathering, LongestWait);
         double wait =
             moves && held == nodes ? thrifty
-            : deal.Hands.IsEmpty || IsAnyJoining() ? Gathering
+            : deal.Hands.IsEmpty || IsAnyJoining() || (moves && !deal.Hands.Keys.Except(_members).All(_leavers.Contains)) ? Gathering
             : 0;
         return Now < _changedAt + wait ? null : next with { Hands = _members.Zip(after).ToImmutableSortedDictionary(p => p.First, p => p.Second) };
 

@@ -30,6 +30,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ICluster? _life;
     private Dealer? _dealer;
+    private DeathWatch? _deaths;
     private (Address? Dealer, Claim? Claim, double At) _told;
 
     /// <summary>The deal under which the run's time has last advanced, to which time, and when; null before that.</summary>
@@ -90,8 +91,8 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         }
     }
 
-    /// <summary>To be called several times a second, by the listener of the process's host.</summary>
-    public void Follow(ICluster cluster)
+    /// <summary>To be called several times a second, by the listener of the process's host. The dealer and the others watch each other.</summary>
+    public void Follow(ICluster cluster, Transport lane)
     {
         lock (_gate)
         {
@@ -101,7 +102,9 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
             Member? oldest = MemberRoles.Present(cluster).FirstOrDefault(MemberRoles.IsOfPool);
             if (cluster.SelfMember.Status != MemberStatus.Up || oldest is null)
                 return;
-            if (oldest.UniqueAddress == cluster.SelfUniqueAddress)
+            bool deals = oldest.UniqueAddress == cluster.SelfUniqueAddress;
+            (_deaths ??= new(lane)).Look(cluster, deals ? MemberRoles.Present(cluster).Except([oldest]) : [oldest]);
+            if (deals)
                 DealOut(cluster);
             else
                 TellClaim(oldest.Address);

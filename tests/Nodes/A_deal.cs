@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using Gossip.Nodes.Cluster.Membership;
+
+namespace Gossip.Nodes.Tests;
+
+/// <summary>How a pool shares its nodes out, while members with drawn room and cards come and go.</summary>
+public sealed class A_deal
+{
+    [Fact]
+    public void Gives_each_node_once_evenly_and_within_the_room() => Effort.Seeds(2000, seed =>
+        {
+            Random random = new((int)seed);
+            int nodes = random.Next(1, 40);
+            List<(Claim Claim, ImmutableArray<int> Nodes)> members = [];
+            for (int change = 0; change < 20; change++)
+            {
+                if (members.Count > 1 && random.Next(2) == 0)
+                    members.RemoveAt(random.Next(members.Count));
+                else
+                    members.Add((new(Most: random.Next(1, 2 * nodes), Cards: random.GetItems([1, 1, 4], 1)[0]), []));
+
+                int[][] hands = Deal.Share(nodes, members);
+
+                int[] dealt = [.. hands.SelectMany(hand => hand)];
+                dealt.ShouldBeUnique();
+                dealt.Length.ShouldBe(Math.Min(nodes, members.Sum(member => member.Claim.Most)));
+                double fullest = members.Zip(hands).Max(each => each.Second.Length / (double)each.First.Claim.Cards);
+                foreach (((Claim claim, ImmutableArray<int> before), int[] hand) in members.Zip(hands))
+                {
+                    hand.Length.ShouldBeLessThanOrEqualTo(claim.Most);
+                    hand.Intersect(before).Count().ShouldBe(Math.Min(hand.Length, before.Length), "a member either gives or takes");
+                    (hand.Length == claim.Most || (hand.Length + 1.0) / claim.Cards >= fullest).ShouldBeTrue("no move would lower the load");
+                }
+                members = [.. members.Zip(hands, (member, hand) => (member.Claim, hand.ToImmutableArray()))];
+                Deal.Share(nodes, members).ShouldBe(hands, "without a change, nothing moves");
+            }
+        });
+
+    [Fact]
+    public void Gives_the_nodes_of_a_lost_member_to_its_replacement_alone()
+    {
+        Claim any = new(Most: 9, Cards: 1);
+
+        Deal.Share(5, [(any, [0, 1]), (any, [4]), (any, [])]).ShouldBe([[0, 1], [4], [2, 3]]);
+    }
+
+    [Fact]
+    public void Gives_a_node_to_a_spare_whose_model_has_come_further()
+    {
+        Claim any = new(Most: 9, Cards: 1) { Progress = 10 };
+
+        Deal.Share(2, [(any, [0]), (any, [1]), (any with { Progress = 50 }, [])]).ShouldBe([[0], [], [1]]);
+    }
+}
