@@ -2,11 +2,13 @@
 
 # statefulset: the run goes on until it is uninstalled, as learners do. job: it obeys `stop`, writes the model and completes.
 # service: online learners answer predictions and take labels, behind the Service NAME-http.
+# pool: a job whose pods may come and go, and whose `replicas` may change while it trains. It needs Kubernetes 1.31.
 mode: statefulset
 
 # true stops all pods and keeps their checkpoints; false continues.
 suspend: false
 
+# The Job of mode=job and of mode=pool.
 job:
   # Seconds after which the job fails; 0: never. They count anew after a suspension.
   deadline: 0
@@ -15,6 +17,10 @@ job:
   # Labels and annotations of the Job itself. With the label kueue.x-k8s.io/queue-name, Kueue starts all its pods together.
   labels: {}
   annotations: {}
+
+pool:
+  # The most nodes that one pod takes; 0: as many as fit. Memory that is `auto` has room for so many nodes, or else for all.
+  mostNodes: 0
 
 # The pod that hands out a job's model.
 results:
@@ -31,6 +37,7 @@ service:
   drainSeconds: 10
 
 # Pods. Each holds an even share of the experiment's nodes, so no more than there are nodes. A service has one node in each of any number.
+# A pool has up to 1000 pods, and those that get no node wait as spares.
 replicas: 4
 
 # The experiment file as text: --set-file experiment=my.yaml. Empty: the example in files/experiment.yaml, or in files/service.yaml.
@@ -96,7 +103,8 @@ checkpoints:
   # Empty: the cluster's default class.
   storageClass: ""
   # Without ReadWriteMany, all pods of a job that share a claim run on one machine.
-  accessModes: [ReadWriteOnce]
+  # Empty: ReadWriteMany for a pool, which needs it, and otherwise ReadWriteOnce.
+  accessModes: []
   # What happens to claims of pods that were scaled away, and of a release that was uninstalled: Retain or Delete.
   whenScaled: Retain
   whenDeleted: Retain

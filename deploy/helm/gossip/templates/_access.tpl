@@ -60,7 +60,7 @@ affinity: {{- toYaml . | nindent 2 }}
 
 {{/* "true" where only one machine at a time can mount a claim of checkpoints, else nothing. */}}
 {{- define "gossip.isClaimOfOneMachine" -}}
-{{- if not (has "ReadWriteMany" .Values.checkpoints.accessModes) }}true{{ end -}}
+{{- if not (contains "ReadWriteMany" (include "gossip.accessModes" .)) }}true{{ end -}}
 {{- end -}}
 
 {{/* The machines that the training pods ask for. A pool with GPUs usually has a taint that is named after their resource. */}}

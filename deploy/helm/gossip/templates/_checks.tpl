@@ -1,7 +1,8 @@
 {{/* What the schema cannot see. */}}
 {{- define "gossip.check" -}}
 {{- $nodes := int (include "gossip.nodes" .) -}}
-{{- if and (not .Values.command) (not (include "gossip.invitation" .)) (not (include "gossip.isService" .)) (gt $nodes 0) (gt (int .Values.replicas) $nodes) -}}
+{{- $takesAnyNumber := or .Values.command (include "gossip.invitation" .) (include "gossip.isService" .) (include "gossip.isPool" .) -}}
+{{- if and (not $takesAnyNumber) (gt $nodes 0) (gt (int .Values.replicas) $nodes) -}}
 {{- fail (printf "replicas: %d, but the experiment has %d nodes; at most as many pods as nodes" (int .Values.replicas) $nodes) -}}
 {{- end -}}
 {{- if and .Values.auth.existingSecret (or .Values.auth.clusterSecret .Values.auth.httpToken) -}}
@@ -12,6 +13,12 @@
 {{- end -}}
 {{- if and .Values.data.claimPerPod (not (include "gossip.isJob" .)) (hasKey (.Values.podSecurityContext | default dict) "fsGroup") -}}
 {{- fail "podSecurityContext.fsGroup: Kubernetes would give that group all files on the claims of data.claimPerPod; supplementalGroups instead, or mode=job" -}}
+{{- end -}}
+{{- if include "gossip.isPool" . -}}
+{{- include "gossip.checkPool" . -}}
+{{- include "gossip.checkPoolExperiment" . -}}
+{{- else if ne (include "gossip.mostNodes" .) "0" -}}
+{{- fail "pool.mostNodes: a limit, but only the pods of a pool choose their nodes; 0, or mode=pool" -}}
 {{- end -}}
 {{- include "gossip.checkMode" . -}}
 {{- include "gossip.checkGpus" . -}}
@@ -38,7 +45,7 @@
 {{- if and $isJob (not .Values.checkpoints.persistent) -}}
 {{- fail "checkpoints.persistent: false, but a job keeps its model on this claim; true" -}}
 {{- end -}}
-{{- if and $isJob (has "ReadWriteOncePod" .Values.checkpoints.accessModes) -}}
+{{- if and $isJob (contains "ReadWriteOncePod" (include "gossip.accessModes" .)) -}}
 {{- fail "checkpoints.accessModes: ReadWriteOncePod, but a second pod hands a job's model out; ReadWriteOnce or ReadWriteMany" -}}
 {{- end -}}
 {{- if and (include "gossip.queue" .) .Values.suspend -}}
@@ -75,6 +82,52 @@
 {{- end -}}
 {{- end -}}
 
+{{- define "gossip.checkPool" -}}
+{{- $version := .Capabilities.KubeVersion.Version -}}
+{{- $pods := int .Values.replicas -}}
+{{- $ceiling := int (include "gossip.poolCeiling" .) -}}
+{{- $most := int (include "gossip.mostNodes" .) -}}
+{{- $nodes := int (include "gossip.nodes" .) -}}
+{{- $annotations := (.Values.job).annotations | default dict -}}
+{{- $isElastic := eq (get $annotations "kueue.x-k8s.io/elastic-job") "true" -}}
+{{- if not (semverCompare ">=1.31.0-0" $version) -}}
+{{- fail (printf "mode: pool, but Kubernetes is %s; 1.31 or later, or mode=job" $version) -}}
+{{- else if .Values.command -}}
+{{- fail "command: a program, but a pool deals out the nodes of an experiment; mode=job" -}}
+{{- else if include "gossip.invitation" . -}}
+{{- fail "site.invitation: a site, whose rows cannot move in a pool; mode=job" -}}
+{{- else if .Values.data.claimPerPod -}}
+{{- fail "data.claimPerPod: true, but each pod of a pool must read all data; data.volume, or mode=job" -}}
+{{- else if include "gossip.isClaimOfOneMachine" . -}}
+{{- $modes := include "gossip.accessModes" . -}}
+{{- fail (printf "checkpoints.accessModes: %s, but all machines of a pool share one claim; ReadWriteMany" $modes) -}}
+{{- else if gt $pods $ceiling -}}
+{{- fail (printf "replicas: %d; at most %d in a pool" $pods $ceiling) -}}
+{{- else if and $most (lt (mul $pods $most) $nodes) -}}
+{{- $found := printf "%d, so %d pods hold only %d of %d nodes" $most $pods (mul $pods $most) $nodes -}}
+{{- fail (printf "pool.mostNodes: %s; a higher limit, or more replicas" $found) -}}
+{{- else if and $isElastic (hasKey $annotations "kueue.x-k8s.io/job-min-parallelism") -}}
+{{- fail "job.annotations: Kueue's elastic-job and job-min-parallelism; one of the two" -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Experiments whose nodes cannot move. With extraArgs, which may change any key, only the pods can tell. */}}
+{{- define "gossip.checkPoolExperiment" -}}
+{{- $experiment := include "gossip.experiment" . | fromYaml -}}
+{{- $method := $experiment.method | default "" -}}
+{{- if kindIs "map" $method }}{{ $method = $method.name }}{{ end -}}
+{{- if .Values.extraArgs -}}
+{{- else if $experiment.privacy -}}
+{{- fail "experiment: privacy, but two parts of a pool could each spend a node's budget; mode=job" -}}
+{{- else if contains "\"input\":\"http\"" (toJson $experiment.problem) -}}
+{{- fail "experiment: problem.stream.input: http, but a pool ends with a model; mode=service" -}}
+{{- else if eq (toString $method) "peers" -}}
+{{- fail "experiment: method: peers, whose training loops cannot move in a pool; ad-psgd, or mode=job" -}}
+{{- else if contains "\"secure\":true" (toJson $experiment.exchange) -}}
+{{- fail "experiment: exchange.secure, but each pod of a pool can read all rows; false, or mode=job" -}}
+{{- end -}}
+{{- end -}}
+
 {{/* Values with which pods would never get their GPU. */}}
 {{- define "gossip.checkGpus" -}}
 {{- $count := int .Values.gpu.count -}}
@@ -105,7 +158,9 @@
 {{- $name := include "gossip.name" . -}}
 {{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
 {{- $results := lookup "apps/v1" "Deployment" .Release.Namespace (printf "%s-results" $name) -}}
-{{- if and .Release.IsUpgrade (ternary $set $results (eq (include "gossip.isJob" .) "true")) -}}
+{{- $wasPool := contains "\"subPath\":\"out\"" (toJson $results.spec) -}}
+{{- $isOtherJob := and $results (ne $wasPool (eq (include "gossip.isPool" .) "true")) -}}
+{{- if and .Release.IsUpgrade (or $isOtherJob (ternary $set $results (eq (include "gossip.isJob" .) "true"))) -}}
 {{- fail "mode: not the one that this release was installed with; a release with another name" -}}
 {{- end -}}
 {{- with (($set.metadata).annotations | default dict) -}}

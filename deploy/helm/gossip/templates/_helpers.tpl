@@ -5,9 +5,22 @@
 {{- replace "." "-" $name | trunc 50 | trimSuffix "-" -}}
 {{- end -}}
 
-{{/* "true" for a job, else nothing. After `helm upgrade --reuse-values`, values that an earlier chart lacked are missing. */}}
+{{/* "true" for a job or a pool, else nothing. After `helm upgrade --reuse-values`, values that an earlier chart lacked are missing. */}}
 {{- define "gossip.isJob" -}}
-{{- if eq (.Values.mode | default "") "job" }}true{{ end -}}
+{{- if has (.Values.mode | default "") (list "job" "pool") }}true{{ end -}}
+{{- end -}}
+
+{{/* "true" for a pool, else nothing. A pool is a job whose pods deal the nodes out among themselves. */}}
+{{- define "gossip.isPool" -}}
+{{- if eq (.Values.mode | default "") "pool" }}true{{ end -}}
+{{- end -}}
+
+{{/* The most pods of a pool. Each needs an index below the Job's completions, which cannot change. */}}
+{{- define "gossip.poolCeiling" -}}1000{{- end -}}
+
+{{/* The most nodes that a pod of a pool takes; 0 for as many as fit. */}}
+{{- define "gossip.mostNodes" -}}
+{{- int (.Values.pool).mostNodes -}}
 {{- end -}}
 
 {{/* The queue of a job that Kueue admits, else nothing. */}}
@@ -94,12 +107,16 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- .Values.tls.existingSecret | default (printf "%s-tls" (include "gossip.name" .)) -}}
 {{- end -}}
 
-{{/* Whom a pod asks for the way in: all, by the names that they have for ever. */}}
+{{/* Whom a pod asks for the way in: all, by the names that they have for ever. A pool has one name with all addresses. */}}
 {{- define "gossip.seeds" -}}
 {{- $name := include "gossip.name" . -}}
 {{- $seeds := list -}}
+{{- if include "gossip.isPool" . -}}
+{{- $seeds = list (printf "%s:%d" $name (int .Values.ports.control)) -}}
+{{- else -}}
 {{- range until (int .Values.replicas) -}}
 {{- $seeds = append $seeds (printf "%s-%d.%s:%d" $name . $name (int $.Values.ports.control)) -}}
+{{- end -}}
 {{- end -}}
 {{- join "," $seeds -}}
 {{- end -}}
@@ -127,16 +144,22 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- end -}}
 {{- end -}}
 
+{{/* The access modes of the claims for checkpoints, with commas between them. */}}
+{{- define "gossip.accessModes" -}}
+{{- $usual := ternary "ReadWriteMany" "ReadWriteOnce" (eq (include "gossip.isPool" .) "true") -}}
+{{- .Values.checkpoints.accessModes | default (list $usual) | join "," -}}
+{{- end -}}
+
 {{/* All values that decide the claims of a StatefulSet, which cannot change. */}}
 {{- define "gossip.claims" -}}
 {{- with .Values.checkpoints -}}
-{{- if .persistent }}{{ .size }} {{ join "," .accessModes }} {{ .storageClass | default "default" }}{{ else }}none{{ end -}}
+{{- if .persistent }}{{ .size }} {{ include "gossip.accessModes" $ }} {{ .storageClass | default "default" }}{{ else }}none{{ end -}}
 {{- end -}}
 {{- if .Values.data.claimPerPod }}, data{{ end -}}
 {{- end -}}
 
 {{- define "gossip.claimSpec" -}}
-accessModes: {{- toYaml .Values.checkpoints.accessModes | nindent 2 }}
+accessModes: {{- include "gossip.accessModes" . | splitList "," | toYaml | nindent 2 }}
 {{- with .Values.checkpoints.storageClass }}
 storageClassName: {{ . }}
 {{- end }}

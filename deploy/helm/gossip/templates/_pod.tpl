@@ -94,7 +94,8 @@ spec:
 {{- if include "gossip.isJob" . -}}
 {{- $args = concat $args (list "--out" "/out") -}}
 {{- /* an evicted pod may need much longer than the usual minute to return */ -}}
-{{- if not (hasKey ((include "gossip.experiment" . | fromYaml).cluster | default dict) "wait-for-return") -}}
+{{- $hasWait := hasKey ((include "gossip.experiment" . | fromYaml).cluster | default dict) "wait-for-return" -}}
+{{- if not (or $hasWait (include "gossip.isPool" .)) -}}
 {{- $args = concat $args (list "--set" "cluster.wait-for-return=3600") -}}
 {{- end -}}
 {{- end -}}
@@ -136,7 +137,11 @@ volumeMounts:
   {{- end }}
   {{- if $pod.claim }}
   - { name: checkpoints, mountPath: /var/lib/gossip, subPath: checkpoints }
+  {{- if include "gossip.isPool" . }}
+  - { name: checkpoints, mountPath: /out, subPath: out }
+  {{- else }}
   - { name: checkpoints, mountPath: /out, subPathExpr: "out-$(GOSSIP_REPLICA)" }
+  {{- end }}
   {{- else }}
   - { name: checkpoints, mountPath: /var/lib/gossip }
   {{- end }}
@@ -155,6 +160,9 @@ volumeMounts:
 {{- $name := include "gossip.name" . -}}
 {{- $isSite := include "gossip.invitation" . -}}
 - { name: HOME, value: /tmp }
+{{- if include "gossip.isPool" . }}
+{{ include "gossip.poolEnv" . }}
+{{- else }}
 - name: GOSSIP_REPLICA
   {{- if $pod.index }}
   value: {{ quote $pod.index }}
@@ -182,6 +190,7 @@ volumeMounts:
 - { name: GOSSIP_PUBLIC_HOST, value: {{ if $isSite }}{{ quote .Values.site.publicHost }}{{ else }}"$(GOSSIP_NAME).{{ $name }}"{{ end }} }
 - { name: GOSSIP_PORT, value: "{{ .Values.ports.control }}" }
 {{- end }}
+{{- end }}
 {{- if and (include "gossip.isJob" .) (not .Values.command) }}
 {{ include "gossip.jobEnv" . }}
 {{- end }}
@@ -208,6 +217,17 @@ volumeMounts:
 {{ toYaml . }}
 {{- end }}
 {{- end -}}
+{{- end -}}
+
+{{/* A member of a pool goes by its pod's name and address. Nothing here may depend on the number of pods. */}}
+{{- define "gossip.poolEnv" -}}
+- { name: GOSSIP_NODES, value: any }
+{{- with int (include "gossip.mostNodes" .) }}
+- { name: GOSSIP_MOST_NODES, value: "{{ . }}" }
+{{- end }}
+- { name: GOSSIP_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+- { name: GOSSIP_HOST, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
+- { name: GOSSIP_PORT, value: "{{ .Values.ports.control }}" }
 {{- end -}}
 
 {{- define "gossip.volumes" -}}

@@ -22,7 +22,13 @@ state is on a GPU.
 {{- if and $hasExperiment (not .Values.command) (not (include "gossip.isService" .)) -}}
 {{- $clients := $experiment.clients | default 0 -}}
 {{- if kindIs "map" $clients }}{{ $clients = $clients.count | default 0 }}{{ end -}}
-{{- $nodes = divf (max 1 (include "gossip.nodes" .) $clients) (include "gossip.pods" .) | ceil -}}
+{{- $all := max 1 (include "gossip.nodes" .) $clients -}}
+{{- $nodes = divf $all (include "gossip.pods" .) | ceil -}}
+{{- /* The pods of a pool stay as they are when their number changes, and the last one may have to hold all nodes. */ -}}
+{{- if include "gossip.isPool" . -}}
+{{- $most := int (include "gossip.mostNodes" .) -}}
+{{- $nodes = ternary (min $all ($most | default $all)) (max $all $most) (gt $all 1) -}}
+{{- end -}}
 {{- end -}}
 {{- divf (mulf ((.Values.model).parameters | default 0) 4 (ternary 20 45 $isOnGpu) $nodes) 1048576 | ceil | int64 -}}
 {{- end -}}

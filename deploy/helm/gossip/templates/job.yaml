@@ -9,7 +9,10 @@
 {{- $claim := printf "checkpoints-%s" $name }}
 {{- $template := include "gossip.pod" (dict "root" $ "claim" $claim "index" (ternary (toString $index) "" (not (empty $apart)))) }}
 {{- $checksum := sha256sum $template | trunc 16 }}
+{{- $hasOwnDelays := semverCompare ">=1.29.0-0" $.Capabilities.KubeVersion.Version }}
 {{- with lookup "batch/v1" "Job" $.Release.Namespace $name }}
+{{- /* A Job that exists can neither gain nor lose this field. */}}
+{{- $hasOwnDelays = hasKey .spec "backoffLimitPerIndex" }}
 {{- if ne (get (.metadata.annotations | default dict) "checksum/pods") $checksum }}
 {{- fail (printf "job: Kubernetes cannot change the pods of a Job; first 'kubectl delete job -l app.kubernetes.io/instance=%s --cascade=foreground', which keeps the checkpoints" $.Release.Name) }}
 {{- end }}
@@ -34,8 +37,19 @@ metadata:
 spec:
   {{- if not $apart }}
   completionMode: Indexed
+  {{- if include "gossip.isPool" $ }}
+  completions: {{ include "gossip.poolCeiling" $ }}
+  # A pod succeeds only once the result is stored. The Job then ends all others, also those that have no machine.
+  successPolicy:
+    rules: [{ succeededCount: 1 }]
+  {{- else }}
   completions: {{ $pods }}
+  {{- end }}
   parallelism: {{ $pods }}
+  {{- if $hasOwnDelays }}
+  # Without this field, each lost pod doubles one delay for all. Its value is never reached: backoffLimit counts the failures.
+  backoffLimitPerIndex: 2147483647
+  {{- end }}
   {{- end }}
   {{- /* Kueue suspends a new Job, and resumes it when all its pods have room. An upgrade must not overwrite that. */}}
   {{- if not (include "gossip.queue" $) }}
@@ -44,9 +58,7 @@ spec:
   {{- with $settings.deadline }}
   activeDeadlineSeconds: {{ int . }}
   {{- end }}
-  {{- if hasKey $settings "retries" }}
-  backoffLimit: {{ int $settings.retries }}
-  {{- end }}
+  backoffLimit: {{ int (dig "retries" 6 $settings) }}
   podFailurePolicy:
     rules:
       # evicted, preempted, or lost with its machine

@@ -58,7 +58,7 @@ spec:
             {{- end }}
           volumeMounts:
             {{- include "gossip.accessMounts" . | nindent 12 }}
-            - { name: checkpoints, mountPath: /out, subPath: out-0, readOnly: true }
+            - { name: checkpoints, mountPath: /out, subPath: {{ if include "gossip.isPool" . }}out{{ else }}out-0{{ end }}, readOnly: true }
       volumes:
         {{- include "gossip.accessVolumes" . | nindent 8 }}
         - name: checkpoints
