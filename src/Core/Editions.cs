@@ -467,9 +467,9 @@ internal static class Editions
 
     public static readonly EditionRule RowsInFile = new(
         8,
-        "adaptive constants on many embeddings in one Parquet file",
+        "exact gradients on a dense table of at least 524,288 numbers",
         "holds all rows in every process, and computes L",
-        "holds only those of its own nodes, and leaves L out"
+        "holds only the embeddings of its own nodes, and with adaptive constants on one file leaves L out"
     );
 
     public static readonly EditionRule WhitenedFits = new(

@@ -13,4 +13,7 @@ public sealed record ReadOptions(Action<string>? Told = null, CancellationToken 
 
     /// <summary>Sees the files of tables before they are read, and throws if they cannot fit into the memory.</summary>
     internal Action<IReadOnlyList<string>>? Admit { get; init; }
+
+    /// <summary>The same for rows that stay in their files. It sees the bytes of those that this process keeps.</summary>
+    internal Action<long>? AdmitRows { get; init; }
 }

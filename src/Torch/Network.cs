@@ -49,9 +49,10 @@ public sealed class Network : IModel
         Return(first);
         if (options.IsPrepared) Return(Borrow(_placement.Of(0), Start));
         if (options.IsPrepared || Remote is not null) return;
+        _placement = _placement.DealtTo(options.Own);
         IReadOnlyList<string> found = _placement.IsCpu ? [] : _trials.Prepare(_placement.Of(options.FirstNode));
         _placement = _placement.Faster(options.Auto ?? new(), options.FirstNode, () => _trials.Time(_placement.Of(options.FirstNode)));
-        Note([.. _placement.Notes, .. _placement.IsCpu ? [] : found]);
+        Note([.. _placement.AllNotes, .. _placement.IsCpu ? [] : found]);
         if (_placement.IsCpu && options.AllowsTf32) Note("problem.device: the CPU has no TF32, so it computes in float32");
         _isUnchecked = !_placement.IsCpu;
         if (!_placement.IsCpu || !MixesPrecision) return;
@@ -177,6 +178,13 @@ public sealed class Network : IModel
         Start = [];
         foreach (ThreadModule idle in _replicas.Values.SelectMany(bag => bag).Where(idle => idle.Device.type != DeviceType.CPU)) idle.Dispose();
         _replicas.Clear();
+    }
+
+    /// <summary>Gives the card of a node back, and frees the modules that are idle there. Other nodes make new ones.</summary>
+    internal void Leave(int node, torch.Device device)
+    {
+        _placement.Leases?.Return(node);
+        while (Bag(device).TryTake(out ThreadModule? idle)) idle.Dispose();
     }
 
     private void Note(params IEnumerable<string> notes)

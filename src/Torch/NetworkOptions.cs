@@ -48,8 +48,11 @@ public sealed record NetworkOptions
     /// <summary>Whether CUDA takes kernels whose bits repeat, which may be slower. It holds for the whole process.</summary>
     public bool IsDeterministic { get; init; } = true;
 
-    /// <summary>A node of this process, whose device is checked.</summary>
-    internal int FirstNode { get; init; }
+    /// <summary>The nodes of a cluster's process; null for all.</summary>
+    internal IReadOnlyList<int>? Own { get; init; }
+
+    /// <summary>The node whose device is checked.</summary>
+    internal int FirstNode => Own is [var first, ..] ? first : 0;
 
     /// <summary>Hears each note that only a process with the devices can give.</summary>
     internal Action<string>? Noted { get; init; }

@@ -27,20 +27,34 @@ internal sealed class Placement
     /// <summary>What <see cref="Auto"/> has chosen, in a sentence; nothing for other words.</summary>
     public IReadOnlyList<string> Notes { get; private init; } = [];
 
+    /// <summary>The cards of the nodes of a cluster's process; null for the CPU, and for a run that has all nodes.</summary>
+    public CardLeases? Leases { get; private init; }
+
+    /// <summary>What <see cref="Auto"/> has chosen, and which cards the nodes of a cluster's process have.</summary>
+    public IEnumerable<string> AllNotes => Leases is null ? Notes : Notes.Append(Leases.Note);
+
     /// <summary>The device of a node.</summary>
-    public torch.Device Of(int node) => IsCpu ? torch.CPU : _gpus[node % _gpus.Count];
+    public torch.Device Of(int node) => IsCpu ? torch.CPU : Leases?.Of(node) ?? _gpus[node % _gpus.Count];
+
+    /// <summary>The same devices, dealt out to the nodes of a cluster's process. Null stands for a run that has all nodes.</summary>
+    public Placement DealtTo(IReadOnlyList<int>? own) =>
+        IsCpu || own is not [_, ..] ? this : new(_gpus) { Notes = Notes, Leases = new(_gpus, own) };
 
     /// <summary>What <see cref="Auto"/> stands for in a run, which a trial decides if there are GPUs; the same placement for other words.</summary>
     public Placement Faster(AutoChoice choice, int node, Func<SpeedTrial> trial)
     {
         if (Notes is not [var seen]) return this;
         choice.Made ??= IsCpu || choice.PrefersGpus ? (Word, seen) : Judge(trial());
-        return new(choice.Made.Value.Device == "cpu" ? [] : _gpus) { Notes = [choice.Made.Value.Note] };
+        if (choice.Made.Value.Device != "cpu") return new(_gpus) { Notes = [choice.Made.Value.Note], Leases = Leases };
+        Leases?.ReturnAll();
+        return new() { Notes = [choice.Made.Value.Note] };
 
         (string, string) Judge(SpeedTrial times) => times.HostWins
-            ? ("cpu", $"problem.device: auto computes on the CPU: {times.Words(Names[node % Names.Count])}")
-            : (Word, $"{seen}: {times.Words(Names[node % Names.Count])}");
+            ? ("cpu", $"problem.device: auto computes on the CPU: {times.Words(NameOf(node))}")
+            : (Word, $"{seen}: {times.Words(NameOf(node))}");
     }
+
+    private string NameOf(int node) => Of(node).ToString();
 
     /// <summary>The value of <c>problem.device</c> that names these devices.</summary>
     public string Word => Names is [var only] ? only : "round-robin";

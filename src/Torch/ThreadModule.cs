@@ -40,10 +40,13 @@ internal sealed class ThreadModule : IDisposable
         long at = 0;
         foreach ((_, Parameter value) in parameters)
         {
-            using torch.Tensor view = _x.narrow(0, at, value.numel()).view(value.shape);
+            // A view that is left to the collector would keep the whole vector on its device.
+            using torch.Tensor ofX = _x.narrow(0, at, value.numel());
+            using torch.Tensor ofGradient = _gradient.narrow(0, at, value.numel());
+            using torch.Tensor view = ofX.view(value.shape);
             view.copy_(value);
             value.set_(view);
-            using torch.Tensor slot = _gradient.narrow(0, at, value.numel()).view(value.shape);
+            using torch.Tensor slot = ofGradient.view(value.shape);
             value.grad = slot;
             at += value.numel();
         }

@@ -13,10 +13,11 @@ namespace Gossip.Torch;
 /// f(x) = (1/m) Σᵣ φᵣ(x) + (l2/2)|x|² over a node's rows and their targets, with x all of the model's parameters. Rows and targets stay on the
 /// node's device; x goes there and ∇f comes back. Modules belong to nobody: each thread borrows one.
 /// </summary>
-internal abstract partial class TorchRows : IRowLosses, INamedParameters, IContentHashed, IClippedRows, IHessianProducts, IWritesRowGradients
+internal abstract partial class TorchRows
+    : IRowLosses, INamedParameters, IContentHashed, IClippedRows, IHessianProducts, IWritesRowGradients, IFreesRows
 {
     /// <summary>They go to the device at their first use, so a process holds there only the rows of the nodes that it runs.</summary>
-    private Lazy<(torch.Tensor Rows, torch.Tensor Targets)> _held;
+    private HeldRows<Held> _held;
 
     /// <summary>Rows of a table with their targets, as the model wants these.</summary>
     private protected TorchRows(Network network, Table data, torch.Tensor targets, double l2, torch.Device device)
@@ -35,7 +36,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
         hash.AppendData(targets.bytes);
         ContentHash = Convert.ToHexStringLower(hash.GetHashAndReset());
         Bytes = rows.numel() * rows.element_size() + targets.numel() * targets.element_size();
-        _held = new(() => (Moved(rows), Moved(targets)));
+        _held = new(() => rows.IsInvalid ? throw new ObjectDisposedException("the rows of a node") : new(Moved(rows), Moved(targets)));
 
         torch.Tensor Moved(torch.Tensor host) => device.type == DeviceType.CPU ? host : host.to(device, disposeAfter: true).DetachFromDisposeScope();
     }
@@ -206,13 +207,23 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     }
 
     /// <summary>All rows and their targets, on the device.</summary>
-    internal (torch.Tensor Rows, torch.Tensor Targets) Data => _held.Value;
+    internal (torch.Tensor Rows, torch.Tensor Targets) Data => (Features, Targets);
+
+    /// <summary>Keeps <see cref="Data"/> from being freed, until the result is disposed of.</summary>
+    internal HeldRows<Held>.Use Keep() => _held.Keep();
+
+    /// <summary>The rows have no other copy, so they cannot be used again.</summary>
+    public void FreeRows()
+    {
+        _held.Free();
+        Network.Leave(Node, Device);
+    }
 
     /// <summary>The same loss of other rows, which may stay on the host.</summary>
     internal TorchRows With(torch.Tensor rows, torch.Tensor targets)
     {
         TorchRows other = (TorchRows)MemberwiseClone();
-        (other._held, other.Rows) = (new((rows, targets)), (int)rows.shape[0]);
+        (other._held, other.Rows) = (new(() => new(rows, targets)), (int)rows.shape[0]);
         return other;
     }
 
@@ -235,6 +246,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     {
         pass ??= Network.PassOn(replica.Device);
         using IDisposable off = torch.no_grad();
+        using var use = Keep();
         for (int first = 0; first < Rows;)
         {
             using DeviceMemory.Turn turn = DeviceMemory.TurnOn(replica.Device);
@@ -289,6 +301,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
         using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
         ThreadModule replica = Borrow(x);
         using DisposeScope scope = torch.NewDisposeScope();
+        using var use = Keep();
         T seen = see(replica, Features.narrow(0, part * RowsOfPass, Math.Min(RowsOfPass, Rows - part * RowsOfPass)));
         Network.Return(replica);
         return seen;
@@ -309,6 +322,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
         using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
         ThreadModule replica = Borrow(x);
         using DisposeScope scope = torch.NewDisposeScope();
+        using var use = Keep();
         torch.Tensor index = Index(rows), losses, lengths;
         (torch.Tensor some, torch.Tensor targets) = (To(Features.index_select(0, index)), To(Targets.index_select(0, index)));
         if (Ask(NetworkWork.ClippedGradient, replica, some, targets, torch.tensor([clip], torch.ScalarType.Float64)) is { } clipped)
@@ -336,6 +350,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
             // borrowed first: a module that is made for it outlives what is made for these rows
             ThreadModule replica = Borrow(x);
             using DisposeScope scope = torch.NewDisposeScope();
+            using var use = Keep();
             using (BusyClock.Measure(Device)) Backward(replica, rows.IsEmpty ? null : Index(rows), asMean: false);
             if (add) replica.AddGradient(scale, gradient);
             else replica.WriteGradient(scale, gradient);
@@ -362,6 +377,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     /// <summary>Lets passes add to a module's gradients, which are zero. All rows of a GPU go in passes that follow the bytes, and begin anew with half as many when it is full.</summary>
     private void Accumulate(ThreadModule replica, torch.Tensor? index, Action<torch.Tensor, torch.Tensor> add)
     {
+        using var use = Keep();
         PassSize? pass = index is null && Device.type != DeviceType.CPU ? Network.PassOn(Device) : null;
         long all = index?.shape[0] ?? Rows;
         for (long first = 0; first < all;)
@@ -395,4 +411,14 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     private torch.Tensor Index(ReadOnlySpan<int> rows) => DeviceMemory.Upload(rows, Features.device);
 
     private torch.Tensor To(torch.Tensor tensor) => Device.type == DeviceType.CPU ? tensor : tensor.to(Device);
+
+    /// <summary>Rows and their targets.</summary>
+    internal sealed record Held(torch.Tensor Rows, torch.Tensor Targets) : IDisposable
+    {
+        public void Dispose()
+        {
+            Rows.Dispose();
+            Targets.Dispose();
+        }
+    }
 }

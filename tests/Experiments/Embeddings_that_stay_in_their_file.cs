@@ -1,9 +1,14 @@
+using System.IO.Compression;
+using System.Runtime.InteropServices;
 using Gossip.Core;
+using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Tests.Drawn;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 using ParquetSharp;
 
 namespace Gossip.Experiments.Tests;
@@ -14,15 +19,18 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
     private const int Rows = 8200;
     private const int Width = 64;
 
-    private readonly Bench _bench = new(
-        """
-        problem: { data: train.parquet, target: label, loss: softmax, l2: 0.01, standardise: true, bias: true, whiten: true }
-        graph: ring:4
-        method: { name: dadao, constants: adaptive }
+    private const string Common = """
+        problem: { data: train.parquet, loss: softmax, l2: 0.01, standardise: true, bias: true, whiten: true }
         stop: { time: 5 }
-        record: { optimum: never, every: 5 }
-        """
-    );
+
+        """;
+
+    private const string OnGraph = "graph: ring:4\nrecord: { optimum: never, every: 5 }\n";
+    private const string Adaptive = OnGraph + "method: { name: dadao, constants: adaptive }";
+    private const string Tuned = OnGraph + "method: { name: dadao, constants: tuned }";
+    private const string Server = "clients: { count: 4 }\nrecord: { optimum: never, every: 5 }\nmethod: async-fedavg";
+
+    private readonly Bench _bench = new(Common + Adaptive);
 
     public void Dispose() => _bench.Dispose();
 
@@ -49,6 +57,102 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
             TrainedModel model = ModelFile.Read(_bench["out/model.json"]);
             return [.. model.Predict(ModelRows.Read(_bench["test.parquet"], model).Rows).SelectMany(scores => scores)];
         }
+    }
+
+    /// <summary>Sums give μ and L, also those of the whitened columns. So a process reads the file once, and frees its rows at the end.</summary>
+    [Theory]
+    [InlineData(Server, Width, "clients.weights=samples")]
+    [InlineData(Server, Width, "problem.scale=4", "problem.standardise=false")]
+    [InlineData(Tuned, Width, "problem.loss=least-squares", "problem.free-intercept=true", "clients.weights=samples")]
+    [InlineData(Adaptive, Width, "problem.loss=least-squares", "problem.split=sorted", "problem.test=0.2")]
+    [InlineData("graph: ring:4\nmethod: lbfgs", 256, "problem.test=0.2")]
+    [InlineData("graph: ring:4\nmethod: newton", 256, "problem.loss=least-squares")]
+    public void Serve_other_methods_and_losses(string method, int width, params string[] keys)
+    {
+        using Bench bench = new(Common + method);
+        float[][] rows = Draw(Rows * Width / width, seed: 1, width);
+        File.WriteAllBytes(bench["X.npy"], Matrix(rows));
+        File.WriteAllBytes(bench["y.npy"], Labels(rows.Length));
+        keys = [.. keys, "problem.data=X.npy"];
+
+        ShouldBeAlike(bench.Run(keys), bench.Run([.. keys, "reading=7", "problem.whiten=" + (width == Width ? "true" : "false")]), width);
+
+        List<long> kept = [];
+        NodeSetup.Of(bench.Read(keys), "1", "--nodes", new() { AdmitNodes = need => kept.Add(need.Bytes) }).Release();
+        kept[0].ShouldBeInRange(1, (rows.Length / 4) * (width + 1L) * sizeof(double));
+
+        // A fit of edition 7 ignores the whitening, and so meets the other only at the optimum.
+        static void ShouldBeAlike(Summary found, Summary whole, int width)
+        {
+            double tolerance = width == Width ? 1e-9 : 1e-3;
+            found.Loss!.Value.ShouldBe(whole.Loss!.Value, tolerance);
+            (found.TestLoss ?? 0).ShouldBe(whole.TestLoss ?? 0, 10 * tolerance);
+            if (width == Width)
+                found.Mu.ShouldBe(whole.Mu, 1e-9);
+        }
+    }
+
+    [Theory, InlineData("sites", "test.parquet"), InlineData("sites", "0.2"), InlineData("parts", "0.2"), InlineData("all.npz", "0.2")]
+    public void May_be_in_several_files_or_in_an_archive(string data, string test)
+    {
+        float[][] rows = Draw(Rows, seed: 1);
+        Directory.CreateDirectory(_bench[data == "parts" ? data : "sites"]);
+        foreach ((int k, float[][] some) in rows.Chunk(Rows / 4).Index())
+            Write(data == "parts" ? $"parts/part-{k}.parquet" : $"sites/site-{k}.parquet", some);
+        Write("test.parquet", Draw(100, seed: 2));
+        using (ZipArchive archive = ZipFile.Open(_bench["all.npz"], ZipArchiveMode.Create))
+        {
+            Add(archive, "embeddings.npy", Matrix(rows));
+            Add(archive, "labels.npy", Labels(Rows));
+        }
+        string[] keys = [$"problem.data={data}", $"problem.test={test}"];
+
+        Summary whole = _bench.Run([.. keys, "reading=7"]);
+        Summary inParts = _bench.Run(keys);
+
+        inParts.Loss!.Value.ShouldBe(whole.Loss!.Value, 1e-9);
+        inParts.TestLoss!.Value.ShouldBe(whole.TestLoss!.Value, 1e-9);
+        TablesOf(held: [1], keys).Nodes.ShouldAllBe(node => node.InFile != null);
+
+        static void Add(ZipArchive archive, string name, byte[] bytes)
+        {
+            using Stream entry = archive.CreateEntry(name, CompressionLevel.NoCompression).Open();
+            entry.Write(bytes);
+        }
+    }
+
+    [Theory]
+    [InlineData(Adaptive, "problem.split=sorted")]
+    [InlineData(Server, "clients.weights=uniform")]
+    [InlineData(Server, "clients.weights=samples")]
+    public void Are_passed_over_once_until_their_process_gives_them_up(string method, string key)
+    {
+        Write("train.parquet", Draw(4 * Rows, seed: 1));
+        using Bench bench = new(Common + method);
+        List<string> told = [];
+        NodeSetup setup = NodeSetup.Of(bench.Read(key, $"problem.data={_bench["train.parquet"]}"), "1", "--nodes", new() { Told = told.Add });
+        IObjective own = setup.Model!.Problem!.Objectives[0];
+        double[] x = new double[Padding.Of(own.Dimension)];
+
+        double before = own.Value(x);
+        told.Count(line => line.StartsWith("reading train.parquet, 2", StringComparison.Ordinal)).ShouldBe(1);
+        setup.Release();
+
+        // Only rows that were freed are read again.
+        Write("train.parquet", Draw(Rows, seed: 2));
+        before.ShouldBe(Math.Log(3), 1e-12);
+        Should.Throw<InputException>(() => own.Value(x)).Message.ShouldContain("other rows than when the run began");
+    }
+
+    [Fact]
+    public void Have_every_number_of_16_bits_widened_exactly()
+    {
+        Half[] all = [.. Enumerable.Range(0, 1 << 16).Select(bits => BitConverter.UInt16BitsToHalf((ushort)bits))];
+        float[] found = new float[all.Length];
+
+        Halves.Widen(all, found);
+
+        found.SequenceEqual(all.Select(number => (float)number)).ShouldBeTrue();
     }
 
     [Fact]
@@ -101,16 +205,28 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
     }
 
     /// <summary>The columns have any scale and offset, and the last is constant.</summary>
-    private static float[][] Draw(int count, int seed)
+    private static float[][] Draw(int count, int seed, int width = Width)
     {
         Dice dice = new(seed);
-        return [.. Enumerable.Range(0, count).Select(row => Enumerable.Range(1, Width).Select(k => NumberOf(row, k)).ToArray())];
+        return [.. Enumerable.Range(0, count).Select(row => Enumerable.Range(1, width).Select(k => NumberOf(row, k)).ToArray())];
 
-        float NumberOf(int row, int k) => k == Width ? 0.1f : (float)(k * (dice.Normal() + (k % 6 == row % 6 ? 0.3 : 0) + k % 3));
+        float NumberOf(int row, int k) => k == width ? 0.1f : (float)(k * (dice.Normal() + (k % 6 == row % 6 ? 0.3 : 0) + k % 3));
     }
 
-    private PreparedTables TablesOf(int[] held) =>
-        (Running.Problems.Options(_bench.Read(), nodes: 4) with { NeedsOnlyOwnRows = true, Held = held }).ReadTables();
+    private static byte[] Matrix(float[][] rows) =>
+        Array("<f2", $"({rows.Length}, {rows[0].Length})", rows.SelectMany(row => row).Select(number => (Half)number).ToArray());
+
+    private static byte[] Labels(int rows) => Array("<i4", $"({rows},)", Enumerable.Range(0, rows).Select(row => row % 3).ToArray());
+
+    private static byte[] Array<T>(string type, string shape, T[] numbers)
+        where T : struct
+    {
+        byte[] header = System.Text.Encoding.ASCII.GetBytes($"{{'descr': '{type}', 'fortran_order': False, 'shape': {shape}, }}\n");
+        return [0x93, .. "NUMPY"u8, 1, 0, (byte)header.Length, 0, .. header, .. MemoryMarshal.AsBytes(numbers.AsSpan())];
+    }
+
+    private PreparedTables TablesOf(int[] held, params string[] keys) =>
+        (Running.Problems.Options(_bench.Read(keys), nodes: 4) with { Needs = RowNeeds.None, Held = held }).ReadTables();
 
     private void Write(string name, float[][] rows, int classes = 3)
     {

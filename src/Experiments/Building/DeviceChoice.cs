@@ -33,37 +33,37 @@ internal static class DeviceChoice
     public static void RequireOfLinear(Experiment experiment)
     {
         if (experiment.Problem is { Device: not (null or Cpu or AutoChoice.Word), Network: null, Program: null })
-            _ = Open(experiment, firstNode: 0);
+            _ = Open(experiment, own: null);
     }
 
     /// <summary>The devices; null for the CPU.</summary>
     /// <param name="experiment">The experiment.</param>
-    /// <param name="firstNode">A node of this process, whose device is checked.</param>
-    public static ILinearDevices? OfLinear(Experiment experiment, int firstNode) =>
+    /// <param name="own">The nodes of a cluster's process; null for all.</param>
+    public static ILinearDevices? OfLinear(Experiment experiment, IReadOnlyList<int>? own) =>
         experiment.Problem.Device is null or Cpu ? null
-        : !experiment.OnlyMeasures ? Open(experiment, firstNode)
+        : !experiment.OnlyMeasures ? Open(experiment, own)
         : experiment.Processes is { } processes && Support.PlaceRules.ScoresInProcesses(experiment) ? new LaunchedRows.Devices(processes)
         : null;
 
     /// <summary>The table of a stream with its devices, and their notes.</summary>
-    public static TableReader? For(Experiment experiment, TableReader? table, int firstNode)
+    public static TableReader? For(Experiment experiment, TableReader? table, IReadOnlyList<int>? own)
     {
-        if (table is null || OfLinear(experiment, firstNode) is not { } devices)
+        if (table is null || OfLinear(experiment, own) is not { } devices)
             return table;
         if (table.Loss is HalvedLoss)
             throw experiment.Refusal("problem.device", "cpu: this file is of the first release, whose loss was halved");
         // The first rows make the choice and the notes. They would be uploaded only if they were used.
-        devices.Hold(new(table.Table, experiment.Problem.Stream!.OfRows!, table.Loss.DimensionFor(1)), firstNode);
+        devices.Hold(new(table.Table, experiment.Problem.Stream!.OfRows!, table.Loss.DimensionFor(1)), own?[0] ?? 0);
         return table with { Devices = devices, Notes = [.. table.Notes, .. devices.Notes] };
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     [SuppressMessage("Performance", "CA1859", Justification = "A type of the project Torch in the signature would load it in every run.")]
-    private static ILinearDevices Open(Experiment experiment, int firstNode)
+    private static ILinearDevices Open(Experiment experiment, IReadOnlyList<int>? own)
     {
         string place = experiment.Place("problem", "device");
         Settings.ProblemSettings problem = experiment.Problem;
-        return new LinearDevices(problem.Device!, place, problem.Deterministic ?? true, firstNode, problem.IsSingle)
+        return new LinearDevices(problem.Device!, place, problem.Deterministic ?? true, own, problem.IsSingle)
         {
             Auto = experiment.Auto ?? new(),
             Batch = BatchOf(experiment),

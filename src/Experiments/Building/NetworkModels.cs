@@ -13,9 +13,9 @@ internal static class NetworkModels
 {
     /// <summary>What makes the network once features and classes are known.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    public static Func<int, int, IModel> Of(Experiment experiment, int firstNode = 0)
+    public static Func<int, int, IModel> Of(Experiment experiment, IReadOnlyList<int>? own = null)
     {
-        NetworkOptions options = Options(experiment) with { FirstNode = firstNode, Noted = note => experiment.DeviceNotes?.Add(note) };
+        NetworkOptions options = Options(experiment) with { Own = own, Noted = note => experiment.DeviceNotes?.Add(note) };
         return (features, classes) => new Network(options, features, classes);
     }
 

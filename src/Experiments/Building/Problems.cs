@@ -8,6 +8,8 @@ using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Problems;
+using Gossip.Objectives.Shares;
 
 namespace Gossip.Experiments.Running;
 
@@ -17,15 +19,20 @@ internal static class Problems
     /// <summary>Up to this dimension the optimum is found in no time.</summary>
     private const int SmallDimension = 1000;
 
-    /// <summary>Reads the data and builds the problem; <paramref name="nodes"/> is null where the data say how many there are.</summary>
-    public static Problem Build(Experiment experiment, int? nodes, SetupOptions setup) => PublicCurvature.For(experiment, Read(experiment, nodes, setup));
+    /// <summary>Reads the data and builds the problem.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="nodes">The number of nodes; null where the data say it.</param>
+    /// <param name="setup">Who looks on.</param>
+    /// <param name="own">The nodes whose gradients a cluster's process will take; null for all.</param>
+    public static Problem Build(Experiment experiment, int? nodes, SetupOptions setup, IReadOnlyList<int>? own = null) =>
+        PublicCurvature.For(experiment, Read(experiment, nodes, setup, own));
 
-    private static Problem Read(Experiment experiment, int? nodes, SetupOptions setup)
+    private static Problem Read(Experiment experiment, int? nodes, SetupOptions setup, IReadOnlyList<int>? own)
     {
         if (setup.Problem is { } read) return read;
         if (experiment.Problem.IsDispatch) return Dispatch.Read(experiment, setup);
         if (experiment.Problem.Program is not null) return ProgramProblems.Build(experiment, nodes!.Value, setup);
-        ProblemOptions options = OnDevices(experiment, nodes, null, 0);
+        ProblemOptions options = OnDevices(experiment, nodes, null, own);
         Problem problem = setup.Problems is { } shared ? shared.Of(options, setup.Reading) : options.Build(setup.Reading);
         // steps in proportion to 1/L would be endless
         return problem.L > 0 ? problem : throw NothingToLearn(experiment.Place("problem", "data"));
@@ -46,7 +53,8 @@ internal static class Problems
 
     private static LocalProblem ReadFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions? setup) =>
         experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
-        : experiment.Problem.Program is null ? WithGiven(experiment, OnDevices(experiment, nodes, setup?.Sites, own is [var first, ..] ? first : 0).BuildFor(own, needsConstants, setup?.Reading))
+        : experiment.Problem.Program is null
+            ? WithGiven(experiment, OnDevices(experiment, nodes, setup?.Sites, own).BuildFor(own, needsConstants, setup?.Reading))
         : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants, setup ?? new());
 
     /// <summary>The caller's objectives, if any, in the place of those of the data.</summary>
@@ -58,8 +66,9 @@ internal static class Problems
     {
         if (setup.Sites is not { } sites || experiment is { Problem.IsOfNodes: true, Given.Objectives: null }) return null;
         if (experiment.Problem.Program is not null || experiment.Given.Objectives is not null) return BuildFor(experiment, nodes, sites.Own, needsConstants, setup);
-        return Objectives.Shares.SiteProblem.OwnFiles(Options(experiment, nodes, sites)) is not { } mine ? null
-            : PublicCurvature.For(experiment, Objectives.Shares.SiteProblem.Of(OnDevices(experiment, nodes, sites, sites.Own[0]), mine, needsConstants && !experiment.HasSecretNoise, setup.Reading));
+        if (SiteProblem.OwnFiles(Options(experiment, nodes, sites)) is not { } mine) return null;
+        ProblemOptions options = OnDevices(experiment, nodes, sites, sites.Own);
+        return PublicCurvature.For(experiment, SiteProblem.Of(options, mine, needsConstants && !experiment.HasSecretNoise, setup.Reading));
     }
 
     /// <summary>Whether a method on a graph needs neither μ nor L.</summary>
@@ -88,14 +97,20 @@ internal static class Problems
             throw InputException.At(experiment.Place("stop", "time"), "nothing", "a time: the optimum is unknown, so stop.error has no effect");
     }
 
-    /// <summary>The options of a process that takes gradients. It opens the device of the given node, and others only when they are used.</summary>
-    private static ProblemOptions OnDevices(Experiment experiment, int? nodes, ISites? sites, int firstNode) => Options(experiment, nodes, sites) with
-    {
-        Model = experiment.Problem.Network is null ? null : NetworkModels.Of(experiment, firstNode),
-        Devices = DeviceChoice.OfLinear(experiment, firstNode),
-        NeedsOnlyOwnRows = experiment.IsAdaptive,
-        Held = experiment.OnlyMeasures && Support.PlaceRules.ScoresInProcesses(experiment) ? [] : null,
-    };
+    /// <summary>The options of a process that takes gradients. It opens the device of its first node, and others when they are used.</summary>
+    private static ProblemOptions OnDevices(Experiment experiment, int? nodes, ISites? sites, IReadOnlyList<int>? own) =>
+        Options(experiment, nodes, sites) with
+        {
+            Model = experiment.Problem.Network is null ? null : NetworkModels.Of(experiment, own),
+            Devices = DeviceChoice.OfLinear(experiment, own),
+            Needs = NeedsOf(experiment),
+            Held = experiment.OnlyMeasures && Support.PlaceRules.ScoresInProcesses(experiment) ? [] : own,
+        };
+
+    private static RowNeeds NeedsOf(Experiment experiment) =>
+        experiment.Profile.Local is { NeedsAll: true } ? RowNeeds.Rows | RowNeeds.L
+        : (experiment.IsAdaptive ? RowNeeds.None : RowNeeds.L)
+            | (Whitenings.IsAsked(experiment) && !Whitenings.IsLeftToProcesses(experiment) ? RowNeeds.Whitening : RowNeeds.None);
 
     /// <summary>The site of each file: the name of an invited site, or that of a node's own file.</summary>
     public static Dictionary<string, string>? SiteNames(DataSource data, string? invited) =>

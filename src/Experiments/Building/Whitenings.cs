@@ -22,6 +22,9 @@ internal static class Whitenings
     /// <summary>The topic in which they add up the sums of a diagonal scaling instead.</summary>
     private const string TopicOfDiagonal = "sums of squares of features";
 
+    /// <summary>The host turns a model faster than it copies it to a device and back, unless that takes so many multiplications.</summary>
+    private const double LeastTurnOfDevice = 1 << 26;
+
     /// <summary>The problem whose curvature has the whitening, and for a method with a server the L that belongs to it.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="problem">The problem of this process's nodes.</param>
@@ -33,35 +36,40 @@ internal static class Whitenings
         if (experiment.Problem.Whiten != true || WhyNot(experiment, problem.Features?.Width) is not null)
             return problem;
         IRowHessians[] here = RowsOf(experiment, problem);
-        // A launcher takes no steps, and would have to read all rows for the matrix.
-        if (
-            experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true }
-            && (here[0].IsInFile || PlaceRules.ScoresInProcesses(experiment))
-        )
+        // A launcher would have to read all rows for the matrix.
+        if (IsLeftToProcesses(experiment) && (here[0].IsInFile || PlaceRules.ScoresInProcesses(experiment)))
             return problem;
         options.Begin("whitening the columns");
+        IGradientsOnDevice? device = problem.Objectives.Select(DeviceObjective.Behind).FirstOrDefault(own => own is not null)?.Device;
         bool hasAll = here.Length == nodes;
         ISites? sites = hasAll || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is null ? null : options.Sites;
-        Func<double[]>? inFile = IsDiagonal(experiment, here[0]) ? null : problem.Curvature.GramInFile;
-        if (!hasAll && sites is null && inFile is null)
-            here = RowsOf(experiment, whole());
+        var inFile = IsDiagonal(experiment, here[0]) ? null : problem.Curvature.InFile;
+        if (!hasAll && sites is null)
+            here = inFile?.Nodes ?? RowsOf(experiment, whole());
         WhitenedModel model = WhitenedModel.Of(here[0]);
         double typical = Whitening.TypicalCurvature(problem.OfRows!.Labels is Labels.Signs or Labels.Classes, model.Outputs);
         bool skipsEmpty = experiment.Follows(Editions.DiagonalWhitening);
         Whitening whitening = IsDiagonal(experiment, here[0])
             ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, model)
             : new FullWhitening(
-                SiteSums.Total(sites, Topic, inFile ?? (() => FullWhitening.GramOf(here))),
+                SiteSums.Total(sites, Topic, inFile?.Gram ?? (() => FullWhitening.GramOf(here))),
                 typical / nodes,
                 model,
                 skipsEmpty
-            );
+            )
+            {
+                Device = Math.Pow(model.Penalties.Length, 2) * model.Outputs >= LeastTurnOfDevice ? device : null,
+            };
         // Adaptive constants need no L.
         double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
         return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });
 
         double Steepest() => here.Max(whitening.SmoothnessOf);
     }
+
+    /// <summary>Whether this is a launcher that needs no whitening, since it takes no steps and no constant follows from it.</summary>
+    public static bool IsLeftToProcesses(Experiment experiment) =>
+        experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true };
 
     /// <summary>The objectives that clients take their local steps on.</summary>
     public static IReadOnlyList<IObjective> ObjectivesOf(IReadOnlyList<IObjective> plain, Curvature curvature) =>

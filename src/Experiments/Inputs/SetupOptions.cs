@@ -92,5 +92,12 @@ public sealed record SetupOptions
     }
 
     /// <summary>Who looks on while data are read.</summary>
-    internal ReadOptions Reading => new(Told, Stop) { Advises = Advises, Cache = Parsed, Admit = AdmitFiles };
+    internal ReadOptions Reading =>
+        new(Told, Stop)
+        {
+            Advises = Advises,
+            Cache = Parsed,
+            Admit = AdmitFiles,
+            AdmitRows = AdmitNodes is { } admit ? bytes => admit(new(bytes)) : null,
+        };
 }

@@ -24,6 +24,7 @@ internal static class MemberTuning
         // The rows are agreed on first: a restarted process skips the search, but must ask the same questions.
         LocalProblem own = Problems.BuildFor(experiment, nodes, sites.Own, needsConstants: false, options);
         double step = sites.Min("step size", () => Search(experiment, key, own, nodes, options));
+        own.ToProblem().FreeRows();
         string told = $"{key}: {Key.Text(step)}, the smallest that a member has found by trials on its own rows; set it to skip them";
         return experiment.With(key, step) with { Choices = [.. experiment.Choices, told] };
     }

@@ -61,6 +61,9 @@ public abstract class Setup : IDisposable
     /// <summary>What the nodes minimise; null for online learners.</summary>
     internal virtual Problem? Data => null;
 
+    /// <summary>Frees the nodes' rows, when a process of a cluster gives them up.</summary>
+    internal virtual void FreeRows() => Data?.FreeRows();
+
     /// <summary>Where the models would start without <c>start.from</c>.</summary>
     internal virtual double[][] UsualStarts => [Data?.Start?[0] ?? new double[Dimension]];
 

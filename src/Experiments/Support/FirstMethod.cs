@@ -81,9 +81,16 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <param name="isSingle">Whether the run computes in float32, as on a GPU, whose rounding floor is higher.</param>
     public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle)
     {
+        // A large model for predictions stops where ForPredictions stops lbfgs: at 1/8√N, of a first excess loss of up to 10.
+        bool isCoarse = !IsForInference && CoefficientsOf(tables) > FitOptions.MostForNewton;
+        double rows = tables.Nodes.Sum(table => (long)table.Rows);
+        double digits =
+            isSingle ? 6
+            : isCoarse ? Math.Ceiling(Math.Log10(80 * Math.Sqrt(rows)))
+            : 9;
         Line method = ("method: { name: dadao, constants: auto }", "finds its own step sizes; all nodes meet only at the end of a stage");
         Line stop = (
-            string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{(isSingle ? 6 : 9)}, time: {limit} }}"),
+            string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{digits}, time: {limit} }}"),
             "ends when this fraction of the first excess loss is left; the time is only a limit"
         );
         Line[] record = isSingle ? [("record: { optimum: auto }", "spares the CPU the search for a large model's exact optimum")] : [];
@@ -162,7 +169,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         ];
         if (graphs is not [{ Rounds: null }] || tables.Nodes.Count > MostForSums)
             return WithClocks(rows, tables.Nodes.Count > MostForSums ? "many nodes" : "a graph that changes", time);
-        long coefficients = (long)tables.Features.Width * (tables.Classes > 2 ? tables.Classes : 1);
+        long coefficients = CoefficientsOf(tables);
         string name = FitOptions.NameFor(coefficients);
         string why =
             name == "newton"
@@ -290,6 +297,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                 : OfProblem,
             IsForInference = true,
         };
+
+    private static long CoefficientsOf(PreparedTables tables) => (long)tables.Features.Width * (tables.Classes > 2 ? tables.Classes : 1);
 
     private static bool HasServer(string network) => network.StartsWith(Server, StringComparison.Ordinal);
 

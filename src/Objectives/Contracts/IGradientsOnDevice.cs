@@ -14,4 +14,7 @@ internal interface IGradientsOnDevice : IScoredRows
 
     /// <summary>For a classifier: how many rows of each class x takes for each class, [known, predicted].</summary>
     double[] Confusion(ReadOnlySpan<double> x);
+
+    /// <summary>x ← x·R in float64, for a square R. Both are given row after row. Returns false where that is left to the host.</summary>
+    bool TryMultiply(Span<double> x, Lazy<double[]> r, int width) => false;
 }

@@ -19,22 +19,14 @@ internal static unsafe class ExtremeEigenvalues
     public static (double Least, double Greatest) OfGram(AlignedMatrix a)
     {
         bool wide = a.Columns > a.Rows;
-        int size = Math.Min(a.Rows, a.Columns);
-        if (size <= Exact)
-        {
-            AlignedMatrix gram = wide ? Gram.OfRows(a) : Gram.OfColumns(a);
-            (double least, double greatest) = Lanczos(size, size, (x, y) =>
-            {
-                for (int i = 0; i < size; i++) y[i] = Lanes.Dot(gram.Row(i), x, Padding.Of(size));
-            });
-            greatest = Math.Max(greatest, 0);
-            return (wide || least <= size * 2.2e-16 * greatest ? 0 : least, greatest);
-        }
-        int d = a.Columns;
-        var (low, high) = Lanczos(d, Steps, ByRows(a));
-        double error = 0.103 * Math.Pow(Math.Log(d * Math.Pow(Steps - 1, 4)) / (Steps - 1), 2);
-        return (wide ? 0 : Math.Max(0, low - error * high), high * (1 + error));
+        return Math.Min(a.Rows, a.Columns) <= Exact
+            ? Exactly(wide ? Gram.OfRows(a) : Gram.OfColumns(a), wide)
+            : Bounds(a.Columns, ByRows(a), wide);
     }
+
+    /// <summary>The same from AᵀA itself, where A has no more columns than rows.</summary>
+    public static (double Least, double Greatest) OfProducts(AlignedMatrix gram) =>
+        gram.Rows <= Exact ? Exactly(gram, wide: false) : Bounds(gram.Rows, ByMatrix(gram), wide: false);
 
     /// <summary>The greatest alone. In large tables it often stands out, as in images, and a few steps find it to rounding.</summary>
     public static double GreatestOfGram(AlignedMatrix a)
@@ -49,6 +41,27 @@ internal static unsafe class ExtremeEigenvalues
 
     /// <summary>y ← Mx.</summary>
     public delegate void Product(double* x, double* y);
+
+    private static (double Least, double Greatest) Exactly(AlignedMatrix gram, bool wide)
+    {
+        int size = gram.Rows;
+        (double least, double greatest) = Lanczos(size, size, ByMatrix(gram));
+        greatest = Math.Max(greatest, 0);
+        return (wide || least <= size * 2.2e-16 * greatest ? 0 : least, greatest);
+    }
+
+    private static (double Least, double Greatest) Bounds(int d, Product product, bool wide)
+    {
+        var (low, high) = Lanczos(d, Steps, product);
+        double error = 0.103 * Math.Pow(Math.Log(d * Math.Pow(Steps - 1, 4)) / (Steps - 1), 2);
+        return (wide ? 0 : Math.Max(0, low - error * high), high * (1 + error));
+    }
+
+    /// <summary>y ← Gx.</summary>
+    private static Product ByMatrix(AlignedMatrix gram) => (x, y) =>
+    {
+        for (int i = 0; i < gram.Rows; i++) y[i] = Lanes.Dot(gram.Row(i), x, Padding.Of(gram.Rows));
+    };
 
     /// <summary>y ← AᵀAx.</summary>
     private static Product ByRows(AlignedMatrix a) => (x, y) =>

@@ -1,11 +1,52 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using Gossip.Core;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives;
 
 /// <summary>Products of a data matrix with itself.</summary>
 internal static unsafe class Gram
 {
+    /// <summary>The rows that <see cref="AddTriangle"/> multiplies at once.</summary>
+    public const int Panel = 256;
+
+    /// <summary>The columns of a panel that stay in the cache while all others meet them.</summary>
+    private const int Cached = 16;
+
+    /// <summary>The place of an entry in a lower triangle that is stored row after row.</summary>
+    public static int PlaceOf(int row, int column) => row * (row + 1) / 2 + column;
+
+    /// <summary>Adds scale·AᵀA of the first rows of A to a lower triangle.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void AddTriangle(AlignedMatrix a, int rows, double scale, double[] triangle)
+    {
+        int width = a.Columns;
+        AlignedMatrix columns = new(width, Panel, brief: true);
+        AlignedMatrix products = new(width, Cached, brief: true);
+        double** some = stackalloc double*[Cached];
+        for (int first = 0; first < rows; first += Panel)
+        {
+            int count = Padding.Of(Math.Min(Panel, rows - first));
+            Transpose(a, first, Math.Min(Panel, rows - first), columns);
+            for (int j = 0; j < width; j += Cached)
+            {
+                for (int lane = 0; lane < Cached; lane++)
+                    some[lane] = columns.Row(Math.Min(j + lane, width));
+                RowTiles.Dot(some, Cached, width - j, count, RowTiles.Lines.Of(columns, j), RowTiles.Lines.Of(products, j));
+                for (int i = j; i < width; i++)
+                {
+                    Span<double> line = triangle.AsSpan(PlaceOf(i, j), Math.Min(Cached, i + 1 - j));
+                    double* from = products.Row(i);
+                    for (int lane = 0; lane < line.Length; lane++)
+                        line[lane] += scale * from[lane];
+                }
+            }
+        }
+        GC.KeepAlive(columns);
+        GC.KeepAlive(products);
+    }
+
     /// <summary>AᵀA, d × d.</summary>
     public static AlignedMatrix OfColumns(AlignedMatrix a)
     {
@@ -44,5 +85,24 @@ internal static unsafe class Gram
     {
         for (int k = from; k < to; k += 8)
             Vector512.FusedMultiplyAdd(Vector512.Create(c), Vector512.Load(x + k), Vector512.Load(y + k)).Store(y + k);
+    }
+
+    /// <summary>Writes some rows as columns, eight at a time. Zeros fill the last eight.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void Transpose(AlignedMatrix a, int first, int count, AlignedMatrix columns)
+    {
+        double** eight = stackalloc double*[8];
+        for (int r = 0; r < count; r += 8)
+        {
+            for (int lane = 0; lane < 8; lane++)
+                eight[lane] = a.Row(r + lane < count ? first + r + lane : a.Rows);
+            for (int i = 0; i < a.Columns; i++)
+            {
+                double* to = columns.Row(i) + r;
+                for (int lane = 0; lane < 8; lane++)
+                    to[lane] = eight[lane][i];
+            }
+        }
+        GC.KeepAlive(a);
     }
 }

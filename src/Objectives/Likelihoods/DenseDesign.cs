@@ -22,6 +22,9 @@ internal sealed unsafe class DenseDesign : Design
     private readonly Table _table;
     private readonly (int From, int To, int Length)[] _runs;
     private readonly AlignedMatrix _a;
+
+    /// <summary>Room for a row of a table that stays in its file, and in float32; null for other tables.</summary>
+    private readonly double[]? _prepared;
     private int _first = -1;
 
     /// <summary>Where the rows of the block after <see cref="_first"/> begin. They are only hints, so it does no harm if the table moves.</summary>
@@ -34,7 +37,10 @@ internal sealed unsafe class DenseDesign : Design
     {
         (Rows, Width, Stride) = (table.Rows, columns.Length, (columns.Length + Pair - 1) & -Pair);
         (_table, _runs, _a) = (table, RunsOf(columns), new(Block, Stride));
-        table.Widen();
+        if (table.InFile is null)
+            table.Widen();
+        else
+            _prepared = new double[table.Width];
     }
 
     public override int Rows { get; }
@@ -48,8 +54,9 @@ internal sealed unsafe class DenseDesign : Design
 
     public override void CopyRow(int row, Span<double> features)
     {
+        ReadOnlySpan<double> all = RowOf(row);
         foreach ((int from, int to, int length) in _runs)
-            _table.Row(row).Slice(from, length).CopyTo(features[to..]);
+            all.Slice(from, length).CopyTo(features[to..]);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -172,7 +179,7 @@ internal sealed unsafe class DenseDesign : Design
         {
             if (Sse.IsSupported && !isPrefetched && first + r + RowsAhead < Rows)
                 Prefetch(StartOf(first + r + RowsAhead));
-            ReadOnlySpan<double> row = _table.Row(first + r);
+            ReadOnlySpan<double> row = RowOf(first + r);
             foreach ((int from, int to, int length) in _runs)
                 Copy(row.Slice(from, length), _a.Pointer + r * _a.Stride + to);
         }
@@ -180,8 +187,19 @@ internal sealed unsafe class DenseDesign : Design
             _a[r].Clear();
     }
 
+    /// <summary>The features of a row, which are valid until the next is asked for.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private double* StartOf(int row) => (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(_table.Row(row)));
+    private ReadOnlySpan<double> RowOf(int row)
+    {
+        if (_prepared is null)
+            return _table.Row(row);
+        _table.CopyRow(row, _prepared);
+        return _prepared;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private double* StartOf(int row) =>
+        _prepared is null ? (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(_table.Row(row))) : _a.Pointer;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Prefetch(double* row)

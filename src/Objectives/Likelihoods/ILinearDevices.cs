@@ -9,8 +9,11 @@ internal interface ILinearDevices
     /// <summary>Whether the CPU was chosen after all. That is known once rows are held.</summary>
     bool IsCpu { get; }
 
-    /// <summary>AᵀA in float64, on a device of this process; null where that is left to the CPU. Both are given row after row.</summary>
-    double[]? GramOf(ReadOnlySpan<double> a, int width) => null;
+    /// <summary>Whether it is decided where the rows go. With <c>auto</c>, the first rows that are held decide that.</summary>
+    bool IsChosen => true;
+
+    /// <summary>A sum of products of rows with so many numbers, on a device of this process; null where that is left to the CPU.</summary>
+    Contracts.IProductSum? NewProductSum(int width) => null;
 
     /// <summary>Puts rows on a node's device; null where that is the CPU.</summary>
     IRowsOnDevice? Hold(LinearData data, int node);

@@ -1,3 +1,5 @@
+using Gossip.Objectives.Contracts;
+
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>A node's part of a pooled loss. It answers requests with sums over its rows, and keeps no state.</summary>
@@ -14,20 +16,47 @@ internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows tra
     {
         Array.Clear(room?.Numbers ?? []);
         RowTotals totals = room ?? new(shape, request.Wanted);
-        // Scores are asked for once, at the end, and need counts that only the host takes.
-        if (training.Device is { } device && !request.Wants(Wanted.Scores))
-            device.Sum(family, request, totals);
-        else
-            family.Sum(shape, training, request, totals);
+        Sum(training, request, totals);
         if (test is null)
             return totals;
         SumRequest scoring = request with { Wanted = request.Wanted & Wanted.Scores };
         RowTotals scores = new(shape, scoring.Wanted);
-        family.Sum(shape, test, scoring, scores);
+        Sum(test, scoring, scores);
         (totals.TestLoss, totals.TestWeight, totals.TestRight) = (scores.Loss, scores.Weight, scores.Right);
         scores.Confusion.CopyTo(totals.TestConfusion);
         if (family is GaussianFamily)
             scores.TargetMoments[..totals.TestMoments.Length].CopyTo(totals.TestMoments);
         return totals;
+    }
+
+    /// <summary>Frees the copies of its rows on a device.</summary>
+    public void FreeRows()
+    {
+        (training.Device as IFreesRows)?.FreeRows();
+        (test?.Device as IFreesRows)?.FreeRows();
+    }
+
+    /// <summary>Scores are asked for once, at the end. A device counts only those of softmax, which cost a product for each class.</summary>
+    private void Sum(FitRows rows, SumRequest request, RowTotals totals)
+    {
+        bool hasPlainCounts = family is MultinomialFamily && rows is { Weights: null, Offsets: null } && !shape.HasClusters;
+        if (rows.Device is not { } device || (request.Wants(Wanted.Scores) && !hasPlainCounts))
+            family.Sum(shape, rows, request, totals);
+        else if (request.Wants(Wanted.Scores))
+            SumWithCounts(device, rows.Targets, request, totals);
+        else
+            device.Sum(family, request, totals);
+    }
+
+    private void SumWithCounts(IRowsOnDevice device, double[] labels, SumRequest request, RowTotals totals)
+    {
+        // The scores stand after all other sums.
+        SumRequest others = request with { Wanted = request.Wanted & ~Wanted.Scores };
+        RowTotals first = new(shape, others.Wanted);
+        device.Sum(family, others, first);
+        first.Numbers.CopyTo(totals.Numbers, 0);
+        device.Confusion(request.X).CopyTo(totals.Confusion);
+        foreach (double label in labels)
+            totals.ClassWeights[(int)label]++;
     }
 }

@@ -1,5 +1,5 @@
-using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 
 namespace Gossip.Objectives.Likelihoods;
 
@@ -8,18 +8,23 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
 {
     private const int Block = Design.Block;
 
+    /// <summary>The numbers of a line of the outputs' factor that stay in registers while all rows of a block meet them.</summary>
+    private const int Stretch = 16;
+
     private readonly Design _design = rows.Design;
     private readonly int _outputs = shape.Outputs;
     private readonly Expansion _block = new(shape.Outputs);
     private readonly double[] _weights = new double[Block];
     private readonly double[] _pairs = new double[Block];
+    private readonly double[] _offsets = new double[Block];
+    private double[]? _sharesByRow;
 
     /// <summary>Whether the design takes vectors as they are, without padding.</summary>
     private bool IsTight => _design.Stride == shape.Width && Design.Room(_outputs) == _outputs;
 
     public void Run()
     {
-        double[] x = IsTight ? request.X : Padded(request.X);
+        Span<double> x = IsTight ? request.X : Padded(request.X);
         Span<double> gradient = IsTight || !request.Wants(Wanted.Gradient) ? totals.Gradient : Padded([]);
         Span<double> diagonal = IsTight || !request.Wants(Wanted.Diagonal) ? totals.Diagonal : Padded([]);
         GramBlocks? factor = request.Wants(Wanted.Kronecker) ? new(_design, 1) : null;
@@ -69,8 +74,13 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
             bool counts = _weights[r] > 0;
             for (int o = 0; o < each; o++)
                 _block.Targets[o * Block + r] = counts ? rows.Targets[(first + r) * each + o] : 0;
-            for (int at = r; at < _outputs * Block; at += Block)
-                _block.Predictions[at] = counts ? _block.Predictions[at] + (rows.Offsets?[first + r] ?? 0) : 0;
+            _offsets[r] = counts ? rows.Offsets?[first + r] ?? 0 : 0;
+        }
+        for (int at = 0; at < _outputs * Block; at += 8)
+        {
+            Vector512<double> counts = Vector512.GreaterThan(Vector512.Create(_weights, at % Block), Vector512<double>.Zero);
+            Vector512<double> t = Vector512.Create(_block.Predictions, at) + Vector512.Create(_offsets, at % Block);
+            (t & counts).CopyTo(_block.Predictions, at);
         }
     }
 
@@ -78,6 +88,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
     private void AddScalars()
     {
         (double loss, double weight, double right, double count, double slopes, double curvatures) = (0, 0, 0, 0, 0, 0);
+        int dispersed = family.HasDispersion ? _outputs * Block : 0;
         for (int r = 0; r < Block; r++)
         {
             double w = _weights[r];
@@ -85,7 +96,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
             weight += w;
             right += w * ShareOf(_block.Chosen[r], r);
             count += w > 0 ? 1 : 0;
-            for (int at = r; at < _outputs * Block; at += Block)
+            for (int at = r; at < dispersed; at += Block)
             {
                 slopes += w * _block.Slopes[at] * _block.Slopes[at];
                 curvatures += w * _block.Curvatures[at];
@@ -95,8 +106,8 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
         totals.Weight += weight;
         totals.Right += shape.Classes > 0 ? right : 0;
         totals.Rows += count;
-        totals.SquaredSlopes += family.HasDispersion ? slopes : 0;
-        totals.Curvatures += family.HasDispersion ? curvatures : 0;
+        totals.SquaredSlopes += slopes;
+        totals.Curvatures += curvatures;
     }
 
     private void AddScores(int first)
@@ -135,10 +146,11 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Weigh()
     {
-        for (int at = 0; at < _outputs * Block; at++)
+        for (int at = 0; at < _outputs * Block; at += 8)
         {
-            _block.Slopes[at] *= _weights[at % Block];
-            _block.Curvatures[at] *= _weights[at % Block];
+            Vector512<double> weights = Vector512.Create(_weights, at % Block);
+            (Vector512.Create(_block.Slopes, at) * weights).CopyTo(_block.Slopes, at);
+            (Vector512.Create(_block.Curvatures, at) * weights).CopyTo(_block.Curvatures, at);
         }
     }
 
@@ -155,21 +167,41 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddOutputFactor()
     {
-        Span<double> sums = totals.OutputFactor;
-        double[] shares = new double[_outputs];
+        int stride = _outputs + Stretch;
+        double[] shares = _sharesByRow ??= new double[Block * stride];
+        for (int o = 0; o < _outputs; o++)
         for (int r = 0; r < Block; r++)
+            shares[r * stride + o] = _block.Shares[o * Block + r];
+        Span<double> sums = totals.OutputFactor;
         for (int o = 0, first = 0; o < _outputs; first += ++o)
         {
-            shares[o] = _block.Shares[o * Block + r];
-            double factor = -_weights[r] * shares[o];
-            Span<double> line = sums.Slice(first, o + 1);
-            int other = 0;
-            for (; other + Vector<double>.Count <= o; other += Vector<double>.Count)
-                (new Vector<double>(line[other..]) + new Vector<double>(shares, other) * factor).CopyTo(line[other..]);
-            for (; other < o; other++)
-                line[other] += factor * shares[other];
-            line[o] += _block.Curvatures[o * Block + r];
+            for (int r = 0; r < Block; r++)
+            {
+                _pairs[r] = -_weights[r] * _block.Shares[o * Block + r];
+                sums[first + o] += _block.Curvatures[o * Block + r];
+            }
+            for (int other = 0; other < o; other += Stretch)
+                AddShares(shares.AsSpan(other), stride, sums.Slice(first + other, Math.Min(Stretch, o - other)));
         }
+    }
+
+    /// <summary>Adds the shares of each row, times its number in <see cref="_pairs"/>, to a stretch of a line.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddShares(ReadOnlySpan<double> shares, int stride, Span<double> line)
+    {
+        Span<double> room = stackalloc double[Stretch];
+        line.CopyTo(room);
+        Vector512<double> left = Vector512.Create<double>(room);
+        Vector512<double> right = Vector512.Create<double>(room[8..]);
+        for (int r = 0; r < Block; r++)
+        {
+            ReadOnlySpan<double> row = shares.Slice(r * stride, Stretch);
+            left += Vector512.Create(row) * _pairs[r];
+            right += Vector512.Create(row[8..]) * _pairs[r];
+        }
+        left.CopyTo(room);
+        right.CopyTo(room[8..]);
+        room[..line.Length].CopyTo(line);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -217,11 +249,16 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
         : c == ClassOf(r) ? 1
         : 0;
 
-    private double[] Padded(double[] vector)
+    /// <summary>The copy begins with a line of the cache, since a register that straddles two lines costs twice.</summary>
+    private unsafe Span<double> Padded(double[] vector)
     {
-        double[] padded = new double[Design.Room(_outputs) * _design.Stride];
+        int length = Design.Room(_outputs) * _design.Stride;
+        double[] room = new double[length + 7];
+        // Large arrays stay where they are, and for the others a move costs only time.
+        int skipped = (int)(-(nint)Unsafe.AsPointer(ref room[0]) & 63) / sizeof(double);
+        Span<double> padded = room.AsSpan(skipped, length);
         for (int o = 0; o * shape.Width < vector.Length; o++)
-            Array.Copy(vector, o * shape.Width, padded, o * _design.Stride, shape.Width);
+            vector.AsSpan(o * shape.Width, shape.Width).CopyTo(padded[(o * _design.Stride)..]);
         return padded;
     }
 

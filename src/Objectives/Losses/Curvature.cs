@@ -28,8 +28,8 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     /// <summary>The coordinates in which the method runs; null for the model's own.</summary>
     internal Whitening? Whitening { get; init; }
 
-    /// <summary>Sums the Gram matrix of all nodes, where their rows stay in a file; else null.</summary>
-    internal Func<double[]>? GramInFile { get; init; }
+    /// <summary>The pooled Gram matrix and the objectives of all nodes, where their rows stay in a file; else null.</summary>
+    internal (Func<double[]> Gram, IRowHessians[] Nodes)? InFile { get; init; }
 
     /// <summary>What has become of the objectives since nodes have left.</summary>
     internal Pooling Pooling { get; private init; } = Pooling.None;

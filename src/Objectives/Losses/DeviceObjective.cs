@@ -48,6 +48,13 @@ internal sealed class DeviceObjective(IRowHessians host, IGradientsOnDevice devi
     public static DeviceObjective? Behind(IObjective objective) =>
         (Minibatch.WholeOf(objective) is var whole && whole is WeightedRows weighted ? weighted.Plain : whole) as DeviceObjective;
 
+    /// <summary>Frees the rows behind a node's objective, on its device and on the host.</summary>
+    public static void FreeRowsOf(IObjective objective)
+    {
+        (Behind(objective)?.Device as IFreesRows)?.FreeRows();
+        (WeightedRows.Split(Minibatch.WholeOf(objective)).Plain as IFreesRows)?.FreeRows();
+    }
+
     /// <summary>The same objective with the host's gradients.</summary>
     public static IObjective OnHost(IObjective objective) =>
         objective switch

@@ -2,7 +2,8 @@ using System.Buffers;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
 
@@ -15,17 +16,14 @@ internal sealed unsafe class FullWhitening : Whitening
     /// <summary>If a column has no digits of its own, this fraction of a diagonal entry is added to all.</summary>
     private const double Ridge = 1e-9;
 
-    /// <summary>The rows that are multiplied at once.</summary>
-    private const int Panel = 256;
-
-    /// <summary>The numbers of a file that go to a device at once.</summary>
-    private const int StretchNumbers = 1 << 21;
-
     /// <summary>The outputs that are turned at once, so that a row of S comes from memory once for all of them.</summary>
     private const int Tile = 32;
 
     /// <summary>S, a lower triangle.</summary>
     private readonly AlignedMatrix _s;
+
+    /// <summary>S⁻¹, row after row. A device turns all outputs by one product with it.</summary>
+    private readonly Lazy<double[]> _inverse;
 
     /// <param name="gram">The lower triangle of G, row after row.</param>
     /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
@@ -38,6 +36,7 @@ internal sealed unsafe class FullWhitening : Whitening
         : base(model)
     {
         _s = new(Width, Width);
+        _inverse = new(Invert);
         double largest = Enumerable.Range(0, Width).Max(DiagonalAt);
         Dependent = Factor(fraction: 0);
         if (IsWhole)
@@ -45,7 +44,7 @@ internal sealed unsafe class FullWhitening : Whitening
         else
             Factor(Ridge);
 
-        double DiagonalAt(int i) => curvature * gram[PlaceOf(i, i)] + model.Penalties[i];
+        double DiagonalAt(int i) => curvature * gram[Gram.PlaceOf(i, i)] + model.Penalties[i];
 
         // Returns the first column without digits of its own, at which it stops; null for none.
         int? Factor(double fraction)
@@ -54,7 +53,7 @@ internal sealed unsafe class FullWhitening : Whitening
             for (int i = 0; i < Width; i++)
             {
                 for (int j = 0; j < i; j++)
-                    column[j] = curvature * gram[PlaceOf(i, j)];
+                    column[j] = curvature * gram[Gram.PlaceOf(i, j)];
                 // An empty column has no gradient, so any scale serves it.
                 double diagonal = skipsEmpty && DiagonalAt(i) == 0 ? 1 : DiagonalAt(i);
                 double ridge = fraction * (seeksShortest ? largest : diagonal);
@@ -66,66 +65,24 @@ internal sealed unsafe class FullWhitening : Whitening
         }
     }
 
-    /// <summary>AᵀA of some rows A, both row after row; null where the CPU must sum it.</summary>
-    public delegate double[]? GramOnDevice(ReadOnlySpan<double> a, int width);
+    /// <summary>A device that turns the vectors; null for the host.</summary>
+    public IGradientsOnDevice? Device { get; init; }
 
     public override bool IsWhole => Dependent is null;
 
     /// <summary>The lower triangle of Σ w·AᵀA/rows over some nodes, where w is a node's weight.</summary>
     public static double[] GramOf(IReadOnlyList<IRowHessians> nodes)
     {
-        double[] gram = new double[PlaceOf(nodes[0].Width, 0)];
+        double[] gram = new double[Gram.PlaceOf(nodes[0].Width, 0)];
         foreach (IRowHessians node in nodes)
         {
             double scale = WeightedRows.Split(node).Weight / node.Rows;
             if (node.Features is { } dense)
-                AddDense(dense, scale, gram);
+                Gram.AddTriangle(dense, dense.Rows, scale, gram);
             else
                 AddSparse(node, scale, gram);
         }
         return gram;
-    }
-
-    /// <summary>The same of nodes whose rows are in one file. One pass sums them in stretches, on a device if there is one.</summary>
-    public static double[] GramOf(IReadOnlyList<Table> nodes, IReadOnlyList<double> weights, GramOnDevice? device)
-    {
-        (RowsInFile like, int width) = (nodes[0].InFile!, nodes[0].Width);
-        double[] roots = new double[like.File.Rows];
-        foreach ((Table node, double weight) in nodes.Zip(weights))
-        foreach (int row in node.InFile!.Places)
-            roots[row] = Math.Sqrt(weight / node.Rows);
-        double[] gram = new double[PlaceOf(width, 0)];
-        AlignedMatrix stretch = new(Math.Max(Panel, StretchNumbers / width), width, brief: true);
-        int count = 0;
-        like.File.Visit(Take);
-        for (int r = count; r < stretch.Rows; r++)
-            stretch[r].Clear();
-        AddStretch();
-        return gram;
-
-        void Take(int row, ReadOnlySpan<float> numbers)
-        {
-            if (roots[row] == 0)
-                return;
-            if (count == stretch.Rows)
-                AddStretch();
-            Span<double> a = stretch[count++];
-            like.Prepare(numbers, a);
-            foreach (ref double feature in a)
-                feature *= roots[row];
-        }
-
-        void AddStretch()
-        {
-            count = 0;
-            if (device?.Invoke(new(stretch.Pointer, stretch.Rows * stretch.Stride), stretch.Stride) is not { } square)
-                AddDense(stretch, scale: 1, gram);
-            else
-                for (int i = 0; i < width; i++)
-                for (int j = 0; j <= i; j++)
-                    gram[PlaceOf(i, j)] += square[i * stretch.Stride + j];
-            GC.KeepAlive(stretch);
-        }
     }
 
     /// <summary>S, row after row.</summary>
@@ -141,42 +98,13 @@ internal sealed unsafe class FullWhitening : Whitening
 
     public override void Turn(Span<double> x)
     {
-        fixed (double* room = new double[Math.Min(Tile, Outputs) * _s.Stride])
-            for (int first = 0; first < Outputs; first += Tile)
-                Substitute(x.Slice(first * Width, Math.Min(Tile, Outputs - first) * Width), room);
+        if (Device?.TryMultiply(x[..(Outputs * Width)], _inverse, Width) != true)
+            Substitute(x, Outputs);
     }
 
     protected override double StepOf(int column) => _s[column][column];
 
     protected override void PreconditionOutput(Span<double> g) => Precondition(g, outputs: 1);
-
-    private static int PlaceOf(int row, int column) => row * (row + 1) / 2 + column;
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void AddDense(AlignedMatrix a, double scale, double[] gram)
-    {
-        AlignedMatrix columns = new(a.Columns, Panel, brief: true);
-        double** eight = stackalloc double*[8];
-        for (int first = 0; first < a.Rows; first += Panel)
-        {
-            int count = Padding.Of(Math.Min(Panel, a.Rows - first));
-            for (int r = 0; r < count; r++)
-            for (int i = 0; i < a.Columns; i++)
-                columns.Row(i)[r] = a.Row(Math.Min(first + r, a.Rows))[i];
-            for (int j = 0; j < a.Columns; j += 8)
-            {
-                for (int lane = 0; lane < 8; lane++)
-                    eight[lane] = columns.Row(Math.Min(j + lane, a.Columns));
-                for (int i = j; i < a.Columns; i++)
-                {
-                    Vector512<double> products = EightRows.Dot(eight, columns.Row(i), count);
-                    for (int lane = 0; lane < Math.Min(8, i + 1 - j); lane++)
-                        gram[PlaceOf(i, j + lane)] += scale * products[lane];
-                }
-            }
-        }
-        GC.KeepAlive(columns);
-    }
 
     private static void AddSparse(IRowHessians node, double scale, double[] gram)
     {
@@ -192,22 +120,43 @@ internal sealed unsafe class FullWhitening : Whitening
                     continue;
                 filled.Add(i);
                 foreach (int j in filled)
-                    gram[PlaceOf(i, j)] += scale * row[i] * row[j];
+                    gram[Gram.PlaceOf(i, j)] += scale * row[i] * row[j];
             }
         }
+    }
+
+    private double[] Invert()
+    {
+        double[] rows = new double[Width * Width];
+        for (int i = 0; i < Width; i++)
+            rows[i * Width + i] = 1;
+        Substitute(rows, Width);
+        return rows;
+    }
+
+    /// <summary>Solves Sᵀu = x in place for so many vectors.</summary>
+    private void Substitute(Span<double> x, int vectors)
+    {
+        fixed (double* room = new double[Math.Min(Tile, vectors) * _s.Stride])
+            for (int first = 0; first < vectors; first += Tile)
+                Substitute(x.Slice(first * Width, Math.Min(Tile, vectors - first) * Width), room);
     }
 
     private void Precondition(Span<double> g, int outputs)
     {
         int stride = _s.Stride;
-        double[] room = ArrayPool<double>.Shared.Rent(2 * outputs * stride);
-        room.AsSpan(0, 2 * outputs * stride).Clear();
-        for (int k = 0; k < outputs; k++)
-            g.Slice(k * Width, Width).CopyTo(room.AsSpan(k * stride));
-        fixed (double* from = room)
+        double[] room = ArrayPool<double>.Shared.Rent(2 * outputs * stride + 8);
+        room.AsSpan(0, 2 * outputs * stride + 8).Clear();
+        fixed (double* start = room)
+        {
+            // A register that straddles two lines of the cache costs twice.
+            double* from = (double*)(((nint)start + 63) & -64);
+            for (int k = 0; k < outputs; k++)
+                g.Slice(k * Width, Width).CopyTo(new(from + k * stride, Width));
             AddProducts(Width, outputs, from, from + outputs * stride);
-        for (int k = 0; k < outputs; k++)
-            room.AsSpan((outputs + k) * stride, Width).CopyTo(g[(k * Width)..]);
+            for (int k = 0; k < outputs; k++)
+                new Span<double>(from + (outputs + k) * stride, Width).CopyTo(g[(k * Width)..]);
+        }
         ArrayPool<double>.Shared.Return(room);
     }
 
@@ -266,16 +215,21 @@ internal sealed unsafe class FullWhitening : Whitening
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddProducts(int rows, int vectors, double* from, double* to)
     {
-        double** eight = stackalloc double*[8];
-        for (int first = 0; first < rows; first += 8)
+        int most = vectors == 1 ? 8 : Tile;
+        double** some = stackalloc double*[Tile];
+        double[] room = ArrayPool<double>.Shared.Rent(vectors * most);
+        fixed (double* u = room)
         {
-            PointAtRows(eight, first, rows);
-            for (int k = 0; k < vectors; k++)
+            for (int first = 0; first < rows; first += most)
             {
-                Vector512<double> u = EightRows.Dot(eight, from + k * _s.Stride, first + 8);
-                EightRows.Add(eight, u, to + k * _s.Stride, first + 8);
+                int count = Math.Min(most, Padding.Of(rows - first));
+                for (int r = 0; r < count; r += 8)
+                    PointAtRows(some + r, first + r, rows);
+                RowTiles.Dot(some, count, vectors, first + count, new(from, _s.Stride), new(u, most));
+                RowTiles.Add(some, count, vectors, first + count, new(u, most), new(to, _s.Stride));
             }
         }
+        ArrayPool<double>.Shared.Return(room);
         GC.KeepAlive(this);
     }
 

@@ -9,6 +9,9 @@ internal interface IRowHessians : IFiniteSum, ITwiceDifferentiable
     /// <summary>Whether the rows stay in their file until they are used. <see cref="Features"/> then copies them to the host.</summary>
     bool IsInFile => false;
 
+    /// <summary>AᵀA of a plain loss, where a pass over its file has summed it; else null.</summary>
+    AlignedMatrix? KnownGram => null;
+
     /// <summary>The number of features.</summary>
     int Width => Features!.Columns;
 

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Privacy;
 using MathNet.Numerics.LinearAlgebra;
 
@@ -10,27 +11,30 @@ namespace Gossip.Objectives;
 /// f(x) = (1/m) Σᵣ φ(aᵣᵀx; bᵣ) + (l2/2)|x|², one loss φ of a linear prediction. With λ the eigenvalues of AᵀA,
 /// μ = min φ″·λmin/m + l2 and L = max φ″·λmax/m + l2.
 /// </summary>
-public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, IClippedRows, IRowLosses
+public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, IClippedRows, IRowLosses, IFreesRows
     where TLink : struct, IPointwiseLoss
 {
     private readonly TLink _link;
     private readonly AlignedMatrix _targets;
-    private readonly Lazy<AlignedMatrix> _rows;
+
+    /// <summary>The rows, if they stay in their file until they are used. Others are copied at once, since they may change.</summary>
+    private readonly Table? _inFile;
     private readonly Lazy<(double Least, double Greatest)> _eigenvalues;
     private readonly FeatureBlocks? _blocks;
-    private readonly bool _isInFile;
     private AlignedMatrix? _a;
+    private object? _loading;
     private double[]? _lengths;
 
     private protected LinearModel(Table data, double l2, bool byFeatures, TLink link = default)
     {
         _link = link;
         (Dimension, Rows, L2) = (data.Width, data.Rows, l2);
-        (_rows, _isInFile) = (data.ToMatrixAtNeed(), data.InFile is not null);
+        _inFile = data.InFile is null ? null : data;
+        _a = _inFile is null ? data.ToMatrix() : null;
         _targets = AlignedMatrix.OfLength(Rows);
         data.Targets.CopyTo(new Span<double>(_targets.Pointer, Rows));
-        if (byFeatures && !_isInFile) _blocks = new FeatureBlocks(A);
-        _eigenvalues = new(() => ExtremeEigenvalues.OfGram(A));
+        if (byFeatures && _inFile is null) _blocks = new FeatureBlocks(A);
+        _eigenvalues = new(() => KnownGram is { } gram ? ExtremeEigenvalues.OfProducts(gram) : ExtremeEigenvalues.OfGram(A));
     }
 
     /// <inheritdoc/>
@@ -59,14 +63,26 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
 
     int IRowHessians.Width => Dimension;
 
-    bool IRowHessians.IsInFile => _isInFile;
+    bool IRowHessians.IsInFile => _inFile is not null;
+
+    AlignedMatrix? IRowHessians.KnownGram => KnownGram;
 
     double IRowHessians.MaxCurvature => _link.MaxCurvature;
 
     int IRowHessians.Outputs => 1;
 
     /// <summary>The features, one sample a row.</summary>
-    private protected AlignedMatrix A => _a ??= _rows.Value;
+    private protected AlignedMatrix A => _a ?? LazyInitializer.EnsureInitialized(ref _a, ref _loading, _inFile!.ToMatrix);
+
+    /// <inheritdoc cref="IRowHessians.KnownGram"/>
+    private protected AlignedMatrix? KnownGram => _inFile?.InFile?.Gram?.Value;
+
+    void IFreesRows.FreeRows()
+    {
+        if (_inFile is null) return;
+        _a = null;
+        _inFile.Free();
+    }
 
     /// <inheritdoc/>
     public double Value(ReadOnlySpan<double> x)
@@ -102,6 +118,7 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
         int length = PaddedLayout.Check(Dimension, x, gradient);
         double** eight = stackalloc double*[8];
         double* b = stackalloc double[8];
+        AlignedMatrix a = A;
         fixed (double* from = x, to = gradient)
         {
             for (int first = 0; first < rows.Length; first += 8)
@@ -109,13 +126,14 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
                 for (int i = 0; i < 8; i++)
                 {
                     int row = first + i < rows.Length ? rows[first + i] : Rows;
-                    eight[i] = A.Row(row);
+                    eight[i] = a.Row(row);
                     b[i] = row < Rows ? _targets.Pointer[row] : 0;
                 }
                 Vector512<double> slope = _link.Slope(EightRows.Dot(eight, from, length), Vector512.Load(b));
                 EightRows.Add(eight, slope * Vector512.Create(scale), to, length);
             }
         }
+        GC.KeepAlive(a);
         GC.KeepAlive(this);
     }
 
@@ -149,6 +167,11 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
     public void AddHessianProduct(ReadOnlySpan<double> x, ReadOnlySpan<double> v, double scale, Span<double> result)
     {
         for (int k = 0; k < Dimension; k++) result[k] += scale * L2 * v[k];
+        if (IsQuadratic && KnownGram is { } gram)
+        {
+            for (int k = 0; k < Dimension; k++) result[k] += scale / Rows * _link.MaxCurvature * PaddedLayout.Dot(gram[k], v);
+            return;
+        }
         for (int r = 0; r < Rows; r++)
         {
             double weight = scale / Rows * _link.Curvature(Predict(r, x), _targets.Pointer[r]) * Predict(r, v);
@@ -184,20 +207,26 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
     private protected double Predict(int row, ReadOnlySpan<double> x)
     {
         int length = PaddedLayout.Check(Dimension, x);
-        fixed (double* from = x) return Lanes.Dot(A.Row(row), from, length);
+        AlignedMatrix a = A;
+        double t;
+        fixed (double* from = x) t = Lanes.Dot(a.Row(row), from, length);
+        GC.KeepAlive(a);
+        return t;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddAll(double* x, double scale, double* gradient, int length)
     {
         TLink link = _link;
+        AlignedMatrix a = A;
         double** eight = stackalloc double*[8];
         for (int first = 0; first < Rows; first += 8)
         {
-            for (int i = 0; i < 8; i++) eight[i] = A.Row(Math.Min(first + i, Rows));
+            for (int i = 0; i < 8; i++) eight[i] = a.Row(Math.Min(first + i, Rows));
             Vector512<double> b = Vector512.Load(_targets.Pointer + first);
             Vector512<double> slope = link.Slope(EightRows.Dot(eight, x, length), b);
             EightRows.Add(eight, slope * Vector512.Create(scale), gradient, length);
         }
+        GC.KeepAlive(a);
     }
 }

@@ -13,17 +13,18 @@ namespace Gossip.Objectives;
 /// of class c at x[c·p], …, x[c·p + p − 1] for p features, d = C·p. μ = l2 and L = λmax(AᵀA)/(2m) + l2, since the Hessian
 /// of log-sum-exp, diag(q) − qqᵀ, is at most 1/2 (Böhning, 1992).
 /// </summary>
-public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IRowLosses, IScoredRows
+public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IRowLosses, IScoredRows, IFreesRows
 {
     [ThreadStatic]
     private static AlignedMatrix? _scratch;
 
-    private readonly Lazy<AlignedMatrix> _rows;
+    /// <summary>The rows, if they stay in their file until they are used. Others are copied at once, since they may change.</summary>
+    private readonly Table? _inFile;
     private readonly Lazy<double> _l;
     private readonly int[] _labels;
     private readonly int _features;
-    private readonly bool _isInFile;
     private AlignedMatrix? _a;
+    private object? _loading;
 
     /// <summary>The loss of the rows of <paramref name="data"/>, whose targets are 0, …, <paramref name="classes"/> − 1.</summary>
     public Softmax(Table data, int classes, double l2 = 0)
@@ -33,10 +34,10 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
             throw new ArgumentException($"targets must be 0 to {classes - 1}", nameof(data));
         (Classes, Rows, L2, _features) = (classes, data.Rows, l2, data.Width);
         Dimension = checked(classes * data.Width);
-        _rows = data.ToMatrixAtNeed();
+        _inFile = data.InFile is null ? null : data;
+        _a = _inFile is null ? data.ToMatrix() : null;
         _labels = [.. data.Targets.Select(b => (int)b)];
-        _l = new(() => ExtremeEigenvalues.GreatestOfGram(A) / (2.0 * Rows) + l2);
-        _isInFile = data.InFile is not null;
+        _l = new(() => GreatestEigenvalue() / (2.0 * Rows) + l2);
     }
 
     /// <summary>C, the number of classes.</summary>
@@ -64,13 +65,25 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
 
     int IRowHessians.Width => _features;
 
-    bool IRowHessians.IsInFile => _isInFile;
+    bool IRowHessians.IsInFile => _inFile is not null;
+
+    /// <inheritdoc cref="IRowHessians.KnownGram"/>
+    private AlignedMatrix? KnownGram => _inFile?.InFile?.Gram?.Value;
+
+    AlignedMatrix? IRowHessians.KnownGram => KnownGram;
 
     double IRowHessians.MaxCurvature => 0.5;
 
     int IRowHessians.Outputs => Classes;
 
-    private AlignedMatrix A => _a ??= _rows.Value;
+    private AlignedMatrix A => _a ?? LazyInitializer.EnsureInitialized(ref _a, ref _loading, _inFile!.ToMatrix);
+
+    void IFreesRows.FreeRows()
+    {
+        if (_inFile is null) return;
+        _a = null;
+        _inFile.Free();
+    }
 
     /// <inheritdoc/>
     public double Value(ReadOnlySpan<double> x) => ((IClassifier)this).Measure(x).Value;
@@ -291,6 +304,9 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
         }
     }
 
+    private double GreatestEigenvalue() =>
+        KnownGram is { } gram ? ExtremeEigenvalues.OfProducts(gram).Greatest : ExtremeEigenvalues.GreatestOfGram(A);
+
     private double LossOf(int row, double[] t)
     {
         double max = t.Max(), exps = 0;
@@ -319,6 +335,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     private void AddRowGradients(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, int count, double scale, Span<double> gradient)
     {
         int p = _features, padded = Padding.Of(p), classes = Classes;
+        AlignedMatrix a = A;
         // parameters, then sums of gradients, both padded class by class, then probabilities of a block of rows
         if (_scratch is not { } scratch || scratch.Rows < 3 * classes || scratch.Columns != padded)
             _scratch = scratch = new AlignedMatrix(3 * classes, padded);
@@ -339,7 +356,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
             for (int i = 0; i < some; i++)
             {
                 int row = first + i >= count ? Rows : rows.IsEmpty ? first + i : rows[first + i];
-                block[i] = A.Row(row);
+                block[i] = a.Row(row);
                 labels[i] = row < Rows ? _labels[row] : 0;
             }
             if (isOrigin)
@@ -367,6 +384,6 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
             Span<double> part = gradient.Slice(c * p, p), from = scratch[classes + c];
             for (int k = 0; k < p; k++) part[k] += from[k];
         }
-        GC.KeepAlive(this);
+        GC.KeepAlive(a);
     }
 }

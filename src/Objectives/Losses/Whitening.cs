@@ -108,6 +108,12 @@ internal abstract class Whitening(WhitenedModel model)
             }
             return product;
         }
+        if ((WeightedRows.Split(node).Plain as IRowHessians)?.KnownGram is { } gram)
+        {
+            for (int i = 0; i < Width; i++)
+                product[i] += scale * PaddedLayout.Dot(gram[i], v);
+            return product;
+        }
         double[] row = new double[v.Length];
         fixed (
             double* a = row,

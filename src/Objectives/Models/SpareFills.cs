@@ -23,7 +23,7 @@ internal static class SpareFills
         if (options.Missing is MissingValues.Refuse or MissingValues.Drop || omitsZeros)
             return spare;
         FeatureMap map = new(tables[0].Columns, [], [], [], false, []) { Categories = read.Categories, Fills = fills };
-        ColumnSums[][]? sums = null;
+        ColumnSums[][]? sums = tables[0].InFile?.Sums is { } ofFile ? [ofFile] : null;
         foreach ((int k, (string column, string? text)) in map.Origins.Index())
         {
             if (fills.ContainsKey(column) || spare.ContainsKey(column))

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
@@ -56,7 +57,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (source.PerNode && columns.ClientColumn is { } column) throw InputException.At(source.Folder, $"several files with the client column '{column}'", "one file");
         bool isAll = own is null, advises = isAll && reading?.Advises != false, isOneFile = !source.PerNode && columns.ClientColumn is null;
         DataSource? ofTest = options.Test is { } file && isAll ? DataSource.Find(UserPath.Combine(options.Folder, file), columns) : null;
-        TableSet read = (options.MayLeaveRows && isOneFile ? EmbeddingFiles.TryRead(source, ofTest, columns, reading) : null)
+        TableSet read = (isAll ? OwnRows.TryRead(options, source, ofTest, columns, reading) : null)
             ?? TableSet.Read(source, ofTest, columns, reading);
         AllSums? sums = columns.All;
         if (!isAll && read.NeedsAll && sums is null) return null;
@@ -78,14 +79,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (options.TestShare is { } share) (tables, test) = HeldOut.Of(tables, share, options.Seed, own);
         // Rows that are held out before one file is split belong to no node.
         if (isOneFile) test?.Keys = test.Keys with { Nodes = null };
-        if (tables[0].InFile is not null)
-        {
-            if (EmbeddingFiles.Survey(tables[0], test, HeldOf(tables[0], test, options), columns) is not { } ofSurvey)
-                return Prepare(options with { NeedsOnlyOwnRows = false }, source, loss, own, reading);
-            notes.AddRange(ofSurvey);
-            // All advice would read rows.
-            advises = false;
-        }
+        // All advice would read rows.
+        advises &= tables[0].InFile is null;
         if (isAll && !isOneFile && options.HasLabels) notes.AddRange(CompareClasses(tables, source, options));
         if (tables[0].Keys.Clusters is not null && columns.ClientColumn is not null) notes.AddRange(RequireWholeClusters(tables, columns, loss));
         NodeShare<FirstTable>[] described = isAll && columns.IsOfFit ? Describe(tables, source, read, options) : [];
@@ -97,9 +92,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         IReadOnlyList<string> truths = read.Formula?.Truths ?? [];
         IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref test, columns.Missing, notes, sums, columns.AdmitsNoRows, truths);
         if (columns is { Missing: MissingValues.Mean or MissingValues.Median } and ({ IsOfFit: true } or { Formula: not null })) notes.AddRange(Gaps.NoteOfLevels(read.Categories, truths.Where(fills.ContainsKey)));
-        // Means would reveal private rows, and those of some nodes' rows would give each process another model.
-        Dictionary<string, double> spare = options.IsPrivate || !isAll && sums is null ? [] : SpareFills.Of(tables, read, fills, columns);
-        foreach (string unfitted in options.Unfitted) spare.Remove(unfitted);
+        IReadOnlyList<Table> filled = tables;
         ModelMatrix? matrix = read.Formula is { } formula ? ModelMatrix.Of(formula, tables, read.Categories, areAgreed: !isAll) with { Fills = fills } : null;
         if (matrix is not null) (tables, test) = ([.. tables.Select(matrix.Apply)], test is null ? null : matrix.Apply(test));
         IReadOnlyDictionary<string, ColumnSums>? targets = !options.SumsTargets ? null
@@ -115,6 +108,14 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         (int classes, IReadOnlyList<string> names) = ofFit is not null ? (2, ofFit) : Preparation.Classes(all, labels, notes, options.Classes, columns.Positive, isAll || sums is not null, sums);
         notes.AddRange(SiteDifferences.WithoutRows(described.Where(site => tables[site.Node].Rows == 0).Select(site => site.Site)));
         if (loss is CoxLoss) notes.AddRange(SiteDifferences.WithoutEvents(described.Where(site => tables[site.Node] is { Rows: > 0 } rows && rows.Targets.Max() < 1).Select(site => site.Site)));
+        // The labels are final here, so a split by labels gives the rows that the nodes will have.
+        FileGrams? grams = tables[0].InFile is null ? null
+            : OwnRows.Survey(options, tables, isOneFile ? Parts() : tables, test, notes, reading);
+        if (tables[0].InFile is not null && grams is null)
+            return Prepare(options with { Needs = options.Needs | RowNeeds.Rows }, source, loss, own, reading);
+        // Means would reveal private rows, and those of some nodes' rows would give each process another model.
+        Dictionary<string, double> spare = options.IsPrivate || !isAll && sums is null ? [] : SpareFills.Of(filled, read, fills, columns);
+        foreach (string unfitted in options.Unfitted) spare.Remove(unfitted);
         if (advises) notes.AddRange(ColumnDoubts.Note(tables, names.Count > 0, options.Standardise, options.Unfitted));
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
@@ -139,9 +140,10 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         // Each node is a stratum of Cox's model, and strata that were dealt at random would change its answer.
         if (isOneFile && loss is CoxLoss) tables = [tables[0], .. Enumerable.Range(1, (options.Nodes ?? 1) - 1).Select(_ => tables[0].Part([]))];
         else if (isOneFile && columns.Cluster is not null) tables = ByClusters(tables[0], options.Nodes!.Value);
-        else if (isOneFile) tables = options.Split.Parts(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
+        else if (isOneFile) tables = Parts();
         // A split goes by the targets as the file has them.
         (tables, test) = ([.. tables.Select(table => table.WithTargetsLess(features.TargetShifts))], test?.WithTargetsLess(features.TargetShifts));
+        grams?.Offer(tables.Select(table => table.InFile!));
         return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : [])
         {
             MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes,
@@ -149,19 +151,20 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
             Differences = differences,
             Targets = targets,
             Sums = sums,
+            PooledGram = grams is null ? null : PooledBy(grams, tables[0].InFile!),
         };
+
+        IReadOnlyList<Table> Parts() => options.Split.Parts(
+            tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
+
+        static Func<double[]> PooledBy(FileGrams grams, RowsInFile rows) => () => grams.Pooled(rows);
     }
+
+    /// <summary>Gives the lower triangle of the nodes' weighted Gram matrix, where their rows stay in their files; else null.</summary>
+    internal Func<double[]>? PooledGram { get; private init; }
 
     /// <summary>What other nodes have told of the columns, or of a formula's standardised terms; null where nothing was told.</summary>
     internal AllSums? Sums { get; private init; }
-
-    /// <summary>The parts of one file that this process will use. A split by labels may turn out otherwise, and cost passes.</summary>
-    private static Table[] HeldOf(Table training, Table? test, ProblemOptions options)
-    {
-        IReadOnlyList<Table> parts = options.Split.Parts(training, options.Nodes!.Value, options.Seed);
-        IReadOnlyList<int> held = options.Held ?? [.. Enumerable.Range(0, parts.Count)];
-        return [.. held.Select(node => parts[node]), .. test is not null && held.Contains(0) ? [test] : (Table[])[]];
-    }
 
     /// <summary>The end of the refusal of too few files for the nodes.</summary>
     private static string CureOfCount(DataSource source) =>

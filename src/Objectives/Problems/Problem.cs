@@ -199,6 +199,13 @@ public sealed class Problem
         foreach (IDisposable served in Objectives.OfType<IDisposable>()) served.Dispose();
     }
 
+    /// <summary>Frees the rows that its objectives hold on devices, or have from a file. Nobody must share the problem.</summary>
+    internal void FreeRows()
+    {
+        foreach (IObjective f in Objectives) Losses.DeviceObjective.FreeRowsOf(f);
+        TestSet?.FreeRows();
+    }
+
     private double[] GradientAt(ReadOnlySpan<double> x)
     {
         double[] gradient = new double[x.Length];

@@ -119,18 +119,11 @@ public sealed record ProblemOptions
     /// <summary>The devices that take the gradients of a linear loss; null for the CPU.</summary>
     internal Likelihoods.ILinearDevices? Devices { get; init; }
 
-    /// <summary>Whether the method needs nothing of other nodes' rows but sums, and so no L.</summary>
-    internal bool NeedsOnlyOwnRows { get; init; }
+    /// <summary>What the method needs to know of other nodes' rows.</summary>
+    internal RowNeeds Needs { get; init; } = RowNeeds.Rows | RowNeeds.L;
 
     /// <summary>The nodes whose rows this process will use; null for all.</summary>
     internal IReadOnlyList<int>? Held { get; init; }
-
-    /// <summary>Whether embeddings may stay in their file until a node needs them: μ is then l2, and sums prepare the columns.</summary>
-    internal bool MayLeaveRows =>
-        this is { NeedsOnlyOwnRows: true, Nodes: not null, Loss: not null, LossOfRow: LogisticLoss or SoftmaxLoss }
-        && this is { Gates: null, Perturbation: null, IsPrivate: false }
-        && Table is { Formula: null, Cluster: null, IsOfFit: false, Missing: not MissingValues.Median }
-        && Table.Follows(Editions.RowsInFile);
 
     /// <summary>Whether nothing that is counted in the rows may go to other processes.</summary>
     internal bool IsPrivate { get; init; }
@@ -178,6 +171,8 @@ public sealed record ProblemOptions
     {
         CheckNumbers();
         DataSource source = Find();
+        // Processes that read only their own files agree on L, so those with all files must know it too.
+        if (source.PerNode && !Needs.HasFlag(RowNeeds.L)) return (this with { Needs = Needs | RowNeeds.L }).Build(reading);
         ProblemFacts? facts = source.PerNode ? ProblemFacts.TryRead(source.Folder) : null;
         string loss = Loss ?? ProblemLoss(facts);
         if (!Losses.Contains(loss))
@@ -193,13 +188,11 @@ public sealed record ProblemOptions
         if (facts is not null && !apply)
             notes.Add($"mu and L of {ProblemFacts.FileName} are ignored: they belong to other settings");
         double mu = Mu ?? (apply ? facts!.Mu : null) ?? AssumedMu(tables) ?? objectives.Min(f => f.Mu);
-        Curvature? inFile = tables?.Nodes[0].InFile is null ? null : new(mu, L ?? double.PositiveInfinity)
-        {
-            GramInFile = () => FullWhitening.GramOf(tables.Nodes, [.. objectives.Select(f => WeightedRows.Split(f).Weight)],
-                Devices is null ? null : Devices.GramOf),
-        };
         // a smoothness that is given stands for what batches show as well
-        Curvature? curvature = inFile ?? (L is { } l ? new(mu, l) : null);
+        double? l = L ?? (SparesL(tables, objectives) ? double.PositiveInfinity : null);
+        Curvature? curvature = tables?.PooledGram is { } gram
+            ? new(mu, l ?? objectives.Max(f => f.L)) { InFile = (gram, [.. objectives.Cast<IRowHessians>()]) }
+            : l is null ? null : new(mu, l.Value);
         var problem = new Problem(objectives, mu, curvature?.L ?? (apply ? facts!.L : null), curvature: curvature)
         {
             Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
@@ -308,6 +301,17 @@ public sealed record ProblemOptions
         return IsPrivate ? l2 : Math.Min(l2, p * (1 - p) / 4);
     }
 
+    /// <summary>Whether L is unused and costly. It is still computed for rows that are all 0 or overflow, since it refuses them.</summary>
+    private bool SparesL(PreparedTables? tables, IObjective[] objectives)
+    {
+        if (Needs.HasFlag(RowNeeds.L) || tables is not { Nodes: [{ Sparse: null }, ..] } || !Table.Follows(Editions.RowsInFile)) return false;
+        if (tables.PooledGram is not null) return true;
+        long numbers = tables.Nodes.Sum(table => (long)table.Rows * table.Width);
+        return numbers >= EmbeddingFiles.LeastNumbers && objectives.All(f => f is IRowHessians rows && HasUsualSize(rows));
+
+        static bool HasUsualSize(IRowHessians rows) => Enumerable.Range(0, rows.Rows).Sum(rows.SquareOf) is > 0 and < 1e150;
+    }
+
     private RowsLoss? LinearLoss(string loss) => LossOfRows(loss) is var rows and not NonlinearLoss ? rows : null;
 
     private bool HasClasses(string? loss) => loss == "softmax" || loss == Network && OfModel == Labels.Classes;
@@ -403,8 +407,12 @@ public sealed record ProblemOptions
         if (!IsWeighted) return free.AreNone ? rows : new WeightedRows((IRowHessians)rows, 1, free);
         if (Weights is { } given && given.Count != Nodes && Nodes is not null) throw InputException.At("clients.weights", $"{given.Count} numbers", $"{Nodes}, one for each node");
         return rows is not IRowHessians known ? throw InputException.At("clients.weights", "weights", "uniform: networks on a graph do not support weights")
-            : new WeightedRows(known, Weights is { } weights ? weights.Count * weights[node] : rows.Rows / data.MeanRows, free);
+            : new WeightedRows(known, WeightOf(node, rows.Rows, data.MeanRows), free);
     }
+
+    /// <summary>n pᵢ of a node with so many rows. It is 0 for a node that the list of weights lacks, which is refused later.</summary>
+    internal double WeightOf(int node, int rows, double meanRows) =>
+        Weights is { } weights ? weights.Count * weights.ElementAtOrDefault(node) : CountsRows ? rows / meanRows : 1;
 
     private IObjective Sampled(IFiniteSum full, int node) =>
         Batch is { } rows ? new Minibatch(full, rows, new CounterStream(Seed, RandomStreamId.Minibatch, node)) : full;

@@ -20,6 +20,13 @@ internal sealed class TestSet
         _all = lossOf(rows);
     }
 
+    public void FreeRows()
+    {
+        Losses.DeviceObjective.FreeRowsOf(_all);
+        if (_part is { } part)
+            Losses.DeviceObjective.FreeRowsOf(part.Loss);
+    }
+
     /// <summary>The loss without the rows of some nodes; null if no row is left.</summary>
     public IObjective? Without(IEnumerable<int> nodes)
     {

@@ -20,6 +20,7 @@ internal abstract partial class TorchRows : IStepsOnDevice, ITensorLoss
         using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
         ThreadModule replica = Borrow([]);
         using DisposeScope scope = torch.NewDisposeScope();
+        using var use = Keep();
         using (torch.no_grad())
             replica.Parts.X.copy_(x);
         Backward(replica, rows.Length == 0 ? null : Index(rows), asMean: false);

@@ -33,4 +33,6 @@ internal sealed class DenseBlock(torch.Tensor a) : RowBlock
     public override torch.Tensor Combine(torch.Tensor c) => c.t().mm(a);
 
     public override torch.Tensor Dense() => a;
+
+    public override void Free() => a.Dispose();
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Losses;
@@ -14,15 +15,16 @@ namespace Gossip.Torch.LinearLosses;
 /// <param name="text">The value of <c>problem.device</c>.</param>
 /// <param name="place">Where it stands.</param>
 /// <param name="isDeterministic">Whether kernels are chosen whose bits repeat.</param>
-/// <param name="firstNode">A node of this process, whose device is checked at once. Other devices are checked at their first use.</param>
+/// <param name="own">The nodes of a cluster's process; null for all. The first one's device is checked at once, and others at their use.</param>
 /// <param name="isSingle">Whether rows and products are float32.</param>
-internal sealed class LinearDevices(string text, string place, bool isDeterministic, int firstNode, bool isSingle = false) : ILinearDevices
+internal sealed class LinearDevices(string text, string place, bool isDeterministic, IReadOnlyList<int>? own = null, bool isSingle = false)
+    : ILinearDevices
 {
     /// <summary>Even float32 stays far below this difference.</summary>
     private const double Tolerance = 1e-3;
 
     private readonly ConcurrentDictionary<string, Lazy<(bool IsRight, string[] Notes)>> _checked = new();
-    private Placement _placement = Placement.Parse(text, place, needsFloat64: text == Placement.Auto && !isSingle);
+    private Placement _placement = Placement.Parse(text, place, needsFloat64: text == Placement.Auto && !isSingle).DealtTo(own);
     private bool _isPrepared;
 
     /// <summary>The choice of the run.</summary>
@@ -36,7 +38,11 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
 
     public bool IsCpu => _placement.IsCpu;
 
+    public bool IsChosen => _isPrepared || IsCpu || text != Placement.Auto;
+
     public IReadOnlyList<string> Notes { get; private set; } = [];
+
+    private int FirstNode => own is [var first, ..] ? first : 0;
 
     public IRowsOnDevice? Hold(LinearData data, int node)
     {
@@ -45,26 +51,22 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
         if (IsCpu)
             return null;
         torch.Device device = _placement.Of(node);
-        LinearRows rows = new(data, FormulasOf(data), device) { IsSingle = isSingle, Check = () => Check(device).IsRight };
+        LinearRows rows = new(data, FormulasOf(data), device)
+        {
+            IsSingle = isSingle,
+            Check = () => Check(device).IsRight,
+            Freed = () => _placement.Leases?.Return(node),
+        };
         DeviceMemory.CountRows(BytesOf(data, rows.Type == torch.ScalarType.Float32 ? sizeof(float) : sizeof(double)));
         return rows;
     }
 
-    public double[]? GramOf(ReadOnlySpan<double> a, int width)
+    public IProductSum? NewProductSum(int width)
     {
-        if (IsCpu || _placement.Of(firstNode) is not { type: DeviceType.CUDA } device || !Check(device).IsRight)
+        if (IsCpu || _placement.Of(FirstNode) is not { type: DeviceType.CUDA } device)
             return null;
-        try
-        {
-            Libtorch.StayOnThisThread();
-            using DisposeScope scope = torch.NewDisposeScope();
-            torch.Tensor rows = DeviceMemory.Upload(a, torch.ScalarType.Float64, device).view(-1, width);
-            return [.. rows.t().mm(rows).Download()];
-        }
-        catch (System.Runtime.InteropServices.ExternalException error) when (DeviceFaults.Of(error, device) is { } fault)
-        {
-            throw fault;
-        }
+        Open();
+        return new DeviceProductSum(device, width);
     }
 
     /// <summary>An entry of compressed rows is stored twice, each time as its value and its place.</summary>
@@ -88,8 +90,8 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
     {
         _isPrepared = true;
         string[] found = IsCpu ? [] : Open();
-        _placement = _placement.Faster(Auto, firstNode, () => Time(data));
-        Notes = [.. _placement.Notes, .. IsCpu ? [] : found];
+        _placement = _placement.Faster(Auto, FirstNode, () => Time(data));
+        Notes = [.. _placement.AllNotes, .. IsCpu ? [] : found];
         foreach (string note in Notes)
             Noted(note);
     }
@@ -100,7 +102,7 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
         // The kernels of these losses are known, and the few that libtorch calls unrepeatable only count whole numbers.
         if (isDeterministic)
             Switches.AllowUnrepeatableKernels();
-        return Check(_placement.Of(firstNode)).Notes;
+        return Check(_placement.Of(FirstNode)).Notes;
     }
 
     /// <summary>Times a gradient on the first of some rows.</summary>
@@ -110,10 +112,12 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
         int rows = (int)Math.Clamp(DeviceMemory.MostAtOnce / each, 1, Math.Min(Batch ?? int.MaxValue, data.Table.Rows));
         int[] all = [.. Enumerable.Range(0, rows)];
         LinearData some = new(data.Table.Take(all), HasProportions(data) ? new SquareLoss() : data.Loss, data.Classes);
-        LinearRows device = new(some, FormulasOf(some), _placement.Of(firstNode)) { IsSingle = isSingle };
+        LinearRows device = new(some, FormulasOf(some), _placement.Of(FirstNode)) { IsSingle = isSingle };
         IFiniteSum host = some.Loss.Of(some.Table, 0, some.Classes);
         (double[] x, double[] gradient) = (new double[Core.Padding.Of(host.Dimension)], new double[Core.Padding.Of(host.Dimension)]);
-        return SpeedTrial.Of(rows, OnHost, _ => device.AddGradients(x, Batch is null ? [] : all, 1, gradient));
+        SpeedTrial times = SpeedTrial.Of(rows, OnHost, _ => device.AddGradients(x, Batch is null ? [] : all, 1, gradient));
+        device.FreeRows();
+        return times;
 
         void OnHost(int count)
         {
@@ -144,6 +148,8 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
             notes.Add("mps has no float64: gradients have about seven digits, and the error ends near 1e-12");
         if (!DeviceCheck.Repeats(sparse, x))
             notes.Add(DeviceCheck.DoesNotRepeat(device));
+        DeviceObjective.FreeRowsOf(dense);
+        DeviceObjective.FreeRowsOf(sparse);
         return (isRight, [.. notes]);
 
         bool Agrees(IFiniteSum tried) => DeviceCheck.Agree(DeviceCheck.Gradient(tried, x), expected, Tolerance);

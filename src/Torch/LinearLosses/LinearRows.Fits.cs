@@ -16,6 +16,7 @@ internal sealed partial class LinearRows
     {
         try
         {
+            using HeldRows<Held>.Use use = _held.Keep();
             Held held = Hold();
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor model = Model(request.X);

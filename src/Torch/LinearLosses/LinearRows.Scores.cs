@@ -15,6 +15,7 @@ internal sealed partial class LinearRows
     {
         try
         {
+            using HeldRows<Held>.Use use = _held.Keep();
             Held held = Hold();
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor model = Model(x);
@@ -44,6 +45,7 @@ internal sealed partial class LinearRows
     {
         try
         {
+            using HeldRows<Held>.Use use = _held.Keep();
             Held held = Hold();
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor model = Model(x);

@@ -4,6 +4,7 @@ using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Torch.Devices;
 using Gossip.Torch.LinearLosses;
+using Gossip.Torch.Rows;
 using TorchSharp;
 
 namespace Gossip.Torch;
@@ -12,11 +13,11 @@ namespace Gossip.Torch;
 /// The rows of a linear loss on a device. A gradient is φ′(Axᵀ)ᵀA, without automatic differentiation. The rows are uploaded at their
 /// first use, so a process holds only those of the nodes that it runs.
 /// </summary>
-internal sealed partial class LinearRows : IRowsOnDevice
+internal sealed partial class LinearRows : IRowsOnDevice, IFreesRows
 {
     private readonly LinearData _data;
     private readonly LossFormulas _φ;
-    private readonly Lazy<Held> _held;
+    private readonly HeldRows<Held> _held;
 
     public LinearRows(LinearData data, LossFormulas formulas, torch.Device device)
     {
@@ -26,6 +27,9 @@ internal sealed partial class LinearRows : IRowsOnDevice
 
     /// <summary>Checks the device before the rows go there, and returns whether it computes rightly.</summary>
     public Func<bool>? Check { get; init; }
+
+    /// <summary>Hears that the rows are given up.</summary>
+    public Action? Freed { get; init; }
 
     public bool HasFailedCheck => Check?.Invoke() == false;
 
@@ -54,6 +58,7 @@ internal sealed partial class LinearRows : IRowsOnDevice
     {
         try
         {
+            using HeldRows<Held>.Use use = _held.Keep();
             Hold();
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor model = Model(x);
@@ -77,9 +82,37 @@ internal sealed partial class LinearRows : IRowsOnDevice
     public torch.Tensor SumOfGradients(torch.Tensor x, ReadOnlySpan<int> rows) =>
         Gradients(x.view(_data.Outputs, Width), rows, clip: null, loss: null).view(-1);
 
+    /// <summary>It runs on the stream of the exchanges, and so waits for no gradient.</summary>
+    public bool TryMultiply(Span<double> x, Lazy<double[]> r, int width)
+    {
+        if (Device.type != DeviceType.CUDA || !RowStream.IsAvailable || HasFailedCheck)
+            return false;
+        try
+        {
+            Libtorch.StayOnThisThread();
+            using RowStream.Visit visit = RowStream.Of(Device).Enter();
+            using DisposeScope scope = torch.NewDisposeScope();
+            torch.Tensor left = DeviceMemory.Upload(x, torch.ScalarType.Float64, Device).view(-1, width);
+            torch.Tensor right = DeviceMemory.Upload(r.Value, torch.ScalarType.Float64, Device).view(width, width);
+            left.mm(right).Download().CopyTo(x);
+            return true;
+        }
+        catch (ExternalException error) when (DeviceFaults.Of(error, Device) is { } fault)
+        {
+            throw fault;
+        }
+    }
+
+    public void FreeRows()
+    {
+        _held.Free();
+        Freed?.Invoke();
+    }
+
     /// <summary>Σ ∇φᵣ(x) [C, p]. Adds Σ φᵣ(x) to <paramref name="loss"/>, if there is one.</summary>
     private torch.Tensor Gradients(torch.Tensor model, ReadOnlySpan<int> rows, double? clip, torch.Tensor? loss)
     {
+        using HeldRows<Held>.Use use = _held.Keep();
         Held held = Hold();
         torch.Tensor? sum = null;
         foreach ((int first, int count) in DeviceMemory.Stretches(rows.IsEmpty ? Rows : rows.Length, NumbersEach))
@@ -124,7 +157,7 @@ internal sealed partial class LinearRows : IRowsOnDevice
             ? SparseBlock.Of(columns is null ? sparse : sparse.Select(columns), Type, Device)
             : DenseBlock.Of(table, columns, Type, Device);
         torch.Tensor b = DeviceMemory.Upload(table.Targets, Type, Device).view(Rows, table.Outputs);
-        torch.Tensor? classes =
+        using torch.Tensor? classes =
             _data.Loss.Labels == Labels.Classes ? Column([.. Enumerable.Range(0, _data.Outputs).Select(c => (double)c)]) : null;
         return new(a, b.DetachFromDisposeScope(), Column(_data.Offsets), Column(_data.Weights))
         {
@@ -139,7 +172,7 @@ internal sealed partial class LinearRows : IRowsOnDevice
     /// Features, targets [m, C], and the offsets and weights [m, 1] of a fit. The whole of a softmax has one label for each row, and
     /// only its parts have the indicators of all classes.
     /// </summary>
-    private sealed record Held(RowBlock A, torch.Tensor B, torch.Tensor? Offsets = null, torch.Tensor? Weights = null)
+    private sealed record Held(RowBlock A, torch.Tensor B, torch.Tensor? Offsets = null, torch.Tensor? Weights = null) : IDisposable
     {
         /// <summary>The labels 0, …, C − 1 as [1, C], where B has labels; else null.</summary>
         public torch.Tensor? Classes { get; init; }
@@ -156,6 +189,13 @@ internal sealed partial class LinearRows : IRowsOnDevice
         {
             torch.Tensor index = DeviceMemory.Upload(rows, B.device);
             return new(A.Take(rows, index), Targets(B.index_select(0, index)));
+        }
+
+        public void Dispose()
+        {
+            A.Free();
+            foreach (torch.Tensor? tensor in (torch.Tensor?[])[B, Offsets, Weights, Classes])
+                tensor?.Dispose();
         }
 
         private torch.Tensor Targets(torch.Tensor b) => Classes is null ? b : b.eq(Classes).to(b.dtype);

@@ -22,4 +22,7 @@ internal abstract class RowBlock
 
     /// <summary>A [m, p], with its zeros.</summary>
     public abstract torch.Tensor Dense();
+
+    /// <summary>Frees uploaded rows. Their parts live in dispose scopes.</summary>
+    public abstract void Free();
 }

@@ -71,6 +71,12 @@ internal sealed class SparseBlock : RowBlock
         return zeros.index_add_(0, places, values, Sums.One).view(_range.Count, _host.Width);
     }
 
+    public override void Free()
+    {
+        foreach (torch.Tensor tensor in _rows.Tensors.Concat(_columns.Tensors))
+            tensor.Dispose();
+    }
+
     private static SparseBlock Upload(SparseRows rows, torch.ScalarType type, torch.Device device) =>
         new(rows, Lines.Of(rows, type, device), Lines.Of(Transposed(rows), type, device), (0, rows.Rows));
 

@@ -276,7 +276,7 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
         RowsLoss.Named(name) is var loss and not CoxLoss && loss.GetType().Assembly == typeof(RowsLoss).Assembly;
 
     private static IRowsOnDevice OnSecond(LinearData data, bool isSingle = false) =>
-        new LinearDevices("round-robin", "device", true, 1, isSingle).Hold(data, 1)!;
+        new LinearDevices("cuda:1", "device", true, null, isSingle).Hold(data, 1)!;
 
     private static (IFiniteSum Host, IFiniteSum Device) Objectives(string name, bool isSparse, bool isSingle = false)
     {

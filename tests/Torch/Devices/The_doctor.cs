@@ -33,6 +33,7 @@ public sealed class The_doctor : IDisposable
                 "devices",
                 "dadao",
                 "rows",
+                "start",
                 "busy share",
                 "busy rows",
                 "memory",

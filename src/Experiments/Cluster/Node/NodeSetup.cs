@@ -71,10 +71,16 @@ public sealed class NodeSetup
     /// <summary>The dimension of <see cref="Model"/>; 0 without one.</summary>
     internal int Dimension => Model?.Dimension ?? 0;
 
-    /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
+    /// <summary>
+    /// Gives the nodes up. It ends the programs that serve their objectives, frees their rows, and gives their GPUs back. Only a linear
+    /// loss's table that was read whole stays on the host, until nothing refers to this setup.
+    /// </summary>
     public void Release()
     {
         foreach (IDisposable served in OwnObjectives.OfType<IDisposable>()) served.Dispose();
+        foreach (IObjective objective in OwnObjectives) Objectives.Losses.DeviceObjective.FreeRowsOf(objective);
+        Model?.Problem?.FreeRows();
+        InLobby?.FreeRows();
     }
 
     /// <summary>The objectives of its nodes that a program serves.</summary>

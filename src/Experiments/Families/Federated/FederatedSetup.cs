@@ -100,7 +100,8 @@ public sealed class FederatedSetup : Setup
         options ??= new();
         options.Begin("reading the data");
         GraphFile? network = experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0] : null;
-        Problem problem = own is not null && Part(experiment, network?.Graph, own, options) is { } part ? part : Read(experiment, network?.Graph, options);
+        Problem problem = (own is null ? null : Part(experiment, network?.Graph, own, options))
+            ?? Read(experiment, network?.Graph, options, own);
         try
         {
             return Of(experiment, options, own, network, problem);
@@ -306,14 +307,15 @@ public sealed class FederatedSetup : Setup
         };
     }
 
-    private static Problem Read(Experiment experiment, Graph? graph, SetupOptions options)
+    private static Problem Read(Experiment experiment, Graph? graph, SetupOptions options, Func<int, IReadOnlyList<int>>? own = null)
     {
         int? count = experiment.Clients.Count ?? graph?.Nodes;
         if (graph is not null && count != graph.Nodes) throw InputException.At(experiment.Place("clients", "count"), $"{count}", $"{graph.Nodes}, the number of nodes");
         bool isWhole = experiment.Problem.Program is not null || experiment.Given.Rows is not null || experiment.Problem.ClientColumn is null && experiment.Problem.Loss != "quadratic" && !DataSource.Find(experiment.Locate(experiment.Problem.Data)).PerNode;
         if (isWhole && count is null)
             throw InputException.At(experiment.Place("clients", "count"), "nothing", experiment.Problem.Program is null ? "the number of clients that share the data, or problem.client-column" : "the number of clients");
-        Problem problem = EarlierTasks.Before(Problems.Build(experiment, isWhole ? count : null, options), experiment, options);
+        IReadOnlyList<int>? mine = count is { } all ? own?.Invoke(all) : null;
+        Problem problem = EarlierTasks.Before(Problems.Build(experiment, isWhole ? count : null, options, mine), experiment, options);
         return count is null || count == problem.Nodes
             ? problem
             : throw InputException.At(experiment.Place("clients", "count"), $"{count}", $"{problem.Nodes}, as in the data");

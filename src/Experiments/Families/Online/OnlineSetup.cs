@@ -194,7 +194,7 @@ internal sealed class OnlineSetup : Setup
         LearnerGraph? graph = LearnerGraph.Of(experiment, options);
         NodeTables? own = NodeTables.Read(experiment, graph?.Schedule.Graphs[0].Graph, options);
         TableReader? table = own?.Together ?? (s.File is null ? null : Read(experiment, s, options.Reading));
-        if (!LiveDefaults.LearnsFile(experiment)) table = DeviceChoice.For(experiment, table, options.Sites?.Own[0] ?? 0);
+        if (!LiveDefaults.LearnsFile(experiment)) table = DeviceChoice.For(experiment, table, options.Sites?.Own);
         ObjectiveProgram? program = s.Program is null ? null : ProgramProblems.ForLearners(experiment, graph?.Schedule.Nodes ?? 1, options);
         LossStream stream = own is null ? StreamOf(experiment, s, table, program, graph, options) : StreamOf(experiment, s, own, table!);
         try

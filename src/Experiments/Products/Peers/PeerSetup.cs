@@ -69,6 +69,12 @@ internal sealed class PeerSetup : Setup
 
     internal override FeatureMap? Features { get; }
 
+    internal override void FreeRows()
+    {
+        Array.ForEach(_rows, rows => rows.FreeRows());
+        _test?.FreeRows();
+    }
+
     internal override IReadOnlyList<string>? Classes => Features?.Classes is [_, ..] known ? known : null;
 
     internal override RunWords Words => new("time", "loss", "events", "node");

@@ -109,6 +109,7 @@ internal sealed class TrainingModule : IDisposable
         using DisposeScope scope = torch.NewDisposeScope();
         using Scalar share = 1.0 / all;
         torch.Tensor index = torch.tensor(some).to(rows.Device);
+        using var use = rows.Keep();
         torch.Tensor inputs = rows.Data.Rows.index_select(0, index);
         torch.Tensor targets = rows.Data.Targets.index_select(0, index);
         try

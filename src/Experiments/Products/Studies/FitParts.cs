@@ -11,6 +11,7 @@ using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Losses;
+using Gossip.Objectives.Problems;
 using Gossip.Objectives.Shares;
 using Gossip.Topology;
 
@@ -21,10 +22,13 @@ internal sealed class FitParts
 {
     private readonly Likelihood[] _nodes;
     private readonly IReadOnlyList<NodeShare<FirstTable>> _described;
+    private readonly Table[] _inFiles;
     private string? _dataHash;
 
-    private FitParts(Experiment experiment, GraphFile graph, IReadOnlyList<int> own, PreparedTables tables, AllSums? sums)
+    private FitParts(Experiment experiment, GraphFile graph, IReadOnlyList<int>? ofProcess, PreparedTables tables, AllSums? sums)
     {
+        IReadOnlyList<int> own = ofProcess ?? [.. Enumerable.Range(0, graph.Graph.Nodes)];
+        _inFiles = [.. tables.Nodes.Append(tables.Test).OfType<Table>().Where(table => table.InFile is not null)];
         (Graph, Own, Loss) = (graph.Graph, own, experiment.Problem.OfRows!);
         bool hasAll = sums is null;
         RowsByNode = sums?.RowsByNode ?? tables.Nodes.Index().ToDictionary(node => node.Index, node => (long)node.Item.Rows);
@@ -60,7 +64,7 @@ internal sealed class FitParts
         if (Centres is not null && own.Count == Graph.Nodes)
             _dataHash = HashOf(NodesOn(null));
         Centres?.Centre(tables.Test is null ? tables.Nodes : [.. tables.Nodes, tables.Test]);
-        ILinearDevices? devices = DeviceChoice.OfLinear(experiment, own[0]);
+        ILinearDevices? devices = DeviceChoice.OfLinear(experiment, ofProcess);
         _nodes = NodesOn(devices);
         long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
         Threads = devices is null or { IsCpu: true } ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
@@ -80,14 +84,14 @@ internal sealed class FitParts
 
         Likelihood[] NodesOn(ILinearDevices? holders)
         {
+            FitRows[] rows = [.. own.Select((node, k) => RowsOf(tables.Nodes[hasAll ? node : k], node, holders))];
             // Test rows that every process has count at node 0.
-            FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? Columns.RowsOf(table) : null;
-            return [.. own.Select((node, k) => new Likelihood(Problem.Family, shape, RowsOf(node, k, holders), k == 0 ? test : null))];
+            FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? RowsOf(table, own[0], holders) : null;
+            return [.. rows.Select((training, k) => new Likelihood(Problem.Family, shape, training, k == 0 ? test : null))];
         }
 
-        FitRows RowsOf(int node, int k, ILinearDevices? holders)
+        FitRows RowsOf(Table all, int node, ILinearDevices? holders)
         {
-            Table all = tables.Nodes[hasAll ? node : k];
             FitRows kept = Columns.RowsOf(all);
             LinearData data = new(all, Loss, outputs)
             {
@@ -152,7 +156,7 @@ internal sealed class FitParts
         options.Begin("building the graph");
         GraphFile graph = Networks.Graphs(experiment)[0];
         int nodes = graph.Graph.Nodes;
-        IReadOnlyList<int> own = ownOf?.Invoke(nodes) ?? [.. Enumerable.Range(0, nodes)];
+        IReadOnlyList<int>? own = ownOf?.Invoke(nodes);
         options.Begin("reading the data");
         ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites) with
         {
@@ -163,7 +167,12 @@ internal sealed class FitParts
         if (!experiment.Problem.Bias && IsUnpenalised(experiment))
             problem = problem with { Standardise = false };
         if (SiteProblem.OwnFiles(problem) is not { } mine)
-            return new(experiment, graph, [.. own.Order()], problem.ReadTables(options.Reading), null);
+        {
+            // The centres of other columns would need all rows.
+            bool needsRows = experiment.Problem is { Bias: true, Standardise: false };
+            problem = problem with { Needs = needsRows ? RowNeeds.Rows : RowNeeds.None, Held = own };
+            return new(experiment, graph, own?.Order().ToArray(), problem.ReadTables(options.Reading), null);
+        }
         problem = problem with { Standardise = problem.Standardise || StandardisesTerms(experiment) };
         (PreparedTables tables, AllSums? all) = SiteProblem.Tables(problem, mine, options.Reading);
         FitParts parts = new(experiment, graph, own, tables, all!);
@@ -227,6 +236,13 @@ internal sealed class FitParts
             for (int k = 0; k < some.Length; k++)
                 yield return rooms[k]!.Numbers;
         }
+    }
+
+    /// <summary>Frees the rows that the nodes hold on devices, or have from a file.</summary>
+    public void FreeRows()
+    {
+        Array.ForEach(_nodes, node => node.FreeRows());
+        Array.ForEach(_inFiles, table => table.Free());
     }
 
     /// <summary>The total of some answers. They are added in their order, so the number of threads changes no bit.</summary>

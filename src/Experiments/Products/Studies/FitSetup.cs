@@ -84,6 +84,8 @@ internal sealed class FitSetup : Setup
         return Outcome.Agreed(new FitWitness(this, fit), fit.Reason, rows, fit.Seconds) with { Model = () => fit.X };
     }
 
+    internal override void FreeRows() => Parts.FreeRows();
+
     internal override Runnable Begin(IProcesses? processes = null) => new FitRun(this);
 
     internal override TrainedModel LinearModel(ReadOnlySpan<double> x) => Parts.Columns.ModelOf(Parts.Loss, x.ToArray());

@@ -45,6 +45,8 @@ internal sealed class ModelsSetup : Setup
 
     internal override RunDescription Description => throw OnlyAtSites();
 
+    internal override void FreeRows() => Array.ForEach(_fits, fit => fit.FreeRows());
+
     internal override Runnable Begin(IProcesses? processes = null) => throw OnlyAtSites();
 
     internal override IMemberRun AsMember(IMemberContext site) => new InTurn([.. _fits.Select(fit => fit.AsMember(site))]);

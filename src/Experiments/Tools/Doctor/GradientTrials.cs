@@ -58,7 +58,7 @@ internal static class GradientTrials
     {
         Table table = Made(row => loss.Labels == Labels.Signs ? row % 2 * 2 - 1 : row % Classes);
         IFiniteSum host = loss.Of(table, 0, Classes);
-        IFiniteSum tried = DeviceObjective.Of(host, new LinearDevices(device, "--device", true, 0).Hold(new(table, loss, Classes), 0));
+        IFiniteSum tried = DeviceObjective.Of(host, new LinearDevices(device, "--device", true).Hold(new(table, loss, Classes), 0));
         return Compare(
             loss.Name,
             device,

@@ -45,7 +45,7 @@ public static class DataFile
                 FileKind.JsonLines => JsonLinesFile.Read(path, options, reading, decoding),
                 FileKind.Libsvm => LibsvmFile.Read(path, options.FirstIndex, reading),
                 FileKind.Idx => IdxFile.Read(path, reading),
-                FileKind.Numpy => LabelFileLocator.AddTo(NumpyFile.Read(path, reading), path, options, reading),
+                FileKind.Numpy => LabelFileLocator.AddTo(NumpyFile.Read(path, options, reading), path, options, reading),
                 FileKind.Zipped => NumpyArchive.Read(path, options, reading),
                 FileKind.Tensors => SafetensorsFile.Read(path, options, reading),
                 FileKind.Parquet => ParquetFile.Read(path, options, reading),

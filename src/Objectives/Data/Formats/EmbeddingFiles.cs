@@ -4,8 +4,8 @@ using Gossip.Objectives.Data.Tables;
 namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>
-/// Reads Parquet files whose features are one column of lists, and leaves those lists in the files (<see cref="RowFile"/>). The other
-/// columns are read as usual, beside a short stand-in for the lists. Whatever is irregular is left to the usual reading of whole files.
+/// Reads files whose features are one Parquet column of lists or one NumPy matrix, and leaves those in the files (<see cref="RowFile"/>).
+/// The rest is read as usual, beside a short stand-in for the features. Whatever is irregular is left to the usual reading of whole files.
 /// </summary>
 internal static class EmbeddingFiles
 {
@@ -13,60 +13,132 @@ internal static class EmbeddingFiles
     public const int StandInLength = 2;
 
     /// <summary>Fewer numbers are read whole.</summary>
-    private const long LeastNumbers = 1 << 19;
+    public const long LeastNumbers = 1 << 19;
 
-    /// <summary>The tables of a file and of its test file, without a pass over their lists; null where these must be read whole.</summary>
+    /// <summary>A row of the stand-in. It equals no other of its file, and no test row seems to be a copy.</summary>
+    public static double[] StandInOf(int row, ColumnOptions options) => [row, options.IsOfTest ? 1 : 0];
+
+    /// <summary>The tables of some files and of their test files, without a pass over the lists; null where they must be read whole.</summary>
     public static TableSet? TryRead(DataSource source, DataSource? test, ColumnOptions options, ReadOptions? reading)
     {
-        if (source is not { PerNode: false, Files: [var path] } || test is { Files.Count: not 1 } || options.Given is not null)
+        if (options.Given is not null || Find(source) is not { } lists || (long)lists.Rows * lists.Width < LeastNumbers)
             return null;
-        if (ParquetFile.LongestLists(path) is not { } lists || (long)lists.Rows * lists.Width < LeastNumbers || NamesPart(lists, options))
+        JoinedLists? ofTest = test is null ? null : Find(test);
+        if (NamesPart(lists, options) || (test is not null && ofTest?.IsLike(lists) != true))
             return null;
-        ParquetLists? ofTest = test is null ? null : ParquetFile.LongestLists(test.Files[0]);
-        if (test is not null && (ofTest?.Name != lists.Name || ofTest.Width != lists.Width))
+        if (TryReadRest(source, test, options with { ListsInFile = lists.Name }, reading) is not { } read)
             return null;
-        if (TryReadRest(source, test, options with { ListsInFile = lists.Name }, reading) is not { Tables: [var rows] } read)
-            return null;
-        bool hasOnlyLists = rows.Columns.SequenceEqual(NamesOf(lists, StandInLength));
-        if (!hasOnlyLists || rows.HasGaps || read.Test?.HasGaps == true)
-            return null;
-        return read with { Tables = [With(rows, lists)], Test = ofTest is null ? null : With(read.Test!, ofTest) };
-
-        Table With(Table table, ParquetLists own) =>
-            table.With(NamesOf(own, own.Width), new RowsInFile(new(own, reading), [.. Enumerable.Range(0, own.Rows)]));
+        Table[]? tables = WithLists(read.Tables, lists, reading);
+        Table[]? tests = ofTest is null ? [] : WithLists([read.Test!], ofTest, reading);
+        return tables is null || tests is null ? null : read with { Tables = tables, Test = tests.SingleOrDefault() };
     }
 
     /// <summary>Makes the first pass over the files. Returns the warnings on test rows; null where some row is irregular.</summary>
     /// <param name="training">The training rows, which get their sums.</param>
     /// <param name="test">The test rows, if any.</param>
     /// <param name="kept">The tables whose rows this process will use.</param>
+    /// <param name="grams">The Gram matrices to sum in the same pass; null for none.</param>
     /// <param name="options">The rules of reading.</param>
-    public static IEnumerable<string>? Survey(Table training, Table? test, IReadOnlyList<Table> kept, ColumnOptions options)
+    public static IEnumerable<string>? Survey(
+        IReadOnlyList<Table> training,
+        Table? test,
+        IReadOnlyList<Table> kept,
+        FileGrams? grams,
+        ColumnOptions options
+    )
     {
-        RowsInFile rows = training.InFile!;
-        if ((rows.Sums = rows.File.Survey(rows.Places, KeptOf(rows.File))) is null)
+        RowsInFile first = training[0].InFile!;
+        if (!(grams?.TrySum(Pass) ?? Pass(null)))
             return null;
-        if (test?.InFile!.File is not { } other || other == rows.File)
+        if (test?.InFile!.File is not { } other || other == first.File)
             return [];
-        if (other.Survey([], KeptOf(other)) is null)
+        if (other.Survey([], PlacesIn(other, kept)) is null)
             return null;
-        return Path.GetFullPath(test.Source) == Path.GetFullPath(training.Source)
+        // The usual reading has warned of a test file that is a training file.
+        return training.Any(table => Path.GetFullPath(table.Source) == Path.GetFullPath(test.Source))
             ? []
-            : SeenRows.Warnings([Marked(training)], [Marked(test)], options);
+            : SeenRows.Warnings([.. training.Select(Marked)], [Marked(test)], options);
 
-        int[] KeptOf(RowFile file) => [.. kept.Select(table => table.InFile!).Where(own => own.File == file).SelectMany(own => own.Places)];
+        bool Pass(RowVisitor? visit)
+        {
+            first.Sums = first.File.Survey(PlacesIn(first.File, training), PlacesIn(first.File, kept), visit);
+            return first.Sums is not null;
+        }
+
+        static int[] PlacesIn(RowFile file, IEnumerable<Table> tables) =>
+            [.. tables.Select(table => table.InFile!).Where(rows => rows.File == file).SelectMany(rows => rows.Places)];
 
         static Table Marked(Table table) =>
             table.With(["mark"], new Numbers<double>(Array.ConvertAll(table.InFile!.Places, row => table.InFile.File.Marks[row])));
     }
 
-    private static string[] NamesOf(ParquetLists lists, int count) => [.. Enumerable.Range(1, count).Select(k => $"{lists.Name}{k}")];
+    /// <summary>The lists of all files and their parts; null unless each has some, and all are alike.</summary>
+    private static JoinedLists? Find(DataSource source)
+    {
+        List<IListColumn> found = [];
+        foreach (string file in source.Files.SelectMany(PartsOf))
+        {
+            if (ListsOf(file) is not { } lists)
+                return null;
+            found.Add(lists);
+        }
+        if (found is [] || found.Sum(lists => (long)lists.Rows) > Array.MaxLength)
+            return null;
+        JoinedLists all = new(source.Files is [var only] ? only : source.Folder, found);
+        return found.TrueForAll(all.IsLike) ? all : null;
+
+        static string[] PartsOf(string path) => Directory.Exists(path) ? TableParts.WithRows(SiteFiles.Below(path)) : [path];
+    }
+
+    private static IListColumn? ListsOf(string path)
+    {
+        // A pipe can be read only once.
+        if (TableSize.LengthOf(path) == 0)
+            return null;
+        try
+        {
+            return FileKind.Of(path) switch
+            {
+                FileKind.Parquet => ParquetFile.LongestLists(path),
+                FileKind.Numpy => NumpyLists.InFile(path),
+                FileKind.Zipped => NumpyLists.InArchive(path),
+                _ => null,
+            };
+        }
+        catch (Exception error) when (error is InputException or InvalidDataException or EndOfStreamException)
+        {
+            // The usual reading names the mistake.
+            return null;
+        }
+    }
+
+    /// <summary>The tables with the lists in the place of their stand-in; null where they have other features, or gaps.</summary>
+    private static Table[]? WithLists(IReadOnlyList<Table> tables, JoinedLists lists, ReadOptions? reading)
+    {
+        IReadOnlyList<string> standIn = lists.Names(StandInLength);
+        bool areRegular = tables.All(table => table.Columns.SequenceEqual(standIn) && !table.HasGaps);
+        if (!areRegular || tables.Sum(table => (long)table.Rows) != lists.Rows)
+            return null;
+        RowFile file = new(lists, reading);
+        IReadOnlyList<string> names = lists.Names(lists.Width);
+        List<Table> inFile = [];
+        int first = 0;
+        foreach (Table table in tables)
+        {
+            inFile.Add(table.With(names, new RowsInFile(file, [.. Enumerable.Range(first, table.Rows)])));
+            first += table.Rows;
+        }
+        return [.. inFile];
+    }
 
     /// <summary>Whether a key names single numbers of the lists.</summary>
-    private static bool NamesPart(ParquetLists lists, ColumnOptions options)
+    private static bool NamesPart(JoinedLists lists, ColumnOptions options)
     {
+        string[] ofFeatures = [.. options.Columns?.Names ?? [], .. options.Drop?.Names ?? []];
+        if (lists.AreArrays)
+            return ofFeatures.Length > 0 || options.CodeNames.Any();
         ListColumn column = new(lists.Name, 0, lists.Width);
-        string[] keys = [.. options.Target?.Names ?? [], .. options.Columns?.Names ?? [], .. options.Drop?.Names ?? []];
+        string[] keys = [.. options.Target?.Names ?? [], .. ofFeatures];
         return options.CodeNames.Any(column.MatchesAnyPart) || keys.Any(key => key != lists.Name && column.MatchesAnyPart(key));
     }
 
@@ -80,6 +152,39 @@ internal static class EmbeddingFiles
         {
             // The usual reading names the mistake, with the true columns.
             return null;
+        }
+    }
+
+    /// <summary>The lists of several files, one file after another.</summary>
+    private sealed class JoinedLists(string path, List<IListColumn> files) : IListColumn
+    {
+        public string Path => path;
+
+        public string Name => files[0].Name;
+
+        public int Rows { get; } = files.Sum(file => file.Rows);
+
+        public int Width => files[0].Width;
+
+        public bool AreArrays => files[0] is NumpyLists;
+
+        public bool IsLike(IListColumn other) =>
+            other.Name == Name && other.Width == Width && AreArrays == (other is NumpyLists or JoinedLists { AreArrays: true });
+
+        /// <summary>The names of the first features.</summary>
+        public IReadOnlyList<string> Names(int count) =>
+            AreArrays ? new NumberedNames(count) : Enumerable.Range(1, count).Select(k => $"{Name}{k}").ToArray();
+
+        public bool TryVisit(RowVisitor visit, ReadOptions? reading)
+        {
+            int first = 0;
+            foreach (IListColumn file in files)
+            {
+                if (!file.TryVisit((row, numbers) => visit(first + row, numbers), reading))
+                    return false;
+                first += file.Rows;
+            }
+            return true;
         }
     }
 }

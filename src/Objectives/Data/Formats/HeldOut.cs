@@ -56,7 +56,9 @@ internal static class HeldOut
     internal static Table Joined(IReadOnlyList<Table> parts) => parts.Count == 1 ? parts[0] : new(
         parts[0].Source,
         parts[0].Columns,
-        parts.All(part => part.Sparse is not null) ? SparseRows.Joined([.. parts.Select(part => part.Sparse!)]) : DenseRows(parts),
+        parts.All(part => part.Sparse is not null) ? SparseRows.Joined([.. parts.Select(part => part.Sparse!)])
+        : parts[0].InFile is not null ? RowsInFile.Joined([.. parts.Select(part => part.InFile!)])
+        : DenseRows(parts),
         [.. parts.SelectMany(part => part.Targets)],
         parts.All(part => part.Lines is not null) ? [.. parts.SelectMany(part => part.Lines!)] : null,
         parts[0].Outputs)

@@ -45,7 +45,8 @@ internal static class NumpyArchive
         RawData Array(ZipArchiveEntry entry)
         {
             using Stream from = entry.Open();
-            return NumpyFile.Read(from, $"{path}, {entry.Name}");
+            string place = $"{path}, {entry.Name}";
+            return entry.Name[..^4] == options.ListsInFile ? NumpyLists.StandIn(from, place, options) : NumpyFile.Read(from, place);
         }
     }
 }

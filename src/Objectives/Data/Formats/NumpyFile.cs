@@ -22,6 +22,13 @@ internal static partial class NumpyFile
         return Read(stream, path);
     }
 
+    /// <summary>The same for features, which may be left in their file.</summary>
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
+    {
+        using Stream stream = DataFile.Open(path, reading);
+        return options.ListsInFile is null ? Read(stream, path) : NumpyLists.StandIn(stream, path, options);
+    }
+
     /// <summary>An array that lies in another file.</summary>
     public static RawData Read(Stream stream, string path)
     {
@@ -55,6 +62,15 @@ internal static partial class NumpyFile
 
     private static (NumberType Type, bool Fortran, int Rows, int Columns) Header(Stream stream, string path)
     {
+        (NumberType type, bool fortran, long rows, long columns) = LayoutOf(stream, path);
+        Capacity.Require(rows, columns, path);
+        if (rows == 0 || columns == 0) throw InputException.At(path, "an array without numbers", "rows of numbers");
+        return (type, fortran, (int)rows, (int)columns);
+    }
+
+    /// <summary>Reads the header. The array may be too large for the memory.</summary>
+    public static ArrayLayout LayoutOf(Stream stream, string path)
+    {
         Span<byte> start = stackalloc byte[8];
         stream.ReadExactly(start);
         if (!start[..6].SequenceEqual(Magic)) throw InputException.At(path, "other data", "a NumPy file");
@@ -78,9 +94,7 @@ internal static partial class NumpyFile
         long[] sizes = [.. shape.Select(number => long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out long whole) ? whole : long.MaxValue)];
         long width = 1;
         foreach (long each in sizes.Skip(1)) width = (long)Int128.Min((Int128)width * each, long.MaxValue);
-        Capacity.Require(sizes[0], width, path);
-        if (sizes.Contains(0)) throw InputException.At(path, "an array without numbers", "rows of numbers");
-        return (type, fortran, (int)sizes[0], (int)width);
+        return new(type, fortran, sizes[0], width);
 
         string Entry(string all, Regex pattern) =>
             pattern.Match(all) is { Success: true } match ? match.Groups[1].Value : throw InputException.At(path, "an unreadable header", "a NumPy file");
@@ -95,3 +109,6 @@ internal static partial class NumpyFile
     [GeneratedRegex(@"'shape':\s*\(([\d,\s]*)\)")]
     private static partial Regex Shape();
 }
+
+/// <summary>What the header of a NumPy array states.</summary>
+internal sealed record ArrayLayout(NumberType Type, bool IsFortran, long Rows, long Columns);

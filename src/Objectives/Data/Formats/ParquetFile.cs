@@ -72,10 +72,9 @@ internal static class ParquetFile
         }
     }
 
-    /// <summary>The column with the longest lists of 16 or 32 bits; null for none, and for other files than plain Parquet.</summary>
+    /// <summary>The column with the longest lists of 16 or 32 bits; null for none, and for a compressed file.</summary>
     public static ParquetLists? LongestLists(string path)
     {
-        if (!File.Exists(path) || FileKind.Of(path) != FileKind.Parquet) return null;
         if (Shape(path) is not { Rows: > 0 and <= int.MaxValue and var rows }) return null;
         using ParquetFileReader footer = new(Path.GetFullPath(path));
         SchemaDescriptor schema = footer.FileMetaData.Schema;
@@ -132,10 +131,9 @@ internal static class ParquetFile
 
         bool IsLeft(int k) => Core.Texts.SameText.Normalise(fields[k].Name) == options.ListsInFile;
 
-        // No row of a stand-in equals another, so no test row seems to be a copy.
         void SetStandIn(ListColumn list)
         {
-            for (int row = 0; row < cells.Rows; row++) cells.SetRow(row, list.First, [row, options.IsOfTest ? 1 : 0]);
+            for (int row = 0; row < cells.Rows; row++) cells.SetRow(row, list.First, EmbeddingFiles.StandInOf(row, options));
         }
 
         void Decode(List<(int Leaf, int Field)> group)

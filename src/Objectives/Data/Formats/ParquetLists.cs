@@ -1,7 +1,7 @@
-using System.Runtime.InteropServices;
 using Apache.Arrow;
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Data.Formats;
 
@@ -13,10 +13,6 @@ namespace Gossip.Objectives.Data.Formats;
 /// <param name="Width">The length of its first list.</param>
 internal sealed record ParquetLists(string Path, string Name, int Leaf, int Rows, int Width) : IListColumn
 {
-    private static readonly Lazy<float[]> s_halves = new(() =>
-        [.. Enumerable.Range(0, 1 << 16).Select(bits => (float)BitConverter.UInt16BitsToHalf((ushort)bits))]
-    );
-
     public bool TryVisit(RowVisitor visit, ReadOptions? reading)
     {
         float[] widened = new float[Width];
@@ -49,10 +45,7 @@ internal sealed record ParquetLists(string Path, string Name, int Leaf, int Rows
 
     private static float[] Widen(HalfFloatArray items, int start, float[] to)
     {
-        float[] floats = s_halves.Value;
-        ReadOnlySpan<ushort> bits = MemoryMarshal.Cast<Half, ushort>(items.Values.Slice(start, to.Length));
-        for (int k = 0; k < bits.Length; k++)
-            to[k] = floats[bits[k]];
+        Halves.Widen(items.Values.Slice(start, to.Length), to);
         return to;
     }
 }

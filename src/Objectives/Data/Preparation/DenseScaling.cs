@@ -10,7 +10,7 @@ internal static class DenseScaling
     /// <summary>The mean of each feature, and the inverse of its standard deviation; 0 for a constant feature.</summary>
     public static (double[] Means, double[] Factors) Of(IReadOnlyList<Table> tables, int edition)
     {
-        if (tables is [{ InFile: { Sums: { } sums } inFile }])
+        if (tables[0].InFile is { Sums: { } sums } inFile)
             return Of(sums, inFile.Divisor, edition);
         foreach (Table table in tables)
             table.Widen();

@@ -94,7 +94,7 @@ public sealed record ColumnOptions
     /// <summary>Whether the file is read for its test rows, which an archive keeps in arrays of their own.</summary>
     internal bool IsOfTest { get; init; }
 
-    /// <summary>The column of lists for which a Parquet file gets a stand-in; see <see cref="Data.Formats.EmbeddingFiles"/>.</summary>
+    /// <summary>The column of lists or the array for which a file gets a stand-in; see <see cref="Data.Formats.EmbeddingFiles"/>.</summary>
     internal string? ListsInFile { get; init; }
 
     /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>

@@ -8,8 +8,6 @@ internal static class FeatureSums
 {
     public static ColumnSums[] Of(Table table)
     {
-        if (table.InFile is { Sums: { } known, IsUnchanged: true })
-            return known;
         int padded = table.Width + Vector<double>.Count;
         // Sums are taken around a feature's first value, so that a large mean cancels no digits.
         double[] origins = new double[padded],

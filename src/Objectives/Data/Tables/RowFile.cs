@@ -32,7 +32,8 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
     /// <summary>The first pass. Returns the sums of each column; null where a row has no finite numbers of the right count.</summary>
     /// <param name="summed">The rows that count in the sums.</param>
     /// <param name="own">The rows to keep, node after node.</param>
-    public ColumnSums[]? Survey(int[] summed, int[] own)
+    /// <param name="visit">Sees all rows as well; null for nobody.</param>
+    public ColumnSums[]? Survey(int[] summed, int[] own, RowVisitor? visit = null)
     {
         bool[] counts = new bool[Rows];
         foreach (int row in summed)
@@ -52,6 +53,7 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
             Marks[row] = Mark(numbers);
             if (counts[row])
                 Add(_wide, origins ??= [.. _wide], sums, squares);
+            visit?.Invoke(row, numbers);
         }
 
         ColumnSums SumsOf(int k) =>
@@ -163,6 +165,9 @@ internal delegate void RowVisitor(int row, ReadOnlySpan<float> numbers);
 internal interface IListColumn
 {
     string Path { get; }
+
+    /// <summary>The name of the column, or of the array.</summary>
+    string Name { get; }
 
     int Rows { get; }
 

@@ -15,12 +15,17 @@ internal sealed class RowsInFile(RowFile file, int[] places) : Numbers
     /// <summary>The place of each row in the file.</summary>
     public int[] Places => places;
 
-    /// <summary>The sums of the file's columns over these rows, before anything is done to them; null where they are not known.</summary>
+    /// <summary>The sums of the file's columns over all training rows. Only the first training table has them.</summary>
     public ColumnSums[]? Sums { get; set; }
+
+    /// <summary>AᵀA of a node's prepared rows, which needs none of them in memory; null where only the rows can give it.</summary>
+    public Lazy<AlignedMatrix>? Gram { get; set; }
+
+    public int Width => file.Width + Constants.Length;
 
     public double Divisor { get; private set; } = 1;
 
-    public bool IsUnchanged => Divisor == 1 && Standard is null && Constants is [];
+    private bool IsUnchanged => Divisor == 1 && Standard is null && Constants is [];
 
     public override long Length => (long)places.Length * Width;
 
@@ -30,7 +35,11 @@ internal sealed class RowsInFile(RowFile file, int[] places) : Numbers
 
     private double[] Constants { get; set; } = [];
 
-    private int Width => file.Width + Constants.Length;
+    /// <summary>The rows of several tables of one file, which are prepared alike.</summary>
+    public static RowsInFile Joined(RowsInFile[] parts) => parts[0].Copy([.. parts.SelectMany(part => part.Places)], parts[0].Constants);
+
+    /// <summary>How much each feature grows with its column of the file. That is 0 for the constant ones.</summary>
+    public double[] Slopes() => [.. Enumerable.Range(0, Width).Select(k => k < file.Width ? (Standard?.Factors[k] ?? 1) / Divisor : 0)];
 
     /// <summary>Replaces each feature by (feature − mean)·factor, unless that comes too late to be noted.</summary>
     public bool TryStandardise(double[] means, double[] factors)
@@ -69,8 +78,7 @@ internal sealed class RowsInFile(RowFile file, int[] places) : Numbers
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Prepare(ReadOnlySpan<float> numbers, Span<double> to)
     {
-        for (int k = 0; k < numbers.Length; k++)
-            to[k] = numbers[k];
+        Floats.Widen(numbers, to[..numbers.Length]);
         for (int k = 0; Divisor != 1 && k < numbers.Length; k++)
             to[k] /= Divisor;
         if (Standard is var (means, factors))

@@ -216,8 +216,5 @@ public sealed class Table
         return matrix;
     }
 
-    /// <summary>Rows in a file are copied at their first use, and others at once, since they may change.</summary>
-    internal Lazy<AlignedMatrix> ToMatrixAtNeed() => InFile is null ? new(ToMatrix()) : new(ToMatrix);
-
     private void RequireRoomForCopy() => (_features as SharedRows)?.RequireRoomForCopies(Source);
 }
