@@ -184,7 +184,7 @@ public sealed class Network : IModel
     internal void Leave(int node, torch.Device device)
     {
         _placement.Leases?.Return(node);
-        while (Bag(device).TryTake(out ThreadModule? idle)) idle.Dispose();
+        while (device.type != DeviceType.CPU && Bag(device).TryTake(out ThreadModule? idle)) idle.Dispose();
     }
 
     private void Note(params IEnumerable<string> notes)

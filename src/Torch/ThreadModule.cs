@@ -143,6 +143,7 @@ internal sealed class ThreadModule : IDisposable
     /// <summary>Frees its memory at once.</summary>
     public void Dispose()
     {
+        if (Device.type == DeviceType.CUDA && !_gradient.IsInvalid) EmptyGradients();
         _module.Dispose();
         foreach (torch.Tensor? tensor in (torch.Tensor?[])[.. _trained, _x, _gradient, _host]) tensor?.Dispose();
     }
@@ -171,6 +172,16 @@ internal sealed class ThreadModule : IDisposable
         {
             Switches.MixPrecision(Device.type, isOn: false);
         }
+    }
+
+    /// <summary>TorchSharp never frees a tensor that it was given as a gradient. So these and their base let go of their memory.</summary>
+    private void EmptyGradients()
+    {
+        using DisposeScope scope = torch.NewDisposeScope();
+        using IDisposable off = torch.no_grad();
+        torch.Tensor none = torch.empty([0], _gradient.dtype, Device);
+        foreach (torch.Tensor parameter in _trained) parameter.grad?.set_(none);
+        _gradient.set_(none);
     }
 
     /// <summary>A copy in memory that CUDA reads and writes directly.</summary>

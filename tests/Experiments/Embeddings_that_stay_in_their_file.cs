@@ -59,7 +59,7 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         }
     }
 
-    /// <summary>Sums give μ and L, also those of the whitened columns. So a process reads the file once, and frees its rows at the end.</summary>
+    /// <summary>Sums give μ and L, also those of the whitened columns. So a process keeps only its own rows.</summary>
     [Theory]
     [InlineData(Server, Width, "clients.weights=samples")]
     [InlineData(Server, Width, "problem.scale=4", "problem.standardise=false")]
@@ -130,7 +130,12 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         Write("train.parquet", Draw(4 * Rows, seed: 1));
         using Bench bench = new(Common + method);
         List<string> told = [];
-        NodeSetup setup = NodeSetup.Of(bench.Read(key, $"problem.data={_bench["train.parquet"]}"), "1", "--nodes", new() { Told = told.Add });
+        NodeSetup setup = NodeSetup.Of(
+            bench.Read(key, $"problem.data={_bench["train.parquet"]}"),
+            "1",
+            "--nodes",
+            new() { Told = told.Add }
+        );
         IObjective own = setup.Model!.Problem!.Objectives[0];
         double[] x = new double[Padding.Of(own.Dimension)];
 

@@ -97,15 +97,19 @@ internal static class Problems
             throw InputException.At(experiment.Place("stop", "time"), "nothing", "a time: the optimum is unknown, so stop.error has no effect");
     }
 
-    /// <summary>The options of a process that takes gradients. It opens the device of its first node, and others when they are used.</summary>
+    /// <summary>The options of a process that takes gradients. It opens its first node's device, and others at their use.</summary>
     private static ProblemOptions OnDevices(Experiment experiment, int? nodes, ISites? sites, IReadOnlyList<int>? own) =>
         Options(experiment, nodes, sites) with
         {
             Model = experiment.Problem.Network is null ? null : NetworkModels.Of(experiment, own),
             Devices = DeviceChoice.OfLinear(experiment, own),
             Needs = NeedsOf(experiment),
-            Held = experiment.OnlyMeasures && Support.PlaceRules.ScoresInProcesses(experiment) ? [] : own,
+            Held = UsesNoRows(experiment) ? [] : own,
         };
+
+    /// <summary>Whether this is a launcher whose processes score the models, and that is not bound to find the optimum.</summary>
+    private static bool UsesNoRows(Experiment experiment) =>
+        experiment is { OnlyMeasures: true, Record.Optimum: not RecordSettings.Always } && Support.PlaceRules.ScoresInProcesses(experiment);
 
     private static RowNeeds NeedsOf(Experiment experiment) =>
         experiment.Profile.Local is { NeedsAll: true } ? RowNeeds.Rows | RowNeeds.L

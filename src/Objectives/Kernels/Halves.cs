@@ -23,7 +23,7 @@ internal static class Halves
             to[k] = (float)from[k];
     }
 
-    /// <summary>Moves exponent and mantissa to their places. A product then corrects the exponent's bias, also for subnormal numbers.</summary>
+    /// <summary>Moves exponent and mantissa to their places. A product corrects the exponent's bias, also below 2⁻¹⁴.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector<float> FloatsOf(Vector<uint> bits)
     {

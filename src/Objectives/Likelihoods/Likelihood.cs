@@ -36,7 +36,7 @@ internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows tra
         (test?.Device as IFreesRows)?.FreeRows();
     }
 
-    /// <summary>Scores are asked for once, at the end. A device counts only those of softmax, which cost a product for each class.</summary>
+    /// <summary>Scores are asked for once, at the end. A device counts only those of softmax, which cost the most.</summary>
     private void Sum(FitRows rows, SumRequest request, RowTotals totals)
     {
         bool hasPlainCounts = family is MultinomialFamily && rows is { Weights: null, Offsets: null } && !shape.HasClusters;

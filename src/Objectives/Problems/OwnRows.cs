@@ -26,7 +26,13 @@ internal enum RowNeeds
 internal static class OwnRows
 {
     /// <summary>The tables of all nodes, without their rows; null where these must be read whole.</summary>
-    public static TableSet? TryRead(ProblemOptions options, DataSource source, DataSource? test, ColumnOptions columns, ReadOptions? reading)
+    public static TableSet? TryRead(
+        ProblemOptions options,
+        DataSource source,
+        DataSource? test,
+        ColumnOptions columns,
+        ReadOptions? reading
+    )
     {
         bool mayStay =
             !options.Needs.HasFlag(RowNeeds.Rows)

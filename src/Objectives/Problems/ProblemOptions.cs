@@ -304,7 +304,8 @@ public sealed record ProblemOptions
     /// <summary>Whether L is unused and costly. It is still computed for rows that are all 0 or overflow, since it refuses them.</summary>
     private bool SparesL(PreparedTables? tables, IObjective[] objectives)
     {
-        if (Needs.HasFlag(RowNeeds.L) || tables is not { Nodes: [{ Sparse: null }, ..] } || !Table.Follows(Editions.RowsInFile)) return false;
+        if (Needs.HasFlag(RowNeeds.L) || tables is not { Nodes: [{ Sparse: null }, ..] } || !Table.Follows(Editions.RowsInFile))
+            return false;
         if (tables.PooledGram is not null) return true;
         long numbers = tables.Nodes.Sum(table => (long)table.Rows * table.Width);
         return numbers >= EmbeddingFiles.LeastNumbers && objectives.All(f => f is IRowHessians rows && HasUsualSize(rows));

@@ -30,8 +30,7 @@ internal sealed class CardLeases
 
     /// <summary>Which card computes for which nodes, in a sentence.</summary>
     public string Note =>
-        "this process computes on "
-        + string.Join("; ", _cards.GroupBy(node => node.Value.ToString(), node => node.Key).Select(Words));
+        "this process computes on " + string.Join("; ", _cards.GroupBy(node => node.Value.ToString(), node => node.Key).Select(Words));
 
     /// <summary>The card of a node. Rows of other processes' nodes would go to the first own card.</summary>
     public torch.Device Of(int node) => _cards.GetValueOrDefault(node, _first);

@@ -15,7 +15,7 @@ namespace Gossip.Torch.LinearLosses;
 /// <param name="text">The value of <c>problem.device</c>.</param>
 /// <param name="place">Where it stands.</param>
 /// <param name="isDeterministic">Whether kernels are chosen whose bits repeat.</param>
-/// <param name="own">The nodes of a cluster's process; null for all. The first one's device is checked at once, and others at their use.</param>
+/// <param name="own">The nodes of a cluster's process; null for all. The first one's device is checked at once.</param>
 /// <param name="isSingle">Whether rows and products are float32.</param>
 internal sealed class LinearDevices(string text, string place, bool isDeterministic, IReadOnlyList<int>? own = null, bool isSingle = false)
     : ILinearDevices

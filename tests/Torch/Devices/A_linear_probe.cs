@@ -30,6 +30,19 @@ public sealed class A_linear_probe : OnTheStandIn
     }
 
     [Theory]
+    [InlineData(3, "cpu", "1.0e-9")]
+    [InlineData(40, "cpu", "1.0e-4")]
+    [InlineData(40, "cuda", "1.0e-6")]
+    public void Gets_a_goal_that_test_rows_can_show_if_it_is_large(int classes, string device, string goal)
+    {
+        IEnumerable<string> rows = File.ReadLines(Lab["rows.csv"]).Select((row, r) => $"{row[..row.LastIndexOf(',')]},c{r % classes}");
+        File.WriteAllLines(Lab["named.csv"], rows.Prepend(string.Join(',', Enumerable.Range(0, 64).Select(k => $"x{k}")) + ",y"));
+        FirstExperiment first = new("named.csv", "y", "ring:4", 10) { Method = "dadao", Changes = [$"problem.device={device}"] };
+
+        first.Text(Lab["new.yaml"], new()).ShouldContain($"excess-loss: {goal}");
+    }
+
+    [Theory]
     [LongData("")]
     [LongData(" --method lbfgs")]
     public void Of_768_features_and_1000_classes_has_the_accuracy_of_scikit_learn(string option)

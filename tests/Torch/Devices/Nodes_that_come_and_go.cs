@@ -2,6 +2,8 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Torch.Devices;
 using Gossip.Torch.LinearLosses;
@@ -87,6 +89,27 @@ public sealed class Nodes_that_come_and_go : OnTheStandIn
 
         work.Touched.ShouldBe("1");
         Difference(found, expected).ShouldBeLessThan(1e-14);
+    }
+
+    [Fact]
+    public void Have_the_products_of_their_file_summed_on_their_card()
+    {
+        const int Width = 5;
+        float[][] rows = [.. DeviceCheck.Normals(30 * Width).Select(number => 100 + (float)number).Chunk(Width)];
+        IProductSum onCard = new LinearDevices("cuda:1", "device", true).NewProductSum(Width + 1)!;
+
+        double[] found = [];
+        StandIn.Count(1, () => found = Total(onCard)).Downloads.ShouldBe(1);
+
+        Difference(found, Total(device: null)).ShouldBeLessThan(1e-14);
+
+        double[] Total(IProductSum? device)
+        {
+            using ProductSums sums = new(Width, stretch: 8, device);
+            foreach ((int k, float[] row) in rows.Index())
+                sums.Add(row, root: 1 + k % 3);
+            return sums.Total().Triangle;
+        }
     }
 
     private NodeSetup Build(string yaml, string nodes) => NodeSetup.Of(Experiment.Parse(yaml, Lab["run.yaml"]), nodes, "--nodes");

@@ -33,7 +33,15 @@ internal static class RunTrials
         experiment = experiment.With("problem.device", device).With("runtime", RuntimeSettings.Sequential);
         if (experiment.Problem.Network is not null && Tuning.OpenKey(experiment) is { } key)
             experiment = experiment.With(key, 1e-3);
-        return Setup.Of(experiment.InOneProcess(), new() { Predicts = false, Stop = stop, AdmitNodes = ofOwnRows });
+        return Setup.Of(
+            experiment.InOneProcess(),
+            new()
+            {
+                Predicts = false,
+                Stop = stop,
+                AdmitNodes = ofOwnRows,
+            }
+        );
     }
 
     /// <summary>DADAO on a least-squares problem, with at least one node on each device, against the optimum that the CPU finds.</summary>
@@ -78,7 +86,7 @@ internal static class RunTrials
         return [.. start, busy, .. ofRows, Memory(setup, name, DeviceMemory.BytesOfRows - rowsBefore), .. peak.Of(name)];
     }
 
-    /// <summary>Estimates the start of a cluster's process from that of all nodes. Each process passes over all rows of a shared file.</summary>
+    /// <summary>Estimates the start of a cluster's process from that of all nodes. Each passes over a whole shared file.</summary>
     /// <param name="setup">All nodes, just built.</param>
     /// <param name="took">The time for that.</param>
     /// <param name="ownRows">The bytes of the rows that only the process of their node keeps.</param>

@@ -18,7 +18,7 @@ internal static class EmbeddingFiles
     /// <summary>A row of the stand-in. It equals no other of its file, and no test row seems to be a copy.</summary>
     public static double[] StandInOf(int row, ColumnOptions options) => [row, options.IsOfTest ? 1 : 0];
 
-    /// <summary>The tables of some files and of their test files, without a pass over the lists; null where they must be read whole.</summary>
+    /// <summary>The tables of training and test files, without a pass over the lists; null where they must be read whole.</summary>
     public static TableSet? TryRead(DataSource source, DataSource? test, ColumnOptions options, ReadOptions? reading)
     {
         if (options.Given is not null || Find(source) is not { } lists || (long)lists.Rows * lists.Width < LeastNumbers)
