@@ -179,9 +179,16 @@ internal sealed class ThreadModule : IDisposable
     {
         using DisposeScope scope = torch.NewDisposeScope();
         using IDisposable off = torch.no_grad();
-        torch.Tensor none = torch.empty([0], _gradient.dtype, Device);
-        foreach (torch.Tensor parameter in _trained) parameter.grad?.set_(none);
-        _gradient.set_(none);
+        try
+        {
+            torch.Tensor none = torch.empty([0], _gradient.dtype, Device);
+            foreach (torch.Tensor parameter in _trained) parameter.grad?.set_(none);
+            _gradient.set_(none);
+        }
+        catch (System.Runtime.InteropServices.ExternalException)
+        {
+            // The device has failed, and the run has told that.
+        }
     }
 
     /// <summary>A copy in memory that CUDA reads and writes directly.</summary>

@@ -82,7 +82,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle)
     {
         // A large model for predictions stops where ForPredictions stops lbfgs: at 1/8√N, of a first excess loss of up to 10.
-        bool isCoarse = !IsForInference && CoefficientsOf(tables) > FitOptions.MostForNewton;
+        // Without the whole Gram matrix, a flat direction could hide behind so coarse a goal.
+        bool isCoarse = !IsForInference && CoefficientsOf(tables) > FitOptions.MostForNewton && WhiteningOf(tables) == s_whiten;
         double rows = tables.Nodes.Sum(table => (long)table.Rows);
         double digits =
             isSingle ? 6

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
@@ -25,12 +26,6 @@ internal sealed partial class PooledColumn
         _textLimit = textLimit;
         Rows = parts.Sum(part => (long)part.File.Rows);
         Texts = [.. parts.SelectMany(part => part.Texts).Distinct().Order(StringComparer.Ordinal)];
-        foreach (Part part in parts)
-        {
-            bool hasWords = part.File.Words.ContainsKey(part.Column);
-            foreach (double cell in part.Cells())
-                Add(cell, hasWords);
-        }
     }
 
     public string Name { get; }
@@ -88,7 +83,7 @@ internal sealed partial class PooledColumn
 
     /// <summary>A column of one file, whose cells are <paramref name="values"/>.</summary>
     public static PooledColumn Of(RawData file, int column, double[] values) =>
-        new(file.FeatureOf(column), [new(file, column, values)], textLimit: null);
+        Counted([new(file.FeatureOf(column), [new(file, column, values)], textLimit: null)])[0];
 
     /// <summary>The columns of some files, which are matched by their names.</summary>
     public static PooledTable Of(DataSource source, ColumnOptions options, ReadOptions? reading)
@@ -110,7 +105,7 @@ internal sealed partial class PooledColumn
             features.AddRange(roles.Features.Where(_ => values is not null).Select(k => (file.FeatureOf(k), new Part(file, k, values))));
             notes.AddRange(file.Notes);
         }
-        return new(Pool(targets), Pool(features), [.. notes.Distinct()])
+        return new(Counted(Pool(targets)), Counted(Pool(features)), [.. notes.Distinct()])
         {
             HasOwnLabels = files.All(file => file.Labels is not null),
             HasTestArrays = files is [{ HasTestArrays: true }],
@@ -163,6 +158,37 @@ internal sealed partial class PooledColumn
 
     private static bool IsGap(double cell) => double.IsNaN(cell) && Cells.TextOf(cell) is null;
 
+    /// <summary>Counts the cells of new columns. All columns of a file meet some rows while these are in the cache.</summary>
+    private static PooledColumn[] Counted(PooledColumn[] columns)
+    {
+        const int CachedRows = 256;
+        var parts = columns.SelectMany(column => column._parts, (column, part) => (Column: column, Part: part));
+        foreach (var file in parts.GroupBy(each => each.Part.Values))
+        {
+            if (file.Key is null)
+            {
+                foreach ((PooledColumn column, Part part) in file)
+                foreach (double cell in part.Cells())
+                    column.Add(cell, part.HasWords);
+                continue;
+            }
+            int rows = file.First().Part.File.Rows;
+            for (int first = 0; first < rows; first += CachedRows)
+                foreach ((PooledColumn column, Part part) in file)
+                    column.AddRows(part, first, Math.Min(rows, first + CachedRows));
+        }
+        return columns;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddRows(Part part, int first, int end)
+    {
+        bool hasWords = part.HasWords;
+        for (int row = first; row < end; row++)
+            Add(part.Values![row * part.File.Width + part.Column], hasWords);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Add(double cell, bool isWord)
     {
         if (IsGap(cell))
@@ -214,6 +240,8 @@ internal sealed partial class PooledColumn
     /// <summary>The column in one file. <paramref name="Values"/> are the file's cells, where these are at hand.</summary>
     private sealed record Part(RawData File, int Column, double[]? Values)
     {
+        public bool HasWords { get; } = File.Words.ContainsKey(Column);
+
         public string[] Texts => File.Words.GetValueOrDefault(Column) ?? File.Mixed.GetValueOrDefault(Column) ?? [];
 
         public IEnumerable<double> Cells() =>
