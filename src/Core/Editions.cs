@@ -482,6 +482,13 @@ internal static class Editions
         IsCorrection = true,
     };
 
+    public static readonly EditionRule CheapLaunchers = new(
+        8,
+        "a costly optimum in `gossip cluster` with `stop.excess-loss`",
+        "computes it",
+        "leaves it out, with a note"
+    );
+
     public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");
 
     public static readonly EditionRule StaleAdvice = new(

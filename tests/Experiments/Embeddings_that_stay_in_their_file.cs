@@ -59,6 +59,32 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData(false, "stop={ excess-loss: 1.0e-6 }")]
+    [InlineData(true, "stop={ excess-loss: 1.0e-6 }", "record.optimum=always")]
+    [InlineData(true, "stop={ error: 1.0e-6 }")]
+    public void Spare_the_launcher_of_a_cluster_a_costly_optimum(bool isFound, params string[] keys)
+    {
+        Write("train.parquet", Draw(Rows, seed: 1), classes: 8);
+        const string Method = "graph: ring:4\nmethod: { name: dadao, constants: adaptive }\nruntime: cluster";
+
+        using Setup launcher = Setup.Of(Experiment.Parse(Common + Method, _bench["run.yaml"], keys) with { OnlyMeasures = true });
+
+        launcher.KnowsOptimum.ShouldBe(isFound);
+    }
+
+    [Theory]
+    [InlineData(false, "stop={ excess-loss: 1.0e-6 }")]
+    [InlineData(true, "stop={ gradient-norm: 1.0e-12 }")]
+    public void Give_L_where_the_rounding_floor_of_a_goal_needs_it(bool hasL, string stop)
+    {
+        Write("train.parquet", Draw(Rows, seed: 1));
+
+        using Setup setup = Setup.Of(Experiment.Parse(Common + Adaptive, _bench["run.yaml"], ["problem.dtype=float32", stop]));
+
+        double.IsFinite(setup.Data!.L).ShouldBe(hasL);
+    }
+
     /// <summary>Sums give μ and L, also those of the whitened columns. So a process keeps only its own rows.</summary>
     [Theory]
     [InlineData(Server, Width, "clients.weights=samples")]
@@ -79,7 +105,8 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
 
         List<long> kept = [];
         NodeSetup.Of(bench.Read(keys), "1", "--nodes", new() { AdmitNodes = need => kept.Add(need.Bytes) }).Release();
-        kept[0].ShouldBeInRange(1, (rows.Length / 4) * (width + 1L) * sizeof(double));
+        long ofTriangles = 4 * (width + 1L) * (width + 1) / 2;
+        kept[0].ShouldBeInRange(1, (rows.Length / 4 * (width + 1L) + ofTriangles) * sizeof(double));
 
         // A fit of edition 7 ignores the whitening, and so meets the other only at the optimum.
         static void ShouldBeAlike(Summary found, Summary whole, int width)

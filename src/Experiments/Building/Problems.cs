@@ -107,14 +107,18 @@ internal static class Problems
             Held = UsesNoRows(experiment) ? [] : own,
         };
 
-    /// <summary>Whether this is a launcher whose processes score the models, and that is not bound to find the optimum.</summary>
-    private static bool UsesNoRows(Experiment experiment) =>
-        experiment is { OnlyMeasures: true, Record.Optimum: not RecordSettings.Always } && Support.PlaceRules.ScoresInProcesses(experiment);
+    /// <summary>Whether this is a launcher whose processes score the models. It reads rows only if it must find the optimum.</summary>
+    private static bool UsesNoRows(Experiment experiment) => experiment.OnlyMeasures && Support.PlaceRules.ScoresInProcesses(experiment);
 
     private static RowNeeds NeedsOf(Experiment experiment) =>
         experiment.Profile.Local is { NeedsAll: true } ? RowNeeds.Rows | RowNeeds.L
-        : (experiment.IsAdaptive ? RowNeeds.None : RowNeeds.L)
+        : (experiment.IsAdaptive && !HasFloorOfL(experiment) ? RowNeeds.None : RowNeeds.L)
             | (Whitenings.IsAsked(experiment) && !Whitenings.IsLeftToProcesses(experiment) ? RowNeeds.Whitening : RowNeeds.None);
+
+    /// <summary>Whether a run in float32 has a goal whose rounding floor depends on L.</summary>
+    private static bool HasFloorOfL(Experiment experiment) =>
+        experiment.Problem.IsSingle
+        && (experiment.Source.Has("stop.error") || experiment.Stop.Asks("gradient_norm") || experiment.Stop.Asks("suboptimality"));
 
     /// <summary>The site of each file: the name of an invited site, or that of a node's own file.</summary>
     public static Dictionary<string, string>? SiteNames(DataSource data, string? invited) =>

@@ -37,11 +37,7 @@ internal static class SideWork
     /// <param name="gradients">The gradients of a node in a unit of time.</param>
     public static Experiment Limited(Experiment experiment, Problem problem, double gradients = 1)
     {
-        if (
-            !experiment.Follows(Editions.CheapMeasurements)
-            || experiment.Runtime.IsReal
-            || WorkCount.Of(experiment, problem) is not { } work
-        )
+        if (!IsLimited(experiment) || WorkCount.Of(experiment, problem) is not { } work)
             return experiment;
         double training = gradients * work.Gradients + work.States;
         double time = experiment.Stop.Time ?? StopSettings.Default.Time!.Value;
@@ -66,6 +62,12 @@ internal static class SideWork
         WorkCount.Of(setup.Experiment, setup.Data!.Scored) is { } work
         && work.NodeScores <= Math.Max(Allowance / 2, Share * gradients * work.Gradients / setup.Nodes);
 
+    /// <summary>The launcher of a cluster in real time does without the optimum only where the nodes have a goal of their own.</summary>
+    private static bool IsLimited(Experiment experiment) =>
+        experiment.Runtime.IsReal
+            ? experiment.OnlyMeasures && experiment.Stop.Asks(Columns.ExcessLoss) && experiment.Follows(Editions.CheapLaunchers)
+            : experiment.Follows(Editions.CheapMeasurements);
+
     /// <summary>
     /// Only the file counts. A sweep's own measure must not move the measurements, or its cells would end elsewhere than their runs.
     /// </summary>
@@ -79,8 +81,11 @@ internal static class SideWork
     }
 
     private static bool IsEveryOpen(Experiment experiment) =>
-        experiment.Defaults.Any(usual => usual.Path == "record.every")
-        || experiment.Record.Every == 1 && !experiment.Source.Has("record.every");
+        !experiment.Runtime.IsReal
+        && (
+            experiment.Defaults.Any(usual => usual.Path == "record.every")
+            || experiment.Record.Every == 1 && !experiment.Source.Has("record.every")
+        );
 
     private static bool IsOptimumOptional(Experiment experiment, Problem problem) =>
         Problems.KnowsOptimum(experiment, problem)

@@ -81,9 +81,13 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <param name="isSingle">Whether the run computes in float32, as on a GPU, whose rounding floor is higher.</param>
     public FirstMethod Measuring(PreparedTables tables, double limit, bool isSingle)
     {
-        // A large model for predictions stops where ForPredictions stops lbfgs: at 1/8√N, of a first excess loss of up to 10.
+        // A large classifier for predictions stops where ForPredictions stops lbfgs: at 1/8√N, of a first excess loss of up to 10.
         // Without the whole Gram matrix, a flat direction could hide behind so coarse a goal.
-        bool isCoarse = !IsForInference && CoefficientsOf(tables) > FitOptions.MostForNewton && WhiteningOf(tables) == s_whiten;
+        bool isCoarse =
+            !IsForInference
+            && tables.Features.Classes.Count > 0
+            && CoefficientsOf(tables) > FitOptions.MostForNewton
+            && WhiteningOf(tables) == s_whiten;
         double rows = tables.Nodes.Sum(table => (long)table.Rows);
         double digits =
             isSingle ? 6
@@ -94,8 +98,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{digits}, time: {limit} }}"),
             "ends when this fraction of the first excess loss is left; the time is only a limit"
         );
-        Line[] record = isSingle ? [("record: { optimum: auto }", "spares the CPU the search for a large model's exact optimum")] : [];
-        return this with { OfProblem = [.. OfProblem, WhiteningOf(tables)], OfRun = [s_weights, method, stop, .. record] };
+        return this with { OfProblem = [.. OfProblem, WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
     }
 
     /// <summary>The same with another number of passes.</summary>

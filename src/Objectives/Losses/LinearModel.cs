@@ -22,6 +22,7 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
     private readonly Lazy<(double Least, double Greatest)> _eigenvalues;
     private readonly FeatureBlocks? _blocks;
     private AlignedMatrix? _a;
+    private AlignedMatrix? _gramOfProducts;
     private object? _loading;
     private double[]? _lengths;
 
@@ -75,7 +76,7 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
     private protected AlignedMatrix A => _a ?? LazyInitializer.EnsureInitialized(ref _a, ref _loading, _inFile!.ToMatrix);
 
     /// <inheritdoc cref="IRowHessians.KnownGram"/>
-    private protected AlignedMatrix? KnownGram => _inFile?.InFile?.Gram?.Value;
+    private protected AlignedMatrix? KnownGram => _inFile?.InFile?.Gram?.Invoke();
 
     void IFreesRows.FreeRows()
     {
@@ -167,7 +168,7 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
     public void AddHessianProduct(ReadOnlySpan<double> x, ReadOnlySpan<double> v, double scale, Span<double> result)
     {
         for (int k = 0; k < Dimension; k++) result[k] += scale * L2 * v[k];
-        if (IsQuadratic && KnownGram is { } gram)
+        if (IsQuadratic && (_gramOfProducts ??= KnownGram) is { } gram)
         {
             for (int k = 0; k < Dimension; k++) result[k] += scale / Rows * _link.MaxCurvature * PaddedLayout.Dot(gram[k], v);
             return;

@@ -68,7 +68,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     bool IRowHessians.IsInFile => _inFile is not null;
 
     /// <inheritdoc cref="IRowHessians.KnownGram"/>
-    private AlignedMatrix? KnownGram => _inFile?.InFile?.Gram?.Value;
+    private AlignedMatrix? KnownGram => _inFile?.InFile?.Gram?.Invoke();
 
     AlignedMatrix? IRowHessians.KnownGram => KnownGram;
 

@@ -73,11 +73,12 @@ internal static class OwnRows
         bool areNeeded = areApart || (options.Needs.HasFlag(RowNeeds.Whitening) && width <= FullWhitening.MostColumns);
         FileGrams? atOnce = areNeeded && options.Devices?.IsChosen != false ? grams : null;
 
-        IReadOnlyList<int> held = options.Held ?? [.. Enumerable.Range(0, nodes.Count)];
+        HashSet<int> held = [.. options.Held ?? Enumerable.Range(0, nodes.Count)];
         Table[] kept = [.. nodes.Where((_, node) => held.Contains(node)), .. test is not null && held.Contains(0) ? [test] : (Table[])[]];
         // The losses of the CPU copy their rows to float64.
         int bytesEach = options.Table.IsOfFit || options.Devices is { IsCpu: false } ? sizeof(float) : sizeof(double);
-        reading?.AdmitRows?.Invoke(kept.Sum(table => (long)table.Rows) * width * bytesEach);
+        long ofGrams = areApart ? nodes.Count * (long)width * width / 2 * sizeof(double) : 0;
+        reading?.AdmitRows?.Invoke(kept.Sum(table => (long)table.Rows) * width * bytesEach + ofGrams);
         if (EmbeddingFiles.Survey(training, test, kept, atOnce, options.Table) is not { } warnings)
             return null;
         notes.AddRange(warnings);

@@ -4,7 +4,8 @@ namespace Gossip.Torch.Devices;
 
 /// <summary>
 /// The cards of some nodes of a cluster's process. Each node takes the card that has the fewest nodes of the whole process, and gives it
-/// back when its rows are freed. So the nodes' numbers do not matter, and nodes that come later fill the gaps.
+/// back when its rows are freed. So nodes that come later fill the gaps. Among equals, node k takes card k, since processes
+/// that were started by hand may share the cards.
 /// </summary>
 internal sealed class CardLeases
 {
@@ -21,7 +22,7 @@ internal sealed class CardLeases
         {
             foreach (int node in nodes)
             {
-                _cards[node] = cards.MinBy(NodesOn)!;
+                _cards[node] = Enumerable.Range(node, cards.Count).Select(k => cards[k % cards.Count]).MinBy(NodesOn)!;
                 s_nodesByCard[_cards[node].ToString()] = NodesOn(_cards[node]) + 1;
             }
         }

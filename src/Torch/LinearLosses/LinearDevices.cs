@@ -66,7 +66,7 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
         if (IsCpu || _placement.Of(FirstNode) is not { type: DeviceType.CUDA } device)
             return null;
         Open();
-        return new DeviceProductSum(device, width);
+        return Check(device).IsRight ? new DeviceProductSum(device, width) : null;
     }
 
     /// <summary>An entry of compressed rows is stored twice, each time as its value and its place.</summary>
@@ -111,7 +111,7 @@ internal sealed class LinearDevices(string text, string place, bool isDeterminis
         long each = data.Table.Sparse is { } sparse ? 1 + sparse.Values.Length / data.Table.Rows : data.Table.Width;
         int rows = (int)Math.Clamp(DeviceMemory.MostAtOnce / each, 1, Math.Min(Batch ?? int.MaxValue, data.Table.Rows));
         int[] all = [.. Enumerable.Range(0, rows)];
-        LinearData some = new(data.Table.Take(all), HasProportions(data) ? new SquareLoss() : data.Loss, data.Classes);
+        LinearData some = new(data.Table.Take(all).Detached(), HasProportions(data) ? new SquareLoss() : data.Loss, data.Classes);
         LinearRows device = new(some, FormulasOf(some), _placement.Of(FirstNode)) { IsSingle = isSingle };
         IFiniteSum host = some.Loss.Of(some.Table, 0, some.Classes);
         (double[] x, double[] gradient) = (new double[Core.Padding.Of(host.Dimension)], new double[Core.Padding.Of(host.Dimension)]);

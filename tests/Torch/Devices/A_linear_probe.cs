@@ -42,6 +42,20 @@ public sealed class A_linear_probe : OnTheStandIn
         first.Text(Lab["new.yaml"], new()).ShouldContain($"excess-loss: {goal}");
     }
 
+    /// <summary>The noise of a regression may be any fraction of its first loss.</summary>
+    [Fact]
+    public void Keeps_a_fine_goal_for_a_large_regression()
+    {
+        Random random = new(1);
+        IEnumerable<string> rows =
+            from _ in Enumerable.Range(0, 50)
+            select string.Join(',', Enumerable.Range(0, 2101).Select(_ => random.Next(1_000_000)));
+        File.WriteAllLines(Lab["wide.csv"], rows.Prepend(string.Join(',', Enumerable.Range(0, 2100).Select(k => $"x{k}")) + ",y"));
+        FirstExperiment first = new("wide.csv", "y", "ring:4", 10) { Method = "dadao" };
+
+        first.Text(Lab["new.yaml"], new()).ShouldContain("excess-loss: 1.0e-9");
+    }
+
     [Theory]
     [LongData("")]
     [LongData(" --method lbfgs")]

@@ -33,7 +33,16 @@ public sealed class Nodes_that_come_and_go : OnTheStandIn
 
         first.Warnings.ShouldContain("this process computes on cuda:0 for nodes 0, 4; cuda:1 for node 2");
         second.Warnings.ShouldContain("this process computes on cuda:1 for node 6");
-        third.Warnings.ShouldContain("this process computes on cuda:0 for nodes 1, 3");
+        third.Warnings.ShouldContain("this process computes on cuda:0 for node 1; cuda:1 for node 3");
+    }
+
+    [Theory, InlineData("0", "cuda:0"), InlineData("1", "cuda:1"), InlineData("7", "cuda:1")]
+    public void Take_the_card_of_their_number_where_each_has_a_process(string node, string card)
+    {
+        NodeSetup alone = Build(Linear + Ring, node);
+        alone.Release();
+
+        alone.Warnings.ShouldContain($"this process computes on {card} for node {node}");
     }
 
     [Theory, InlineData(Linear + Ring), InlineData(Mlp + Ring)]

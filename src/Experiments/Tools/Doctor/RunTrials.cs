@@ -25,7 +25,7 @@ internal static class RunTrials
         experiment.Problem is { IsOfNodes: false, Program: null, Stream: null or { File: not null } };
 
     /// <summary>An experiment for one thread on a device. A small step size spares the search for one.</summary>
-    public static Setup Prepare(Experiment experiment, string device, CancellationToken stop, Action<Inputs.MemoryNeed>? ofOwnRows = null)
+    public static Setup Prepare(Experiment experiment, string device, CancellationToken stop)
     {
         // The doctor checks the GPUs even where a run would find the CPU faster.
         if (device == Placement.Auto)
@@ -33,15 +33,7 @@ internal static class RunTrials
         experiment = experiment.With("problem.device", device).With("runtime", RuntimeSettings.Sequential);
         if (experiment.Problem.Network is not null && Tuning.OpenKey(experiment) is { } key)
             experiment = experiment.With(key, 1e-3);
-        return Setup.Of(
-            experiment.InOneProcess(),
-            new()
-            {
-                Predicts = false,
-                Stop = stop,
-                AdmitNodes = ofOwnRows,
-            }
-        );
+        return Setup.Of(experiment.InOneProcess(), new() { Predicts = false, Stop = stop });
     }
 
     /// <summary>DADAO on a least-squares problem, with at least one node on each device, against the optimum that the CPU finds.</summary>
@@ -75,11 +67,8 @@ internal static class RunTrials
         const string Usual = "graph: 'ring:4', problem: { data: rows.csv, loss: torch, model: mlp, hidden: [512, 512], batch: 64 }";
         long rowsBefore = DeviceMemory.BytesOfRows;
         long began = Stopwatch.GetTimestamp();
-        long ownRows = 0;
-        using Setup setup = experiment is null
-            ? OfMadeRows(Usual, 1024, device, stop)
-            : Prepare(experiment, device, stop, need => ownRows = need.Bytes);
-        Finding[] start = experiment is null ? [] : [Start(setup, Stopwatch.GetElapsedTime(began), ownRows)];
+        using Setup setup = experiment is null ? OfMadeRows(Usual, 1024, device, stop) : Prepare(experiment, device, stop);
+        Finding[] start = experiment is null ? [] : [Start(setup, Stopwatch.GetElapsedTime(began), device)];
         string name = experiment?.Name ?? "an mlp of 512 × 512";
         Finding busy = BusyShare(setup, name, stop);
         Finding[] ofRows = [.. RowTrials.BusyShare(setup, name, stop)];
@@ -89,12 +78,14 @@ internal static class RunTrials
     /// <summary>Estimates the start of a cluster's process from that of all nodes. Each passes over a whole shared file.</summary>
     /// <param name="setup">All nodes, just built.</param>
     /// <param name="took">The time for that.</param>
-    /// <param name="ownRows">The bytes of the rows that only the process of their node keeps.</param>
-    private static Finding Start(Setup setup, TimeSpan took, long ownRows)
+    /// <param name="device">Their device. The losses of the CPU copy their rows to float64.</param>
+    private static Finding Start(Setup setup, TimeSpan took, string device)
     {
+        IEnumerable<IRowHessians> nodes = setup.Data?.Objectives.Select(f => WeightedRows.Split(f).Plain).OfType<IRowHessians>() ?? [];
+        long ownRows = nodes.Where(rows => rows.IsInFile).Sum(rows => (long)rows.Rows * rows.Width * sizeof(float));
         using Process self = Process.GetCurrentProcess();
         double all = self.PeakWorkingSet64 / 1e6;
-        double each = ownRows / 1e6 / setup.Nodes;
+        double each = (device == "cpu" ? 2 : 1) * ownRows / 1e6 / setup.Nodes;
         string memory =
             ownRows == 0
                 ? Invariant($"up to {all:0} MB of the host, since it reads its files whole")

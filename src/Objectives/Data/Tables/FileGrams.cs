@@ -53,7 +53,7 @@ internal sealed class FileGrams(RowsInFile[] nodes, double[] rowWeights, bool ar
     public void Offer(IEnumerable<RowsInFile> prepared)
     {
         foreach ((int node, RowsInFile rows) in prepared.Index())
-            rows.Gram = areApart ? new(() => Of(node, rows)) : null;
+            rows.Gram = areApart ? () => Of(node, rows) : null;
     }
 
     /// <summary>The lower triangle of the weighted Σ aaᵀ over all nodes, whose features are prepared like those of some rows.</summary>
@@ -69,7 +69,7 @@ internal sealed class FileGrams(RowsInFile[] nodes, double[] rowWeights, bool ar
     {
         double[] triangle = new double[Gram.PlaceOf(prepared.Width, 0)];
         Summed()[node].AddTo(triangle, scale: 1, prepared);
-        AlignedMatrix gram = new(prepared.Width, prepared.Width);
+        AlignedMatrix gram = new(prepared.Width, prepared.Width, brief: true);
         for (int i = 0; i < gram.Rows; i++)
         for (int j = 0; j <= i; j++)
             gram[i][j] = gram[j][i] = triangle[Gram.PlaceOf(i, j)];

@@ -42,7 +42,8 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
         double[]? origins = null;
         double[] sums = new double[_wide.Length];
         double[] squares = new double[_wide.Length];
-        _own = own;
+        // A process without nodes needs no rows, or all.
+        _own = own is [] ? summed : own;
         if (!TryKeep(own, Take, reading) || !Array.TrueForAll(Marks, double.IsFinite))
             return null;
         double n = Math.Max(1, summed.Length);

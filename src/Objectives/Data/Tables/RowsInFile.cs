@@ -18,8 +18,8 @@ internal sealed class RowsInFile(RowFile file, int[] places) : Numbers
     /// <summary>The sums of the file's columns over all training rows. Only the first training table has them.</summary>
     public ColumnSums[]? Sums { get; set; }
 
-    /// <summary>AᵀA of a node's prepared rows, which needs none of them in memory; null where only the rows can give it.</summary>
-    public Lazy<AlignedMatrix>? Gram { get; set; }
+    /// <summary>Makes AᵀA of a node's prepared rows, without any of them in memory; null where only the rows can give it.</summary>
+    public Func<AlignedMatrix>? Gram { get; set; }
 
     public int Width => file.Width + Constants.Length;
 

@@ -147,6 +147,9 @@ public sealed class Table
     /// <summary>Frees the memory of rows that their file can give again.</summary>
     internal void Free() => InFile?.File.Free(InFile.Places);
 
+    /// <summary>The same table with rows that are in memory, and that no other table shares with a file.</summary>
+    internal Table Detached() => InFile is { } rows ? With(Columns, new Numbers<double>(rows.Wide())) : this;
+
     /// <summary>A copy of a row's features. Unlike the indexer, it leaves narrow numbers narrow.</summary>
     internal double[] CopyOf(int row)
     {
