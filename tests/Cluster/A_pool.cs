@@ -185,7 +185,8 @@ public sealed class A_pool
         {
             world.WorkSeconds = _ => 0.1;
             Experiment experiment = Experiment.Parse(
-                "{ problem: { loss: process, command: given }, graph: ring:4, method: dadao, stop: { time: 150 } }",
+                "{ problem: { loss: process, command: given }, graph: ring:4, "
+                    + "method: { name: dadao, constants: tuned }, stop: { time: 200 } }",
                 "given.yaml"
             );
             List<int> asked = [];
@@ -207,7 +208,16 @@ public sealed class A_pool
             static IObjective Parabola(int node) => new Quadratic(1 + node, [node]);
 
             Process Start(string name, Func<int, IObjective> of) =>
-                world.Start(experiment, new() { Name = name, AnyNodes = true, ObjectiveOf = of, Folder = "out" });
+                world.Start(
+                    experiment,
+                    new()
+                    {
+                        Name = name,
+                        AnyNodes = true,
+                        ObjectiveOf = of,
+                        Folder = "out",
+                    }
+                );
         });
 
     [Fact]
@@ -234,7 +244,7 @@ public sealed class A_pool
             await World.With(seed, async world =>
             {
                 Random random = world.RandomFor("schedule");
-                string method = 
+                string method =
                     seed % 20 == 0 ? "async-fedavg"
                     : seed % 4 == 0 ? "lbfgs"
                     : "dadao";
@@ -279,8 +289,15 @@ public sealed class A_pool
             job.Start(host);
             return;
         }
-        Mishap[] kinds = host == 0 ? [Mishap.Freeze, Mishap.Isolate] : [Mishap.Kill, Mishap.Kill, Mishap.Term, Mishap.Freeze, Mishap.Isolate, Mishap.Cut, Mishap.Mute];
+        Mishap[] kinds =
+            host == 0
+                ? [Mishap.Freeze, Mishap.Isolate]
+                : [Mishap.Kill, Mishap.Kill, Mishap.Term, Mishap.Freeze, Mishap.Isolate, Mishap.Cut, Mishap.Mute];
         Mishap kind = random.GetItems(kinds, 1)[0];
-        new Accident(kind, 0, kind is Mishap.Kill or Mishap.Term ? double.PositiveInfinity : seconds).Strike(world, [victim, job[0]], hang: () => { });
+        new Accident(kind, 0, kind is Mishap.Kill or Mishap.Term ? double.PositiveInfinity : seconds).Strike(
+            world,
+            [victim, job[0]],
+            hang: () => { }
+        );
     }
 }

@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>Real processes with one command and shared folders, which find each other without seeds, and take over the locks of the dead.</summary>
+/// <summary>
+/// Real processes with one command and shared folders, which find each other without seeds, and take over the locks of the dead.
+/// </summary>
 public sealed class A_pool_of_processes : IDisposable
 {
     private readonly Lab _lab = new();
@@ -14,7 +16,7 @@ public sealed class A_pool_of_processes : IDisposable
     {
         Running[] all = [Start("a"), Start("b"), Start("c")];
         all[0].Tells("^pool: a has nodes .*; b has nodes .*; c has nodes");
-        all[0].Tells("^continues");
+        Array.ForEach(all, member => member.Tells("^lab: time"));
         string seed = JsonNode.Parse(all[0].Prints("^{"))!["address"]!.GetValue<string>();
 
         all[1].Signal(Running.Kill);
@@ -26,7 +28,13 @@ public sealed class A_pool_of_processes : IDisposable
         _lab.Start("status", "--seeds", seed).Prints("^note: pool: at time .* went, which cost");
         all[0].Code().ShouldBe(0, all[0].Said);
         JsonNode model = JsonNode.Parse(File.ReadAllText(_lab["out/model.json"]))!["outputs"]![0]!["coefficients"]!;
-        Lab.Distance([[.. "abc".Select(name => (double)model[$"{name}"]!)]], Lab.All).ShouldBeLessThan(1e-12);
+        Lab.Distance(
+                [
+                    [.. "abc".Select(name => (double)model[$"{name}"]!)],
+                ],
+                Lab.All
+            )
+            .ShouldBeLessThan(1e-12);
 
         Running late = Start("d");
         late.Code().ShouldBe(0, late.Said);
@@ -55,5 +63,18 @@ public sealed class A_pool_of_processes : IDisposable
     }
 
     private Running Start(string name) =>
-        _lab.Start("node", "lab.yaml", "--nodes", "any", "--name", name, "--checkpoint", "kept", "--out", "out", "--set", "stop={ time: 600 }");
+        _lab.Start(
+            "node",
+            "lab.yaml",
+            "--nodes",
+            "any",
+            "--name",
+            name,
+            "--checkpoint",
+            "kept",
+            "--out",
+            "out",
+            "--set",
+            "stop={ time: 600 }"
+        );
 }

@@ -61,7 +61,11 @@ public sealed class A_pool_under_losses(ITestOutputHelper output)
         Directory.CreateDirectory(folder);
         for (int site = 0; site < sites; site++)
         {
-            (Vector<double> scales, Vector<double> means, Vector<double> own) = ((Draw() / 2).PointwiseExp(), Draw() / 2, common + Draw() / 5);
+            (Vector<double> scales, Vector<double> means, Vector<double> own) = (
+                (Draw() / 2).PointwiseExp(),
+                Draw() / 2,
+                common + Draw() / 5
+            );
             IEnumerable<string> lines =
                 from _ in Enumerable.Range(0, 500)
                 let z = Draw().PointwiseMultiply(scales) + means

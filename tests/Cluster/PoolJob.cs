@@ -5,7 +5,9 @@ using Gossip.Experiments.Inspection;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>Simulated machines that run <c>gossip node --nodes any</c> with the file of <c>gossip new</c>, on rows with a known optimum.</summary>
+/// <summary>
+/// Simulated machines that run <c>gossip node --nodes any</c> with the file of <c>gossip new</c>, on rows with a known optimum.
+/// </summary>
 internal sealed class PoolJob
 {
     private readonly World _world;
@@ -20,7 +22,14 @@ internal sealed class PoolJob
     /// <param name="hosts">How many hosts may ever run a machine. All are seeds.</param>
     /// <param name="gradientSeconds">The seconds of a gradient.</param>
     /// <param name="write">Writes other rows into a folder, whose optimum is not known; null takes the drawn ones.</param>
-    public PoolJob(World world, int nodes, string method = "dadao", int hosts = 6, double gradientSeconds = 0.1, Action<string>? write = null)
+    public PoolJob(
+        World world,
+        int nodes,
+        string method = "dadao",
+        int hosts = 6,
+        double gradientSeconds = 0.1,
+        Action<string>? write = null
+    )
     {
         (_world, _rows, _path) = (world, new(world.RandomFor("rows"), nodes, decades: 2), Path.Combine(world.Folder, "job.yaml"));
         (write ?? _rows.Write)(Path.Combine(world.Folder, "rows"));
@@ -58,7 +67,8 @@ internal sealed class PoolJob
     public double Time => All.Max(process => process?.Time) ?? 0;
 
     /// <summary>The folder of the first result; null while there is none.</summary>
-    public string? Result => All.OfType<Process>().Select(OutOf).FirstOrDefault(folder => File.Exists(Path.Combine(folder, "summary.json")));
+    public string? Result =>
+        All.OfType<Process>().Select(OutOf).FirstOrDefault(folder => File.Exists(Path.Combine(folder, "summary.json")));
 
     public Process this[int host] => All[host]!;
 

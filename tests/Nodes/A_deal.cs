@@ -29,7 +29,9 @@ public sealed class A_deal
                 {
                     hand.Length.ShouldBeLessThanOrEqualTo(claim.Most);
                     hand.Intersect(before).Count().ShouldBe(Math.Min(hand.Length, before.Length), "a member either gives or takes");
-                    (hand.Length == claim.Most || (hand.Length + 1.0) / claim.Cards >= fullest).ShouldBeTrue("no move would lower the load");
+                    (hand.Length == claim.Most || (hand.Length + 1.0) / claim.Cards >= fullest).ShouldBeTrue(
+                        "no move would lower the load"
+                    );
                 }
                 members = [.. members.Zip(hands, (member, hand) => (member.Claim, hand.ToImmutableArray()))];
                 Deal.Share(nodes, members).ShouldBe(hands, "without a change, nothing moves");
@@ -41,7 +43,12 @@ public sealed class A_deal
     {
         Claim any = new(Most: 9, Cards: 1);
 
-        Deal.Share(5, [(any, [0, 1]), (any, [4]), (any, [])]).ShouldBe([[0, 1], [4], [2, 3]]);
+        Deal.Share(5, [(any, [0, 1]), (any, [4]), (any, [])])
+            .ShouldBe([
+                [0, 1],
+                [4],
+                [2, 3],
+            ]);
     }
 
     [Fact]
@@ -49,6 +56,11 @@ public sealed class A_deal
     {
         Claim any = new(Most: 9, Cards: 1) { Progress = 10 };
 
-        Deal.Share(2, [(any, [0]), (any, [1]), (any with { Progress = 50 }, [])]).ShouldBe([[0], [], [1]]);
+        Deal.Share(2, [(any, [0]), (any, [1]), (any with { Progress = 50 }, [])])
+            .ShouldBe([
+                [0],
+                [],
+                [1],
+            ]);
     }
 }

@@ -12,13 +12,17 @@ namespace Gossip.Cli.Commands;
 /// <summary>The options of <c>gossip node</c>, each of which has an environment variable.</summary>
 internal static class NodeOptions
 {
-    public static readonly NodeOption Nodes = new("nodes", "0-3,7|any", "The nodes of this process. With any, it joins a pool, which deals the nodes out among the processes that are there.");
-    public static readonly NodeOption MostNodes = new("most-nodes", "N", "The most nodes that this process of a pool takes. Default: as many as fit.");
+    public static readonly NodeOption Nodes = new("nodes", "0-3,7|any",
+        "The nodes of this process. With any, it joins a pool, which deals the nodes out among the processes that are there.");
+    public static readonly NodeOption MostNodes = new("most-nodes", "N",
+        "The most nodes that this process of a pool takes. Default: as many as fit.");
     public static readonly NodeOption Replica = new("replica", "N|NAME-N", "The number of this process, from 0 to --replicas - 1; it determines the nodes. Default: the machine's name.");
     public static readonly NodeOption Replicas = new("replicas", "M", "The number of processes, which divide the nodes evenly.");
     public static readonly NodeOption Seeds = new("seeds", "HOST:PORT,...", "Members that this process contacts to join, or names that resolve to several. Without seeds, it starts the cluster.");
-    public static readonly NodeOption Name = new("name", "NAME", "A name that is unique in the cluster. Default: n and the nodes, or in a pool the machine and the port.");
-    public static readonly NodeOption Host = new("host", "ADDRESS", "The address to listen on. Default: 127.0.0.1, or the machine's address in a pool with a secret or a certificate.");
+    public static readonly NodeOption Name = new("name", "NAME",
+        "A name that is unique in the cluster. Default: n and the nodes, or in a pool the machine and the port.");
+    public static readonly NodeOption Host = new("host", "ADDRESS",
+        "The address to listen on. Default: 127.0.0.1, or the machine's address in a pool with a secret or a certificate.");
     public static readonly NodeOption PublicHost = new("public-host", "NAME", "The name or address at which others reach this process. Default: --host.");
     public static readonly NodeOption Port = new("port", "PORT", "The one port of this process. Default: any free port.");
     public static readonly NodeOption DataPort = new("data-port", "PORT", "Stands for --port where that is not given, and is not used otherwise.", also: "lane-port");
@@ -39,7 +43,8 @@ internal static class NodeOptions
 
     /// <summary>All of <c>gossip node</c> that have a variable.</summary>
     public static IReadOnlyList<NodeOption> All { get; } =
-        [Nodes, MostNodes, Replica, Replicas, Seeds, Name, Host, PublicHost, Port, DataPort, Device, Checkpoint, Events, Secret, SecretFile, SecondSecret, Certificate, CertificateKey, CertificatePassword, Authority, .. SiteSettings.All];
+        [Nodes, MostNodes, Replica, Replicas, Seeds, Name, Host, PublicHost, Port, DataPort, Device, Checkpoint, Events,
+            Secret, SecretFile, SecondSecret, Certificate, CertificateKey, CertificatePassword, Authority, .. SiteSettings.All];
 
     /// <summary>Those that mean the same for a site of an invitation.</summary>
     public static IReadOnlyList<NodeOption> OfSites { get; } = [PublicHost, DataPort, Device, Checkpoint, Key, Certificate, CertificateKey, CertificatePassword, .. SiteSettings.All];
@@ -74,7 +79,8 @@ internal static class NodeOptions
         string? nodes = Nodes.Of(parsed);
         if (Replicas.Of(parsed) is not { } text)
             return nodes is not null ? null
-                : throw InputException.At("--nodes", "nothing", "the nodes of this process, such as 0-3,7 or any (or GOSSIP_NODES), or the number of processes (--replicas or GOSSIP_REPLICAS)");
+                : throw InputException.At("--nodes", "nothing", "the nodes of this process, such as 0-3,7 or any (or GOSSIP_NODES), "
+                    + "or the number of processes (--replicas or GOSSIP_REPLICAS)");
         if (nodes is not null) throw InputException.At(Nodes.Place(parsed), $"'{nodes}' with {Replicas.Place(parsed)}", "one of the two");
         if (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int replicas) || replicas < 1) throw InputException.At(Replicas.Place(parsed), $"'{text}'", "a whole number ≥ 1");
         (string name, string place) = Replica.Of(parsed) is { } given ? (given, Replica.Place(parsed)) : (Environment.MachineName, "the machine's name");

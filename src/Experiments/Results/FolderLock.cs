@@ -26,11 +26,16 @@ public sealed class FolderLock : IDisposable
     public static FolderLock Take(string folder, string? writer = null, TimeSpan patience = default, CancellationToken stop = default) =>
         Take(folder, writer, LockKind.Plain, patience, stop);
 
-    /// <summary>Waits until no other member of a job reads or changes the folder as a whole. No member has a name with a control character.</summary>
+    /// <summary>
+    /// Waits until no other member of a job reads or changes the folder as a whole. No member has a name with a control character.
+    /// </summary>
     internal static FolderLock TakeTurn(string folder) => Take(folder, "\tturn", LockKind.Lease, TimeSpan.FromMinutes(1));
 
-    /// <summary>Takes a lock of some kind. A lease waits beyond its patience, until the holder has shown that it lives or has fallen silent.</summary>
-    internal static FolderLock Take(string folder, string? writer, LockKind kind, TimeSpan patience = default, CancellationToken stop = default)
+    /// <summary>
+    /// Takes a lock of some kind. A lease waits beyond its patience, until the holder has shown that it lives or has fallen silent.
+    /// </summary>
+    internal static FolderLock Take(string folder, string? writer, LockKind kind, TimeSpan patience = default,
+        CancellationToken stop = default)
     {
         string path = Path.Combine(Path.GetFullPath(folder), writer is null ? ".lock" : $".{Uri.EscapeDataString(writer)}.lock");
         long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds;
@@ -39,7 +44,8 @@ public sealed class FolderLock : IDisposable
         {
             if (TryTake(path, kind) is { } held) return held;
             bool mayBeDead = kind != LockKind.Plain && holder.MayBeDead();
-            if (!mayBeDead && Environment.TickCount64 >= deadline) throw new InputException($"{folder}: another process writes to this folder; wait until it ends, or choose another folder");
+            if (!mayBeDead && Environment.TickCount64 >= deadline)
+                throw new InputException($"{folder}: another process writes to this folder; wait until it ends, or choose another folder");
             stop.WaitHandle.WaitOne(Pause);
             stop.ThrowIfCancellationRequested();
         }

@@ -8,7 +8,9 @@ internal enum LockKind
     /// <summary>By one process, for as long as the operating system says.</summary>
     Plain,
 
-    /// <summary>By one process of a job, for as long as it gives signs of life. A file server keeps the locks of a machine that has vanished.</summary>
+    /// <summary>
+    /// By one process of a job, for as long as it gives signs of life. A file server keeps the locks of a machine that has vanished.
+    /// </summary>
     Lease,
 
     /// <summary>By all members of a pool at once, which keeps other runs out.</summary>
@@ -24,7 +26,9 @@ internal sealed class LockFile : IDisposable
     private static readonly System.Collections.Concurrent.ConcurrentBag<FileStream> s_lost = [];
 
     /// <summary>The pool's threads may all be busy for longer than a lease lasts.</summary>
-    private static readonly Lazy<Task> s_beating = new(() => Task.Factory.StartNew(BeatAll, default, TaskCreationOptions.LongRunning, TaskScheduler.Default));
+    private static readonly Lazy<Task> s_beating = new(() =>
+        Task.Factory.StartNew(BeatAll, default, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+    );
 
     private readonly string _path;
     private readonly LockKind _kind;
@@ -34,13 +38,18 @@ internal sealed class LockFile : IDisposable
 
     private LockFile(string path, LockKind kind, FileStream file) => (_path, _kind, _file) = (path, kind, file);
 
-    /// <summary>Whether the lease has passed to another process: the path leads to a file that does not show this one's signs of life.</summary>
+    /// <summary>
+    /// Whether the lease has passed to another process: the path leads to a file that does not show this one's signs of life.
+    /// </summary>
     public bool IsLost
     {
         get
         {
             lock (_gate)
-                return _kind == LockKind.Lease && Beat() is { } own && new FileInfo(_path) is { Exists: true } file && file.LastWriteTimeUtc != own;
+                return _kind == LockKind.Lease
+                    && Beat() is { } own
+                    && new FileInfo(_path) is { Exists: true } file
+                    && file.LastWriteTimeUtc != own;
         }
     }
 
@@ -123,7 +132,9 @@ internal sealed class LockFile : IDisposable
         }
     }
 
-    /// <summary>Another process that holds the file, as one who waits for it sees it. Clocks of machines differ, so only a change counts.</summary>
+    /// <summary>
+    /// Another process that holds the file, as one who waits for it sees it. Clocks of machines differ, so only a change counts.
+    /// </summary>
     public sealed class Holder(string path)
     {
         private (DateTime Written, long At)? _first;

@@ -14,7 +14,7 @@ internal static class PoolRules
             Refusing("privacy-in-a-pool", Reason.Unsound, Example.Graph("privacy={ noise: 1 }"), e =>
                 e.Privacy is null ? null : new("privacy", $"none, {OrFixed}: two parts of a pool could each spend a node's budget")
             ),
-            Refusing("service-in-a-pool", Reason.NotBuilt, Example.Learner(Served, "stop=null"), e =>
+            Refusing("service-in-a-pool", Reason.NotBuilt, Example.Learner(Served, "stop=null", "graph=ring:4"), e =>
                 e.Serves ? new("problem.stream.input", "a file, or --replicas: a service has one node for each process") : null
             ),
             Refusing("peers-in-a-pool", Reason.NotBuilt, Example.Network("method=peers"), e =>
@@ -25,8 +25,8 @@ internal static class PoolRules
             ),
         ];
 
-    private static Rule Refusing(string name, Reason why, Example example, Func<Experiment, Objection?> check) =>
-        new Rule<MethodOptions>(name, why)
+    private static Rule<MethodOptions> Refusing(string name, Reason why, Example example, Func<Experiment, Objection?> check) =>
+        new(name, why)
         {
             Where = RunsOn.Pool,
             When = Moment.Start,

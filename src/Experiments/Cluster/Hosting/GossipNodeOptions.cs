@@ -22,7 +22,9 @@ public sealed record GossipNodeOptions
     /// <summary>Whether this member is one of a pool, and hosts whatever nodes it is dealt, in the place of <see cref="Nodes"/>.</summary>
     public bool AnyNodes { get; init; }
 
-    /// <summary>The most nodes that this member of a pool can hold. Default: as many as prove to fit into its memory and its GPUs.</summary>
+    /// <summary>
+    /// The most nodes that this member of a pool can hold. Default: as many as prove to fit into its memory and its GPUs.
+    /// </summary>
     public int? MostNodes { get; init; }
 
     /// <summary>Gives the table of a node that this member of a pool is dealt, in the place of <see cref="Rows"/>.</summary>

@@ -7,7 +7,9 @@ using Gossip.Nodes.Wire;
 
 namespace Gossip.Experiments.Cluster.Hosting;
 
-/// <summary>Lets the members of a pool that share their checkpoints find each other. Each leaves its address there, in a file of its own.</summary>
+/// <summary>
+/// Lets the members of a pool that share their checkpoints find each other. Each leaves its address there, in a file of its own.
+/// </summary>
 internal sealed class PoolAddresses : IDisposable
 {
     private const string Ending = ".gossip-address";
@@ -66,7 +68,10 @@ internal sealed class PoolAddresses : IDisposable
         foreach (string file in Directory.GetFiles(Path.GetDirectoryName(_own)!, $"*{Ending}"))
             Tolerate(() => all[file] = JsonSerializer.Deserialize<Entry>(DiskFile.ReadText(file))!);
         Entry own = new(_host.Lane.Host, _host.Lane.Port, Environment.MachineName, now);
-        if (!_host.Options.OutboundOnly && !(all.GetValueOrDefault(_own) is { } left && left with { At = now } == own && now < left.At + s_renewal))
+        if (
+            !_host.Options.OutboundOnly
+            && !(all.GetValueOrDefault(_own) is { } left && left with { At = now } == own && now < left.At + s_renewal)
+        )
             AtomicFile.Write(_own, JsonSerializer.Serialize(own));
         all.Remove(_own);
         foreach (string file in all.Keys.Where(file => now > all[file].At + 10 * s_renewal))
@@ -75,11 +80,16 @@ internal sealed class PoolAddresses : IDisposable
         if (_hasWarned || all.Values.FirstOrDefault(entry => !IsReachable(entry)) is not { } apart)
             return;
         _hasWarned = true;
-        _host.Notice($"warning: a member on {apart.Machine} listens only on loopback, so it trains apart; give all members one secret from 'gossip secret'");
+        _host.Notice(
+            $"warning: a member on {apart.Machine} listens only on loopback, so it trains apart; "
+                + "give all members one secret from 'gossip secret'"
+        );
     }
 
     private bool IsReachable(Entry entry) =>
-        entry.Machine == Environment.MachineName || !IPAddress.TryParse(entry.Host, out IPAddress? address) || !IPAddress.IsLoopback(address);
+        entry.Machine == Environment.MachineName
+        || !IPAddress.TryParse(entry.Host, out IPAddress? address)
+        || !IPAddress.IsLoopback(address);
 
     private sealed record Entry(string Host, int Port, string Machine, DateTimeOffset At);
 }

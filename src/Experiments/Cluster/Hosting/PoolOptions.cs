@@ -42,8 +42,6 @@ internal static class PoolOptions
             throw experiment.Refusal("runtime.time", "real: the machines of a pool come and go in real time");
         if (NodeCount.Of(experiment) is not null)
             return experiment;
-        if (!experiment.Profile.HasServer)
-            throw experiment.Refusal("graph", "a graph, whose nodes the pool deals out");
         return MemberModel.TablesOf(experiment)?.NodesInData() is { } clients
             ? experiment.With("clients.count", clients)
             : throw experiment.Refusal("clients.count", "the number of all clients");

@@ -20,7 +20,7 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// The life of a member of a pool. It stays one member of the cluster, and takes the steps of <see cref="ProcessStages"/> for each hand
 /// that it is dealt. To the others, a new hand is the return of its nodes. It ends when its checkpoints have the result.
 /// </summary>
-internal sealed class PoolStages
+internal sealed class PoolStages : IDisposable
 {
     private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(9);
 
@@ -84,10 +84,13 @@ internal sealed class PoolStages
         }
         finally
         {
-            _addresses?.Dispose();
+            Dispose();
             await Leave(withAll: _seat.Deal.IsOver);
         }
     }
+
+    /// <summary>Takes the address out of the folder of checkpoints.</summary>
+    public void Dispose() => _addresses?.Dispose();
 
     /// <summary>The GPUs among which the process would deal its nodes; 1 for any other device.</summary>
     private static int CardsOf(Experiment experiment)
@@ -97,7 +100,8 @@ internal sealed class PoolStages
     }
 
     private static bool IsShortage(Exception? cause) =>
-        cause is InputException { IsShortage: true } or RunFailedException { IsShortage: true } || (cause is not null && IsShortage(cause.InnerException));
+        cause is InputException { IsShortage: true } or RunFailedException { IsShortage: true }
+        || (cause is not null && IsShortage(cause.InnerException));
 
     /// <summary>Does what is due now. Returns the end of the process; null if it goes on.</summary>
     private async Task<ProcessEnd?> Step()
@@ -131,7 +135,9 @@ internal sealed class PoolStages
         _stages.Announce(_host);
     }
 
-    /// <summary>A spare counts as ready, or a scheduler would end the whole job. It looks for a result in its folder now and then.</summary>
+    /// <summary>
+    /// A spare counts as ready, or a scheduler would end the whole job. It looks for a result in its folder now and then.
+    /// </summary>
     private async Task StandBy(Task changed)
     {
         bool isSpare = _seat.Hand.Life > 0;
@@ -222,7 +228,11 @@ internal sealed class PoolStages
     {
         _options.Notice($"pool: {hand.Nodes.Length} nodes do not fit here, so this member takes fewer ({why})");
         _seat.Amend(claim => claim with { Most = hand.Nodes.Length - 1 });
-        for (Task changed = _seat.Changed; !_seat.Outdates(hand) && !_stopped.IsCompleted && !_host!.Ended.IsCompleted; changed = _seat.Changed)
+        for (
+            Task changed = _seat.Changed;
+            !_seat.Outdates(hand) && !_stopped.IsCompleted && !_host!.Ended.IsCompleted;
+            changed = _seat.Changed
+        )
             await Task.WhenAny(changed, _stopped, _host.Ended);
     }
 
@@ -245,7 +255,14 @@ internal sealed class PoolStages
     private async Task Fetch(PeerAddress finisher)
     {
         _observer.Progress("fetching the result");
-        Task<byte[]?> asked = RequestChannel.Ask(_options.Visitor(_plan.Name), finisher, [], s_endPatience, _stop, ControlChannel.Checkpoints);
+        Task<byte[]?> asked = RequestChannel.Ask(
+            _options.Visitor(_plan.Name),
+            finisher,
+            [],
+            s_endPatience,
+            _stop,
+            ControlChannel.Checkpoints
+        );
         if (await Task.WhenAny(asked, _stopped) == asked && !_stop.IsCancellationRequested && await asked is [_, ..] packed)
         {
             Checkpoints.UnpackResult(packed);
@@ -259,8 +276,17 @@ internal sealed class PoolStages
     private async Task<ProcessEnd?> WriteStored(Decision result)
     {
         // One node tells the features. But only all show that the user's code is the same, and a lone member has stored no sums.
-        bool needsAll = result.Members.Count == 1 || _plan.Options.RowsOf is not null || Running.IdentityParts.CodeOf(_plan.Experiment) is not null;
-        int[] nodes = [.. Enumerable.Range(0, result.Members.Count == 1 ? _nodes : needsAll && _host is null ? Math.Min(_nodes, _seat.Claim.Most) : 1)];
+        bool needsAll =
+            result.Members.Count == 1 || _plan.Options.RowsOf is not null || Running.IdentityParts.CodeOf(_plan.Experiment) is not null;
+        int[] nodes =
+        [
+            .. Enumerable.Range(
+                0,
+                result.Members.Count == 1 ? _nodes
+                    : needsAll && _host is null ? Math.Min(_nodes, _seat.Claim.Most)
+                    : 1
+            ),
+        ];
         ProcessStages stages = StagesOf(PlanFor(nodes));
         using Member member = stages.MemberOf(_options, Verdict.Keep, (_, _, _) => throw new OperationCanceledException(), _stop);
         // Another member may just have begun a new run in the same folder.
@@ -277,7 +303,9 @@ internal sealed class PoolStages
                 return null;
             }
             if (_host is null)
-                _observer.Tell($"note: {member.Work!.Stored = "this is a stored result: the run has finished before, with the same inputs"}");
+                _observer.Tell(
+                    $"note: {member.Work!.Stored = "this is a stored result: the run has finished before, with the same inputs"}"
+                );
             _stages.Introduce(setup, member);
             await member.WriteAgain();
             return new(Work: member.Work);

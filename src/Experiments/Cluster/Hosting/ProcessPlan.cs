@@ -47,7 +47,11 @@ internal sealed record ProcessPlan(
     public AbsencePolicy Absence =>
         Options.AnyNodes
             ? AbsenceRules.InPool(AbsenceRules.PolicyOf(Experiment, Kind))
-            : AbsenceRules.PolicyOf(Experiment, Kind, Options is { Layout: not null, IsEndless: true } ? AfterWait.Fail : Options.AfterWait);
+            : AbsenceRules.PolicyOf(
+                Experiment,
+                Kind,
+                Options is { Layout: not null, IsEndless: true } ? AfterWait.Fail : Options.AfterWait
+            );
 
     private ClusterKind Kind =>
         Invitation is not null ? ClusterKind.Invited

@@ -173,14 +173,23 @@ internal sealed class ProcessStages(
     }
 
     /// <summary>The process as a member, before it has built its nodes.</summary>
-    public Member MemberOf(HostOptions options, Verdict earlier, Func<Member, IReadOnlyList<int>, int, ClusterHost> enter, CancellationToken building) =>
-        new(_experiment, RequestOf(options, earlier, enter, building));
+    public Member MemberOf(
+        HostOptions options,
+        Verdict earlier,
+        Func<Member, IReadOnlyList<int>, int, ClusterHost> enter,
+        CancellationToken building
+    ) => new(_experiment, RequestOf(options, earlier, enter, building));
 
     /// <summary>Builds the nodes on a thread of their own.</summary>
     public Task<Built> BuildAside(HostOptions options, Member? member, CancellationToken building) =>
         _platform.OnOwnThread(() => observer.Show(progress => Build(options.Layout, member, progress, building)));
 
-    private MemberRequest RequestOf(HostOptions options, Verdict earlier, Func<Member, IReadOnlyList<int>, int, ClusterHost> enter, CancellationToken building)
+    private MemberRequest RequestOf(
+        HostOptions options,
+        Verdict earlier,
+        Func<Member, IReadOnlyList<int>, int, ClusterHost> enter,
+        CancellationToken building
+    )
     {
         NodeSetup.OwnOf? given = plan.NodesIn(options.Layout);
         string? said = plan.HasServer && _experiment.Clients.Count is { } clients ? $"there are {clients} clients" : null;

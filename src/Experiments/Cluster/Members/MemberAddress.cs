@@ -64,7 +64,9 @@ internal sealed record MemberAddress(IReadOnlyList<PeerAddress> Seeds, string Ho
         );
     }
 
-    /// <summary>The address at which other machines may reach this one: towards the first seed, or else of the card with a gateway.</summary>
+    /// <summary>
+    /// The address at which other machines may reach this one: towards the first seed, or else of the card with a gateway.
+    /// </summary>
     public static string OfThisMachine(IReadOnlyList<PeerAddress> seeds)
     {
         if (seeds is [var seed, ..] && Resolve(seed.Host) is [var first, ..])

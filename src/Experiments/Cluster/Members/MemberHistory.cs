@@ -56,7 +56,8 @@ internal sealed class MemberHistory
     public bool MayTrainAnew => !_checkpoints.IsInvited && _experiment.Privacy is null;
 
     /// <summary>The hashes of the files that the experiment names.</summary>
-    public IEnumerable<string> Files => _identity!.Parts.Where(part => part.Kind == PartKind.Contents && !part.IsOfNode).Select(part => part.Value);
+    public IEnumerable<string> Files =>
+        _identity!.Parts.Where(part => part.Kind == PartKind.Contents && !part.IsOfNode).Select(part => part.Value);
 
     private StoredRun Found => _start.Found;
 
@@ -126,7 +127,9 @@ internal sealed class MemberHistory
     {
         bool hasTrainedCode = Agreement is not null && Found.Own is not null && IdentityParts.CodeOf(_experiment) is not null;
         // A member of a pool that had all nodes has asked nobody for their sums.
-        return Agreement is { State.IsOver: true } || (hasTrainedCode && !_checkpoints.IsOfPool) ? _start.Anew($"its set-up had no {topic}") : Verdict.Keep;
+        return Agreement is { State.IsOver: true } || (hasTrainedCode && !_checkpoints.IsOfPool)
+            ? _start.Anew($"its set-up had no {topic}")
+            : Verdict.Keep;
     }
 
     /// <summary>Whether this process alone can tell that the inputs of all nodes are the same.</summary>

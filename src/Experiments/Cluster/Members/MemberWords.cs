@@ -34,7 +34,9 @@ internal static class MemberWords
 
     /// <summary>When the present members would go on alone, to follow <see cref="Waiting"/>; empty where they would not.</summary>
     public static string Patience(Quorum quorum, double seconds) =>
-        quorum.IsComplete || !quorum.IsMajority || seconds is <= 0 or double.PositiveInfinity ? "" : $"; these go on alone in {Duration(seconds)}";
+        quorum.IsComplete || !quorum.IsMajority || seconds is <= 0 or double.PositiveInfinity
+            ? ""
+            : $"; these go on alone in {Duration(seconds)}";
 
     public static string Duration(double seconds) => seconds < 100 ? $"{seconds:0} s" : $"{seconds / 60:0} min";
 

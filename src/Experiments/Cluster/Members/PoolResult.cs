@@ -5,7 +5,9 @@ using Gossip.Nodes.Cluster.Agreements;
 
 namespace Gossip.Experiments.Cluster.Members;
 
-/// <summary>Writes the result of a pool. Of the members that share an output folder the first does so, and the others find it there.</summary>
+/// <summary>
+/// Writes the result of a pool. Of the members that share an output folder the first does so, and the others find it there.
+/// </summary>
 internal static class PoolResult
 {
     /// <summary>The hidden file that tells which result a folder holds.</summary>

@@ -18,7 +18,8 @@ internal static class PoolWords
             yield return $"pool: {Hands(deal)}";
             int dealt = deal.Hands.Values.Sum(hand => hand.Nodes.Length);
             if (dealt < nodes)
-                yield return $"pool: the members can hold only {dealt} of {nodes} nodes; waiting for a machine with room for {nodes - dealt} more";
+                yield return $"pool: the members can hold only {dealt} of {nodes} nodes; "
+                    + $"waiting for a machine with room for {nodes - dealt} more";
         }
         if (before.Version > 0 && deal.Changes is [.., var last] && last != before.Changes.LastOrDefault())
             yield return $"pool: all nodes train again; {Change(last)}";

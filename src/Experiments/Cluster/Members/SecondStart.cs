@@ -21,7 +21,9 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
     /// <summary>Whether the process is one of several with the same command, so that the others' identities speak for it too.</summary>
     public bool IsReplica { get; init; }
 
-    /// <summary>Whether the process has been a member of its pool since its start, so that a result there is of the present inputs.</summary>
+    /// <summary>
+    /// Whether the process has been a member of its pool since its start, so that a result there is of the present inputs.
+    /// </summary>
     public bool HasMetPool { get; init; }
 
     /// <summary>Whether the members agree on a result at the experiment's <c>stop</c>. Else each start goes on from the checkpoints.</summary>
@@ -117,7 +119,9 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
 
     /// <summary>A part of a node that only members with other folders have held; null for none.</summary>
     private static IdentityPart? OfOtherMembers(RunIdentity now, RunIdentity stored) =>
-        now.Nodes!.Except(stored.Nodes ?? []).Select(node => now.Parts.FirstOrDefault(part => part.IsOfNode && part.Item == $"node {node}")).FirstOrDefault();
+        now.Nodes!.Except(stored.Nodes ?? [])
+            .Select(node => now.Parts.FirstOrDefault(part => part.IsOfNode && part.Item == $"node {node}"))
+            .FirstOrDefault();
 
     /// <summary>The stored identities that have nodes of this process, or its command.</summary>
     private IEnumerable<RunIdentity> Related(RunIdentity now) =>

@@ -165,7 +165,9 @@ public sealed record ClusterStatus
         };
         if (status.IsOfPeers) status = status with { Members = second.Sum(r => r.Peers?.Count ?? 0), Time = second.Max(r => r.Time) };
         string[] excluded = status.Excluded.IsEmpty ? [] : [$"excluded: {Gossip.Experiments.Processes.NodeList.Text(status.Excluded)}"];
-        string[] ordered = [.. inIt.Where(r => r.Rates.Length > 0).Take(1).Select(r => $"rates on request: {r.Rates}"), .. excluded, .. ChangesOfPool(second)];
+        string[] ordered =
+            [.. inIt.Where(r => r.Rates.Length > 0).Take(1).Select(r => $"rates on request: {r.Rates}"), .. excluded,
+                .. ChangesOfPool(second)];
         bool isHeld = second.Any(r => r.IsHeld);
         return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? [second.Any(r => r.Paused == Trust.Ledger.Spent) ? Trust.Ledger.Spent : "its clocks are paused on request", .. ordered] : [.. ordered] };
     }

@@ -153,7 +153,11 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
         string folder = options.Folder ?? Path.Combine("runs", Invitations.NameOf(invitation, file));
         string? withheld = options.AllowPrograms ? null : remedy;
         if (options.AnyNodes)
-            throw InputException.At(options.Place("any-nodes"), "true", "false: an invited site keeps its own rows, so its node cannot move");
+            throw InputException.At(
+                options.Place("any-nodes"),
+                "true",
+                "false: an invited site keeps its own rows, so its node cannot move"
+            );
         FolderLock held = Lock(options with { Folder = folder })!;
         string? made = null;
         try
@@ -214,7 +218,10 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
     {
         using CancellationTokenSource either = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task<ProcessEnd> working = work(either.Token);
-        while (await Task.WhenAny(working, Task.Delay(TimeSpan.FromSeconds(1), Platform.Of(Plan.Options.TimeProvider), CancellationToken.None)) != working)
+        while (
+            await Task.WhenAny(working, Task.Delay(TimeSpan.FromSeconds(1), Platform.Of(Plan.Options.TimeProvider), CancellationToken.None))
+            != working
+        )
         {
             if (!files.IsLost && _held?.IsLost != true)
                 continue;

@@ -208,7 +208,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>What a member says of itself, with its hand in a pool; null where its name is not that of a site, whatever it says.</summary>
+    /// <summary>
+    /// What a member says of itself, with its hand in a pool; null where its name is not that of a site, whatever it says.
+    /// </summary>
     internal MemberRoles? AdmittedRolesOf(Member member) =>
         MemberRoles.Of(member) is { } roles && Port.MayBeSite(roles.Process) ? Options.Pool?.RolesOf(member, roles) ?? roles : null;
 

@@ -64,8 +64,15 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
         bool isOfPool = host.Options.Pool is not null;
         if (host.Options.OnlyRelays || cluster.SelfMember is not { Status: MemberStatus.Up } self)
             return;
-        if (host.Register.Reached.Any(other => MemberRoles.IsOfPool(other) != isOfPool && !MemberRoles.IsRelay(other) && other.IsOlderThan(self)))
-            host.Fail(2, $"{host.Name}: the other members have {(isOfPool ? "fixed nodes" : "--nodes any")}; give all of them --nodes any, or none");
+        if (
+            host.Register.Reached.Any(other =>
+                MemberRoles.IsOfPool(other) != isOfPool && !MemberRoles.IsRelay(other) && other.IsOlderThan(self)
+            )
+        )
+            host.Fail(
+                2,
+                $"{host.Name}: the other members have {(isOfPool ? "fixed nodes" : "--nodes any")}; give all of them --nodes any, or none"
+            );
     }
 
     private void Finish<T>(Task<T> done, Action<T> take)

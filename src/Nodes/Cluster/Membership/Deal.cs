@@ -96,8 +96,7 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
 
         bool Stays(int k) => counts[k] > 0 && counts[k] == members[k].Nodes.Length;
 
-        int? Taker() =>
-            all.Where(k => counts[k] < members[k].Claim.Most).Cast<int?>().MinBy(k => (Load(k!.Value, 1), Stays(k.Value), -k));
+        int? Taker() => all.Where(k => counts[k] < members[k].Claim.Most).Cast<int?>().MinBy(k => (Load(k!.Value, 1), Stays(k.Value), -k));
 
         int Giver() => all.MaxBy(k => (Load(k, 0), !Stays(k), k));
 

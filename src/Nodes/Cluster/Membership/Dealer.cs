@@ -49,7 +49,9 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
         if (!ids.SequenceEqual(_members) && (deal.Hands.IsEmpty || deal.Hands.Keys.All(_members.Contains)))
             _changedAt = Now;
         _members = ids;
-        _leavers.UnionWith(cluster.State.Members.Where(member => member.Status is MemberStatus.Leaving or MemberStatus.Exiting).Select(IdOf));
+        _leavers.UnionWith(
+            cluster.State.Members.Where(member => member.Status is MemberStatus.Leaving or MemberStatus.Exiting).Select(IdOf)
+        );
         if (!HasExpelledUnreachable() || !ids.All(_claims.ContainsKey))
             return null;
         ImmutableArray<long> finished = [.. ids.Where(id => _claims[id].HasResult)];
@@ -82,7 +84,12 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
             moves && held == nodes ? thrifty
             : deal.Hands.IsEmpty || IsAnyJoining() || (moves && !deal.Hands.Keys.Except(_members).All(_leavers.Contains)) ? Gathering
             : 0;
-        return Now < _changedAt + wait ? null : next with { Hands = _members.Zip(after).ToImmutableSortedDictionary(p => p.First, p => p.Second) };
+        return Now < _changedAt + wait
+            ? null
+            : next with
+            {
+                Hands = _members.Zip(after).ToImmutableSortedDictionary(p => p.First, p => p.Second),
+            };
 
         Hand HandOf(int[] share, int k) =>
             before[k].Life > 0 && share.SequenceEqual(before[k].Nodes)
@@ -91,7 +98,9 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     }
 
     private bool IsAnyJoining() =>
-        cluster.State.Members.Except(cluster.State.Unreachable).Any(member => member.Status is MemberStatus.Joining or MemberStatus.WeaklyUp);
+        cluster
+            .State.Members.Except(cluster.State.Unreachable)
+            .Any(member => member.Status is MemberStatus.Joining or MemberStatus.WeaklyUp);
 
     /// <summary>
     /// Nobody is admitted while a member is unreachable, so at least half of the members expel it at once. Fewer may be the ones who are

@@ -6,7 +6,9 @@ using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Cluster.Membership;
 
-/// <summary>Expels members of a pool whose ports are closed. Their processes have ended, so nobody needs to wait for their silence.</summary>
+/// <summary>
+/// Expels members of a pool whose ports are closed. Their processes have ended, so nobody needs to wait for their silence.
+/// </summary>
 internal sealed class DeathWatch
 {
     private readonly Transport _lane;

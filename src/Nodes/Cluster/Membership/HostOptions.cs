@@ -136,7 +136,9 @@ public sealed record HostOptions
     /// <summary>The process's place in a pool; null where its nodes are given.</summary>
     internal PoolSeat? Pool { get; init; }
 
-    /// <summary>The hand that the host plays in that pool. It ends when the deal gives the process another. Null for a host without one.</summary>
+    /// <summary>
+    /// The hand that the host plays in that pool. It ends when the deal gives the process another. Null for a host without one.
+    /// </summary>
     internal Hand? Hand { get; init; }
 
     /// <summary>Told what a person should know, one line each.</summary>

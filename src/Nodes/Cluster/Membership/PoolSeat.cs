@@ -91,7 +91,9 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         }
     }
 
-    /// <summary>To be called several times a second, by the listener of the process's host. The dealer and the others watch each other.</summary>
+    /// <summary>
+    /// To be called several times a second, by the listener of the process's host. The dealer and the others watch each other.
+    /// </summary>
     public void Follow(ICluster cluster, Transport lane)
     {
         lock (_gate)

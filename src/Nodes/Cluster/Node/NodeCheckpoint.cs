@@ -101,7 +101,9 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     /// <summary>Whether a folder has a checkpoint of a node.</summary>
     public static bool IsIn(string folder, int node) => File.Exists(PathOf(folder, node));
 
-    /// <summary>Writes it to a folder, which is made where it is missing. In a shared one, it leaves a file that has come further.</summary>
+    /// <summary>
+    /// Writes it to a folder, which is made where it is missing. In a shared one, it leaves a file that has come further.
+    /// </summary>
     public void Write(string folder, ReadOnlyMemory<byte> digest, bool isShared = false)
     {
         Directory.CreateDirectory(folder);

@@ -21,7 +21,9 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     /// <summary>Where they go.</summary>
     public string Folder => folder;
 
-    /// <summary>Whether other members of a pool may write the same files. A checkpoint then never replaces one that has come further.</summary>
+    /// <summary>
+    /// Whether other members of a pool may write the same files. A checkpoint then never replaces one that has come further.
+    /// </summary>
     public bool IsShared { get; init; }
 
     /// <summary>Why the last ones could not be written; empty where they were.</summary>

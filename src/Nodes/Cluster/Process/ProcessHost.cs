@@ -30,7 +30,9 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
     private protected ProcessHost(HostOptions options, IReadOnlyList<int> nodes, ReadOnlyMemory<byte> digest, int numbers, uint incarnation, double checkSeconds = 0.01)
         : base(options, nodes, digest, numbers, incarnation)
     {
-        Checkpoints = options.CheckpointFolder is { } folder ? new(folder, Notice, options.Wall) { IsShared = options.Pool is not null } : null;
+        Checkpoints = options.CheckpointFolder is { } folder
+            ? new(folder, Notice, options.Wall) { IsShared = options.Pool is not null }
+            : null;
         Post = new(Wire, options.Float32);
         Clock = new(options.Unit, options.Wall);
         Clocks = new(Clock, checkSeconds);

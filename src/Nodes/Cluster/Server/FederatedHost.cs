@@ -39,7 +39,9 @@ public sealed class FederatedHost : ProcessHost
             Counted = recording is null ? null : (in UpdateRecord record, ReadOnlySpan<double> _) => recording.Counted(record),
         };
         Process = new(all, clients, Roles.Incarnation, Post, (client, round, slot) => Compute(new(client, round, Clock.Now, slot)), calls);
-        if (options.CheckpointFolder is { } folder && ServerCheckpoint.Find(folder, CheckpointSeat, all.Digest.Span, Process.Kept, Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients)))
+        if (options.CheckpointFolder is { } folder
+            && ServerCheckpoint.Find(folder, CheckpointSeat, all.Digest.Span, Process.Kept,
+                Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients)))
             Notice(string.Create(CultureInfo.InvariantCulture, $"found a checkpoint of the server after {ReplicatedServerState.Counts(Process.Kept.State, all.Federation.Dimension).Rounds} rounds"));
         Process.Server.IsOfPool = options.Pool is not null;
         if (Checkpoints is not null) Process.Kept.Write = Write;
@@ -120,7 +122,8 @@ public sealed class FederatedHost : ProcessHost
 
     /// <summary>Writes down what the process keeps for whoever holds the server, and waits for the disk; false where that fails.</summary>
     private bool Write() =>
-        Checkpoints!.Write(CheckpointSeat, folder => ServerCheckpoint.Write(folder, CheckpointSeat, All.Digest, Process.Kept, Checkpoints.IsShared));
+        Checkpoints!.Write(CheckpointSeat, folder =>
+            ServerCheckpoint.Write(folder, CheckpointSeat, All.Digest, Process.Kept, Checkpoints.IsShared));
 
     /// <summary>A private round is on disk before anybody sees its model: after a crash, it would be released again.</summary>
     private bool WriteEachRound()
