@@ -18,7 +18,7 @@ internal static class SharedDigest
         "other settings or plug-ins",
         "another graph, other rates, a model of another size, or only some of the files",
         "another preparation of its data (columns, levels, classes, shifts or factors)",
-        "another mu, L, step size or stop",
+        "another mu, L, step size or stop, or other rows",
     ];
 
     /// <summary>The digest of members that only ask each other whether their stored result still holds.</summary>

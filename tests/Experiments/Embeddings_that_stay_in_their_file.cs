@@ -176,6 +176,45 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         Should.Throw<InputException>(() => own.Value(x)).Message.ShouldContain("other rows than when the run began");
     }
 
+    /// <summary>All versions have the same sums of columns. Those of float64 are read whole.</summary>
+    [Theory, InlineData("<f4"), InlineData("<f8")]
+    public void Give_processes_with_another_order_or_other_labels_another_digest(string type)
+    {
+        float[][] rows = Draw(Rows, seed: 1);
+
+        string[] digests =
+        [
+            DigestOf(rows, 0, "0"),
+            DigestOf(rows, 0, "1-3"),
+            DigestOf([.. rows.Reverse()], 0, "0"),
+            DigestOf(rows, 1, "0"),
+        ];
+
+        digests[1].ShouldBe(digests[0]);
+        digests.Distinct().Count().ShouldBe(3);
+
+        string DigestOf(float[][] version, int shift, string nodes)
+        {
+            double[] wide = [.. version.SelectMany(row => row).Select(number => (double)number)];
+            File.WriteAllBytes(_bench["X.npy"], type == "<f4" ? Matrix(version) : Array(type, $"({Rows}, {Width})", wide));
+            File.WriteAllBytes(_bench["y.npy"], Array("<i4", $"({Rows},)", Enumerable.Range(shift, Rows).Select(row => row % 3).ToArray()));
+            NodeSetup setup = NodeSetup.Of(_bench.Read("problem.data=X.npy"), nodes, "--nodes");
+            setup.Release();
+            return Convert.ToHexString(setup.Live!.Digest.Span);
+        }
+    }
+
+    [Fact]
+    public void Are_fitted_beside_a_huge_constant_column()
+    {
+        Write("train.parquet", [.. Draw(Rows, seed: 1).Select(row => (float[])[1.7e9f, .. row[1..]])]);
+        string[] keys = ["problem.loss=softmax", "problem.standardise=false", "stop.time=150", "record.every=150"];
+        double beside = _bench.Run(keys).Loss!.Value;
+        Write("train.parquet", [.. Draw(Rows, seed: 1).Select(row => (float[])[1e3f, .. row[1..]])]);
+
+        beside.ShouldBe(_bench.Run(keys).Loss!.Value, 1e-3);
+    }
+
     [Fact]
     public void Have_every_number_of_16_bits_widened_exactly()
     {

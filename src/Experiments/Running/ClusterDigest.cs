@@ -74,7 +74,8 @@ public static class ClusterDigest
 
     /// <summary>With secret noise, nothing that follows from the rows may leave a process.</summary>
     private static string Constants(Experiment experiment, Problem problem) =>
-        experiment.HasSecretNoise ? Constants(experiment.Problem.Mu ?? 0, experiment.Problem.L ?? 0) : Constants(problem.Mu, problem.L);
+        experiment.HasSecretNoise ? Constants(experiment.Problem.Mu ?? 0, experiment.Problem.L ?? 0)
+        : Constants(problem.Mu, problem.L) + (double.IsFinite(problem.L) ? null : problem.Features?.HashOfRows);
 
     private static string Constants(double mu, double l) => Invariant($"mu={mu:E8}\nl={l:E8}\n");
 

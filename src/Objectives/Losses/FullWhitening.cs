@@ -16,6 +16,9 @@ internal sealed unsafe class FullWhitening : Whitening
     /// <summary>If a column has no digits of its own, this fraction of a diagonal entry is added to all.</summary>
     private const double Ridge = 1e-9;
 
+    /// <summary>A ridge of more than so many times its own diagonal entry would keep a column from moving.</summary>
+    private const double MostRidge = 100;
+
     /// <summary>The outputs that are turned at once, so that a row of S comes from memory once for all of them.</summary>
     private const int Tile = 32;
 
@@ -28,7 +31,9 @@ internal sealed unsafe class FullWhitening : Whitening
     /// <param name="gram">The lower triangle of G, row after row.</param>
     /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
     /// <param name="model">The shape and the penalty of the model.</param>
-    /// <param name="skipsEmpty">Whether a column of zeros without a penalty is left alone. Else it needs the ridge.</param>
+    /// <param name="skipsEmpty">
+    /// Whether a column of zeros without a penalty is left alone, and no ridge swamps a column. Else all columns get the same ridge.
+    /// </param>
     /// <param name="seeksShortest">
     /// Whether all columns get the ridge of the largest, so that the run finds the shortest of the optima. That slows the small columns.
     /// </param>
@@ -56,7 +61,10 @@ internal sealed unsafe class FullWhitening : Whitening
                     column[j] = curvature * gram[Gram.PlaceOf(i, j)];
                 // An empty column has no gradient, so any scale serves it.
                 double diagonal = skipsEmpty && DiagonalAt(i) == 0 ? 1 : DiagonalAt(i);
-                double ridge = fraction * (seeksShortest ? largest : diagonal);
+                double ridge = Math.Min(
+                    fraction * (seeksShortest ? largest : diagonal),
+                    skipsEmpty ? MostRidge * diagonal : double.MaxValue
+                );
                 double rest = AddRow(i, column, diagonal + ridge, ridge);
                 if (ridge == 0 && !(rest > Rounding * diagonal))
                     return i;

@@ -27,6 +27,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>The same for the columns that had no gap in training. A text column has 0, which all its features become.</summary>
     internal IReadOnlyDictionary<string, double> SpareFills { get; init; } = new Dictionary<string, double>();
 
+    /// <summary>What tells versions of the training rows apart where their L, which does so otherwise, may be spared; else null.</summary>
+    internal uint? HashOfRows { get; init; }
+
     /// <summary>How files of new rows are read.</summary>
     public ColumnOptions Reading { get; init; } = new();
 

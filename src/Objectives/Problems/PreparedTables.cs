@@ -117,9 +117,11 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         Dictionary<string, double> spare = options.IsPrivate || !isAll && sums is null ? [] : SpareFills.Of(filled, read, fills, columns);
         foreach (string unfitted in options.Unfitted) spare.Remove(unfitted);
         if (advises) notes.AddRange(ColumnDoubts.Note(tables, names.Count > 0, options.Standardise, options.Unfitted));
+        bool maySpareL = isAll && !options.Needs.HasFlag(RowNeeds.L) && tables[0].Sparse is null && columns.Follows(Editions.RowsInFile);
+        uint? hash = maySpareL && tables[0].Width > 0 ? RowsHash.Of(tables) : null;
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
-        features = features.After(matrix) with { SpareFills = spare };
+        features = features.After(matrix) with { SpareFills = spare, HashOfRows = hash };
         if (matrix is not null && sums is not null && options is { Standardise: true, Given: null }) sums = SiteProblem.SumsOfTerms(options, tables, own!);
         Standardisation? standard = options.Given is { } given ? Preparation.Standardise(all, given.For(tables[0].Columns))
             : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test, columns.Edition, options.Unfitted) : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale, columns.Edition), tables[0]));

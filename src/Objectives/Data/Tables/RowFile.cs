@@ -26,6 +26,9 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
     /// <summary>A weighted sum of each row's numbers, which tells rows apart. It is known after <see cref="Survey"/>.</summary>
     public double[] Marks { get; } = new double[lists.Rows];
 
+    /// <summary>The <see cref="RowsHash"/> of the features. It is known after <see cref="Survey"/>.</summary>
+    public uint Hash { get; private set; }
+
     /// <summary>The passes over the file so far.</summary>
     public int Passes { get; private set; }
 
@@ -52,6 +55,7 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
         void Take(int row, ReadOnlySpan<float> numbers)
         {
             Marks[row] = Mark(numbers);
+            Hash = RowsHash.Add(Hash, row, numbers);
             if (counts[row])
                 Add(_wide, origins ??= [.. _wide], sums, squares);
             visit?.Invoke(row, numbers);
