@@ -79,5 +79,16 @@ public sealed class A_folder_in_use : IDisposable
         Directory.Exists(_temp["out"]).ShouldBeFalse();
     }
 
+    [Fact]
+    public void Is_not_taken_from_a_run_that_has_found_the_lock_of_a_killed_job()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        Directory.CreateDirectory(_temp["out"]);
+        File.WriteAllText(_temp["out/.lock"], "\n");
+        using FolderLock run = FolderLock.Take(_temp["out"], stop: stop);
+
+        Refused(() => FolderLock.Take(_temp["out"], null, Results.LockKind.Lease, stop: stop));
+    }
+
     private static void Refused(Action write) => Should.Throw<InputException>(write).Message.ShouldEndWith("another process writes to this folder; wait until it ends, or choose another folder");
 }

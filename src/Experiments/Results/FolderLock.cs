@@ -29,7 +29,8 @@ public sealed class FolderLock : IDisposable
     /// <summary>
     /// Waits until no other member of a job reads or changes the folder as a whole. No member has a name with a control character.
     /// </summary>
-    internal static FolderLock TakeTurn(string folder) => Take(folder, "\tturn", LockKind.Lease, TimeSpan.FromMinutes(1));
+    internal static FolderLock TakeTurn(string folder, CancellationToken stop = default) =>
+        Take(folder, "\tturn", LockKind.Lease, TimeSpan.MaxValue, stop);
 
     /// <summary>
     /// Takes a lock of some kind. A lease waits beyond its patience, until the holder has shown that it lives or has fallen silent.

@@ -33,23 +33,28 @@ internal sealed class LockFile : IDisposable
     private readonly string _path;
     private readonly LockKind _kind;
     private readonly FileStream _file;
+
+    /// <summary>Takes the signs of life. On NFS and SMB, .NET takes no shared lock through a handle that can write.</summary>
+    private readonly FileStream _signs;
     private readonly Lock _gate = new();
+    private DateTime _beatAt = DateTime.UtcNow;
+    private bool _isLost;
     private bool _isDisposed;
 
-    private LockFile(string path, LockKind kind, FileStream file) => (_path, _kind, _file) = (path, kind, file);
+    private LockFile(string path, LockKind kind, FileStream file)
+    {
+        (_path, _kind, _file) = (path, kind, file);
+        _signs = file.CanWrite ? file : new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite, 1);
+    }
 
-    /// <summary>
-    /// Whether the lease has passed to another process: the path leads to a file that does not show this one's signs of life.
-    /// </summary>
+    /// <summary>Whether the lease has passed to another process.</summary>
     public bool IsLost
     {
         get
         {
-            lock (_gate)
-                return _kind == LockKind.Lease
-                    && Beat() is { } own
-                    && new FileInfo(_path) is { Exists: true } file
-                    && file.LastWriteTimeUtc != own;
+            if (_kind == LockKind.Lease)
+                Beat();
+            return _isLost;
         }
     }
 
@@ -60,7 +65,11 @@ internal sealed class LockFile : IDisposable
             return null;
         LockFile held = new(path, kind, file);
         if (kind == LockKind.Plain)
+        {
+            // The signs of a holder that was killed would make this lock look like a silent lease.
+            file.SetLength(0);
             return held;
+        }
         held.Beat();
         lock (s_leases)
             s_leases.Add(held);
@@ -78,7 +87,7 @@ internal sealed class LockFile : IDisposable
             if (IsLost)
                 s_lost.Add(_file);
             else
-                _file.Dispose();
+                Array.ForEach([_signs, _file], file => file.Dispose());
             _isDisposed = true;
         }
         // Whoever is the last to leave can take the file alone, which deletes it.
@@ -91,7 +100,7 @@ internal sealed class LockFile : IDisposable
         try
         {
             return kind == LockKind.Shared
-                ? new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.ReadWrite, 1)
+                ? new(path, FileMode.OpenOrCreate, FileAccess.Read, FileShare.ReadWrite, 1)
                 : new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1, FileOptions.DeleteOnClose);
         }
         catch (IOException error) when (DiskFile.IsHeld(error))
@@ -112,23 +121,36 @@ internal sealed class LockFile : IDisposable
         }
     }
 
-    /// <summary>Gives a sign of life, and returns its time as the file system has it; null where that fails.</summary>
-    private DateTime? Beat()
+    /// <summary>
+    /// Gives a sign of life. A lease is lost if the path leads to a file without that sign. After a long silence, it is also lost if its
+    /// file is gone, since the successor may have ended. Otherwise, that is a fault of the disk, which ends no run.
+    /// </summary>
+    private void Beat()
     {
         lock (_gate)
         {
-            if (_isDisposed)
-                return null;
-            try
-            {
-                RandomAccess.Write(_file.SafeFileHandle, "\n"u8, 0);
-                return File.GetLastWriteTimeUtc(_file.SafeFileHandle);
-            }
-            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-            {
-                // The checkpoints in the same folder tell of a disk that is full or gone.
-                return null;
-            }
+            if (_isDisposed || _isLost)
+                return;
+            DateTime? own = TrySign();
+            bool wasSilent = DateTime.UtcNow - _beatAt > s_silence - s_beat;
+            _beatAt = DateTime.UtcNow;
+            FileInfo file = new(_path);
+            _isLost = _kind == LockKind.Lease && (own is null || !file.Exists ? wasSilent : file.LastWriteTimeUtc != own);
+        }
+    }
+
+    /// <summary>Returns the time of the sign as the file system has it; null where writing fails.</summary>
+    private DateTime? TrySign()
+    {
+        try
+        {
+            RandomAccess.Write(_signs.SafeFileHandle, "\n"u8, 0);
+            return File.GetLastWriteTimeUtc(_signs.SafeFileHandle);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The checkpoints in the same folder tell of a disk that is full or gone.
+            return null;
         }
     }
 
