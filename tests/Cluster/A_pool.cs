@@ -221,6 +221,78 @@ public sealed class A_pool
         });
 
     [Fact]
+    public Task Compares_the_objectives_of_all_nodes_on_small_machines() => World.With(1, async world =>
+        {
+            world.WorkSeconds = _ => 0.01;
+            Experiment experiment = Experiment.Parse(
+                "{ problem: { loss: process, command: given }, graph: ring:4, "
+                    + "method: { name: dadao, constants: tuned }, stop: { time: 200 } }",
+                "given.yaml"
+            );
+            await world.ShouldAllEndWell(Start("p0", last: 3), Start("p1", last: 3));
+
+            Process[] second = [Start("p2", last: 7), Start("p3", last: 7)];
+
+            await world.ShouldAllEndWell(second);
+            second.Where(process => process.Time is not null).Select(process => process.Model[0]).First().ShouldBe(2.5, tolerance: 1e-4);
+
+            Process Start(string name, double last) =>
+                world.Start(
+                    experiment,
+                    new()
+                    {
+                        Name = name,
+                        AnyNodes = true,
+                        MostNodes = 2,
+                        ObjectiveOf = node => new Quadratic(1, [node == 3 ? last : node]),
+                        Folder = Path.Combine(world.Folder, "shared"),
+                    }
+                );
+        });
+
+    [Fact]
+    public Task Gives_the_result_in_its_folder_to_a_small_machine_that_is_cut_off() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.05) { IsShared = true };
+            world.Connects = (from, to) => (from == "p2") == (to == "p2");
+            job.Start(own => own with { MostNodes = 1 }, 2);
+            await job[2].Tells("waiting for a machine with room");
+
+            job.Start(0, 1);
+
+            await job.ShouldEndAtOptimum();
+        });
+
+    [Fact]
+    public Task Refuses_newcomers_with_another_stop_however_many_they_are() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.5);
+            job.Start(2);
+            await job.Trains(2, units: 2);
+
+            job.Changes = ["stop.time=50"];
+            job.Start(0, 1);
+
+            (await job[0].Ends(), await job[1].Ends()).ShouldBe((2, 2));
+            await job.ShouldEndAtOptimum();
+        });
+
+    [Fact]
+    public Task Deletes_what_a_killed_member_has_left_of_a_checkpoint() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 3) { IsShared = true };
+            string folder = Directory.CreateDirectory(Path.Combine(world.Folder, "shared", "checkpoints")).FullName;
+            string[] files = [.. "01".Select(node => Path.Combine(folder, $".node-{node}.checkpoint.0a1b2c3d.tmp"))];
+            Array.ForEach(files, file => File.WriteAllText(file, ""));
+            File.SetLastWriteTimeUtc(files[0], DateTime.UtcNow.AddHours(-1));
+
+            job.Start(0);
+
+            await job[0].Tells("pool: p0 has");
+            files.Select(File.Exists).ShouldBe([false, true]);
+        });
+
+    [Fact]
     public Task Refuses_a_member_with_fixed_nodes() => World.With(1, async world =>
         {
             PoolJob job = new(world, nodes: 4, gradientSeconds: 1);

@@ -65,6 +65,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     /// <summary>Threads of the pool spin before they sleep, which is most of what a waiting process computes. To be called before the first starts.</summary>
     public static void PrepareThreads() => AppContext.SetData("System.Threading.ThreadPool.UnfairSemaphoreSpinLimit", 0);
 
+    public override void LackResult() => ResultFiles.Withdraw(_out);
+
     /// <summary>Runs the process to its end, and returns the exit code.</summary>
     public int Run()
     {

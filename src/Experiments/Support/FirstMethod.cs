@@ -319,7 +319,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             [s_free],
             [
                 s_weights,
-                ("method: { name: dadao, constants: auto }", $"suits {why}, since it has no common rounds"),
+                ("method: { name: dadao, constants: auto }", $"suits {why}, since its nodes seldom wait for each other"),
                 s_privacy,
                 (Stop(time), "every node takes up to about one gradient in a time of 1"),
             ]

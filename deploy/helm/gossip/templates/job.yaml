@@ -1,4 +1,6 @@
 {{- if include "gossip.isJob" . }}
+{{- /* Another mode is refused before the changed pods are. */}}
+{{- include "gossip.checkChange" . }}
 {{- $pods := int (include "gossip.pods" .) }}
 {{- $settings := .Values.job | default dict }}
 {{- /* All pods of a Job mount the same claims, so pods with claims of their own get a Job each. */}}

@@ -76,6 +76,7 @@ internal sealed class PoolAddresses : IDisposable
         all.Remove(_own);
         foreach (string file in all.Keys.Where(file => now > all[file].At + 10 * s_renewal))
             DiskFile.Delete(file);
+        DeleteUnfinished(before: File.GetLastWriteTimeUtc(_own) - 2 * s_renewal);
         _seat.Addresses = [.. all.Values.Where(IsReachable).Select(entry => new PeerAddress(entry.Host, entry.Port))];
         if (_hasWarned || all.Values.FirstOrDefault(entry => !IsReachable(entry)) is not { } apart)
             return;
@@ -84,6 +85,14 @@ internal sealed class PoolAddresses : IDisposable
             $"warning: a member on {apart.Machine} listens only on loopback, so it trains apart; "
                 + "give all members one secret from 'gossip secret'"
         );
+    }
+
+    /// <summary>A member that is killed while it writes a checkpoint leaves a hidden file of that size.</summary>
+    private void DeleteUnfinished(DateTime before)
+    {
+        foreach (string file in Directory.GetFiles(Path.GetDirectoryName(_own)!, ".*.????????.tmp"))
+            if (File.GetLastWriteTimeUtc(file) < before)
+                DiskFile.Delete(file);
     }
 
     private bool IsReachable(Entry entry) =>

@@ -107,13 +107,14 @@ internal sealed class PoolStages : IDisposable
     private async Task<ProcessEnd?> Step()
     {
         Task changed = _seat.Changed;
-        Decision? result = Checkpoints.Read().Agreement?.State.Log.On(Decision.Result);
+        Decision? result = StoredResult();
         double progress = new ProgressFile(Checkpoints.OwnFile(ProgressFile.Ending), _platform).Time;
         _seat.Amend(claim => claim with { HasResult = result is not null, Progress = Math.Max(claim.Progress, progress) });
         if (_stop.IsCancellationRequested)
             return new();
         if (result is not null)
             return await WriteStored(result);
+        _observer.LackResult();
         if (_host is null)
             await Join();
         if (_host!.Ended.IsCompleted)
@@ -125,6 +126,15 @@ internal sealed class PoolStages : IDisposable
         else
             await StandBy(changed);
         return null;
+    }
+
+    private Decision? StoredResult() => Checkpoints.Read().Agreement?.State.Log.On(Decision.Result);
+
+    /// <summary>Ends some time after the folder has got a result, as from members that this one is cut off from.</summary>
+    private async Task AwaitStoredResult(CancellationToken stop)
+    {
+        for (bool isThere = false; !isThere; await Task.Delay(s_endPatience, _platform, stop))
+            isThere = await _platform.OnOwnThread(StoredResult) is not null;
     }
 
     private async Task Join()
@@ -169,12 +179,13 @@ internal sealed class PoolStages : IDisposable
         options = options with { Member = member.State };
         await Swap(options);
         Task<ProcessStages.Built> built = stages.BuildAside(options, member, building.Token);
+        Task finished = AwaitStoredResult(building.Token);
         HostExit? exit;
         try
         {
-            Task first = await Task.WhenAny(built, _stopped, _host!.Ended, member.Ended);
+            Task first = await Task.WhenAny(built, _stopped, _host!.Ended, member.Ended, finished);
             if (first == built && !_stop.IsCancellationRequested)
-                await Train(stages, new(plan, _files), await built, member, options);
+                await Train(stages, new(plan, _files), await built, member, options, finished);
             if (member.Ended.IsFaulted)
                 await member.Ended;
             exit = _host.Ended.IsCompleted ? await _host.Ended : null;
@@ -207,7 +218,14 @@ internal sealed class PoolStages : IDisposable
         return member.Work?.Agreed is null ? null : new(Work: member.Work);
     }
 
-    private async Task Train(ProcessStages stages, TrainingRole role, ProcessStages.Built built, Member member, HostOptions options)
+    private async Task Train(
+        ProcessStages stages,
+        TrainingRole role,
+        ProcessStages.Built built,
+        Member member,
+        HostOptions options,
+        Task finished
+    )
     {
         if (built.Nodes is not { } setup)
         {
@@ -219,7 +237,9 @@ internal sealed class PoolStages : IDisposable
             Succeed((await role.Start(setup, member, options, (LobbyHost)_host!)).Item1);
         stages.Connect(_host!, setup, member, transfer: null);
         await using IAsyncDisposable? watching = _observer.Watch(setup, options, _host!);
-        await Task.WhenAny(_host!.Ended, _stopped, member.Ended);
+        // A member that has agreed on the result may take long to write it.
+        if (await Task.WhenAny(_host!.Ended, _stopped, member.Ended, finished) == finished && member.Work?.Agreed is not null)
+            await Task.WhenAny(_host.Ended, _stopped, member.Ended);
         _health.StandBy("it is giving its nodes up");
     }
 
@@ -276,17 +296,40 @@ internal sealed class PoolStages : IDisposable
     private async Task<ProcessEnd?> WriteStored(Decision result)
     {
         // One node tells the features. But only all show that the user's code is the same, and a lone member has stored no sums.
-        bool needsAll =
-            result.Members.Count == 1 || _plan.Options.RowsOf is not null || Running.IdentityParts.CodeOf(_plan.Experiment) is not null;
-        int[] nodes =
-        [
-            .. Enumerable.Range(
-                0,
-                result.Members.Count == 1 ? _nodes
-                    : needsAll && _host is null ? Math.Min(_nodes, _seat.Claim.Most)
-                    : 1
-            ),
-        ];
+        bool wasAlone = result.Members.Count == 1;
+        bool hasCode = _plan.Options.RowsOf is not null || Running.IdentityParts.CodeOf(_plan.Experiment) is not null;
+        int count = wasAlone || (hasCode && _host is null) ? _nodes : 1;
+        int[][] parts = [.. Enumerable.Range(0, count).Chunk(wasAlone ? _nodes : _seat.Claim.Most)];
+        try
+        {
+            foreach (int[] part in parts[1..])
+                if (await Compare(part, _ => Task.FromResult(new ProcessEnd())) is null || _stop.IsCancellationRequested)
+                    return null;
+            return await Compare(parts[0], Write);
+        }
+        catch (Exception cause) when (!wasAlone && parts[0].Length > 1 && IsShortage(cause))
+        {
+            _seat.Amend(claim => claim with { Most = parts[0].Length / 2 });
+            return null;
+        }
+    }
+
+    private async Task<ProcessEnd> Write((NodeSetup Setup, Member Member) same)
+    {
+        (NodeSetup setup, Member member) = same;
+        string inputs = member.History!.HasUnknown
+            ? "but not all inputs could be compared; other folders start a new run"
+            : "with the same inputs";
+        if (_host is null)
+            _observer.Tell($"note: {member.Work!.Stored = $"this is a stored result: the run has finished before, {inputs}"}");
+        _stages.Introduce(setup, member);
+        await member.WriteAgain();
+        return new(Work: member.Work);
+    }
+
+    /// <summary>Builds some nodes, and uses them if they are those of the stored result. Returns null if the run starts again.</summary>
+    private async Task<ProcessEnd?> Compare(int[] nodes, Func<(NodeSetup, Member), Task<ProcessEnd>> use)
+    {
         ProcessStages stages = StagesOf(PlanFor(nodes));
         using Member member = stages.MemberOf(_options, Verdict.Keep, (_, _, _) => throw new OperationCanceledException(), _stop);
         // Another member may just have begun a new run in the same folder.
@@ -297,18 +340,10 @@ internal sealed class PoolStages : IDisposable
         {
             if (await Task.WhenAny(built, _stopped) != built || _stop.IsCancellationRequested)
                 return new();
-            if (await built is not { Nodes: { } setup })
-            {
-                CarryOut(built.Result.Verdict);
-                return null;
-            }
-            if (_host is null)
-                _observer.Tell(
-                    $"note: {member.Work!.Stored = "this is a stored result: the run has finished before, with the same inputs"}"
-                );
-            _stages.Introduce(setup, member);
-            await member.WriteAgain();
-            return new(Work: member.Work);
+            if (await built is { Nodes: { } setup })
+                return await use((setup, member));
+            CarryOut(built.Result.Verdict);
+            return null;
         }
         finally
         {

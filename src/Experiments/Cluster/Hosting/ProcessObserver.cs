@@ -52,6 +52,9 @@ internal class ProcessObserver(Action<string>? tell = null)
     /// <summary>A process that was given its nodes listens.</summary>
     public virtual void Announce(ClusterHost host) => Tell($"{host.Name} listens at {host.Address}");
 
+    /// <summary>Hears that a pool has no result yet, so that one in its folder is of an earlier run.</summary>
+    public virtual void LackResult() { }
+
     /// <summary>Follows a host, until the result is disposed of.</summary>
     public virtual IAsyncDisposable? Watch(NodeSetup setup, HostOptions options, ClusterHost host) => null;
 

@@ -46,7 +46,7 @@ internal sealed class Member : IMember, IDisposable
         Continues = IsOfPool || (Folder is not null && HasOwnFiles(Folder));
         if (Folder is not null && !request.WithParent)
         {
-            using FolderLock? turn = IsOfPool ? FolderLock.TakeTurn(Folder.Path) : null;
+            using FolderLock? turn = IsOfPool ? FolderLock.TakeTurn(Folder.Path, request.Stop) : null;
             RunOutput.Check(experiment, Folder, isNew: IsOfPool || !Continues, atSite: true);
             RunExports.Check(experiment);
         }
@@ -119,6 +119,8 @@ internal sealed class Member : IMember, IDisposable
     public MemberEdition Edition => new(Experiment.Reading, StoredEdition.CountSharedRules(Experiment));
 
     public bool HasRunClocks => _work?.Run.HasRunClocks == true;
+
+    public double Progress => Request.Pool?.Claim.Progress ?? 0;
 
     private bool IsOfPool => Request.Pool is not null;
 

@@ -69,7 +69,12 @@ internal sealed record MemberAddress(IReadOnlyList<PeerAddress> Seeds, string Ho
     /// </summary>
     public static string OfThisMachine(IReadOnlyList<PeerAddress> seeds)
     {
-        if (seeds is [var seed, ..] && Resolve(seed.Host) is [var first, ..])
+        // On some systems, a machine's own name stands for loopback.
+        if (
+            seeds is [var seed, ..]
+            && Resolve(seed.Host) is [var first, ..]
+            && (!IPAddress.IsLoopback(first) || IsLoopbackByName(seed.Host))
+        )
             return $"{AddressTowards(first, seed.Port)}";
         IEnumerable<IPAddress> own =
             from card in NetworkInterface.GetAllNetworkInterfaces()
@@ -79,6 +84,8 @@ internal sealed record MemberAddress(IReadOnlyList<PeerAddress> Seeds, string Ho
             where each.Address.AddressFamily == AddressFamily.InterNetwork && !IPAddress.IsLoopback(each.Address)
             select each.Address;
         return $"{own.FirstOrDefault() ?? IPAddress.Loopback}";
+
+        static bool IsLoopbackByName(string host) => host == "localhost" || IPAddress.TryParse(host, out _);
     }
 
     /// <summary>The options of a process at this address, before it has nodes.</summary>

@@ -55,6 +55,9 @@ internal sealed class MemberHistory
     /// <summary>Whether other inputs make a finished run train anew in the same folder.</summary>
     public bool MayTrainAnew => !_checkpoints.IsInvited && _experiment.Privacy is null;
 
+    /// <summary>Whether an input cannot be compared with that of an earlier start.</summary>
+    public bool HasUnknown => _identity?.Unknown is not null;
+
     /// <summary>The hashes of the files that the experiment names.</summary>
     public IEnumerable<string> Files =>
         _identity!.Parts.Where(part => part.Kind == PartKind.Contents && !part.IsOfNode).Select(part => part.Value);

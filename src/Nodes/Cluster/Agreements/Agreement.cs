@@ -208,6 +208,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             Edition = self.Edition,
             WantsResult = plan.WantsResult,
             HasTrained = self.HasRunClocks,
+            Progress = self.Progress,
             IsImpatient = PatienceLeft <= 0,
             HasGivenUp = Policy.AfterWait == AfterWait.GiveUp ? PatienceLeft <= 0 : _patience.AreMissingExcluded,
             Trouble = _trouble,
@@ -218,7 +219,10 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     {
         if (all.Any(member => member.SettingsHash is null))
             return false;
-        MemberStatus usual = all.GroupBy(member => member.SettingsHash).MaxBy(alike => alike.Count())!.First();
+        // In a pool, newcomers cannot outvote those that have trained.
+        MemberStatus usual = all.GroupBy(member => member.SettingsHash)
+            .MaxBy(alike => (alike.Max(member => member.Progress), alike.Count()))!
+            .First();
         if (all.FirstOrDefault(member => member.SettingsHash != usual.SettingsHash) is not { } other)
             return true;
         string difference =
@@ -306,6 +310,9 @@ internal sealed record MemberStatus(string Name)
 
     /// <summary>Whether it has let its clocks run with the others since its start.</summary>
     public bool HasTrained { get; init; }
+
+    /// <inheritdoc cref="IMember.Progress"/>
+    public double Progress { get; init; }
 
     /// <summary>Whether it has waited long enough for those that are missing.</summary>
     public bool IsImpatient { get; init; }
