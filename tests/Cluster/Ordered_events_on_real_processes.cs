@@ -11,8 +11,8 @@ public sealed class Ordered_events_on_real_processes : IDisposable
 
     [FullTheory]
     [InlineData("graph: ring:8\nmethod: { name: dadao, constants: tuned }")]
-    [InlineData("graph: path:8\nmethod: dadao\nexchange: { bits: 4 }")]
-    [InlineData("graph: barbell:8\nmethod: a2cid2\nnodes: { speed-correction: false }")]
+    [LongData("graph: path:8\nmethod: dadao\nexchange: { bits: 4 }")]
+    [LongData("graph: barbell:8\nmethod: a2cid2\nnodes: { speed-correction: false }")]
     public void Give_the_bits_and_the_measurements_of_the_simulation_although_a_process_stops_for_a_while(string keys)
     {
         _lab.Write(

@@ -29,7 +29,7 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
 
     [FullTheory]
     [InlineData("")]
-    [InlineData(Server)]
+    [LongData(Server)]
     public void When_it_is_interrupted_and_its_command_repeated(string changes)
     {
         string arguments = $"--set=stop.error=null --set=stop.time=200 {changes}";

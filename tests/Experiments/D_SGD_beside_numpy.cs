@@ -122,7 +122,7 @@ public sealed class D_SGD_beside_numpy : IDisposable
     /// <summary>Numpy draws its own test rows, split, graphs and batches, so the figures agree only within their noise.</summary>
     [FullTheory]
     [InlineData("epidemic-learning", "fixed", "epidemic")]
-    [InlineData("d-cliques", "ring", "d-cliques")]
+    [LongData("d-cliques", "ring", "d-cliques")]
     public void Gives_the_plot_of_a_paper(string example, string worse, string better)
     {
         int seeds = Effort.IsLong ? 3 : 1;

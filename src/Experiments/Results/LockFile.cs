@@ -182,7 +182,7 @@ internal sealed class LockFile : IDisposable
         {
             try
             {
-                File.Delete(path);
+                DiskFile.Delete(path);
                 return true;
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)

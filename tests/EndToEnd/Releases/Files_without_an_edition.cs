@@ -9,8 +9,13 @@ public sealed partial class Files_without_an_edition : IDisposable
 {
     private readonly Shell _shell = new();
 
-    /// <summary>The files whose finished run is stored, and needs neither further processes nor lines.</summary>
-    public static TheoryData<string, string> Files =>
+    /// <summary>
+    /// The files whose finished run is stored, and needs neither further processes nor lines. Releases have similar files, so only long
+    /// runs take all of them.
+    /// </summary>
+    public static TheoryData<string, string> Files => [.. Effort.IsLong ? AllFiles : TableSample.Of(AllFiles)];
+
+    private static (string Release, string Run)[] AllFiles =>
         [
             .. from release in Directory.GetDirectories(Repository.Data("releases")).Order()
             from file in Directory.GetFiles(Path.Combine(release, "files"), "*.yaml").Order()
