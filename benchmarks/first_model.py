@@ -1,6 +1,7 @@
 """Measures the CPU time from a CSV file to a classifier: gossip new and gossip run, beside a script of scikit-learn.
 
-Usage: first_model.py [tall] [wide] [--method dadao]. Both have the penalty of C = 1, and are scored on the same new rows.
+Usage: first_model.py [tall] [wide] [--method dadao].
+Both have one thread and the penalty of C = 1, and are scored on the same new rows.
 It needs numpy, pandas, pyarrow and scikit-learn.
 """
 
@@ -30,7 +31,7 @@ print(log_loss(truth, make_pipeline(StandardScaler(), LogisticRegression(max_ite
 def timed(folder: Path, *command: str) -> tuple[float, str]:
     """The CPU seconds of a command, and its output."""
     before = os.times()
-    variables = os.environ | {"OMP_NUM_THREADS": "1"}
+    variables = os.environ | {"OMP_NUM_THREADS": "1", "DOTNET_PROCESSOR_COUNT": "1"}
     done = subprocess.run(command, cwd=folder, env=variables, check=True, capture_output=True, text=True, stdin=subprocess.DEVNULL)
     after = os.times()
     return after.children_user + after.children_system - before.children_user - before.children_system, done.stdout

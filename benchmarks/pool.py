@@ -30,6 +30,7 @@ TABLE = ROOT / "examples/data/breast_cancer.csv"
 MACHINES, QUIET_SECONDS, PATIENCE = 3, 4, 120
 # A worker says when the first step of its group is done.
 WORKER = """import os, sys, numpy, torch, torch.distributed as dist
+os.nice(10)  # so that the agents, which share the cores, miss no heartbeat
 dist.init_process_group("gloo")
 rank, size = dist.get_rank(), dist.get_world_size()
 rows = torch.tensor(numpy.loadtxt(sys.argv[1], delimiter=",", skiprows=1))
@@ -40,8 +41,8 @@ for step in range(10**9):
     dist.all_reduce(gradient)
     w -= 0.1 * (gradient + 0.01 * w)
     if rank == 0:
-        torch.save(w, "next")
-        os.replace("next", "kept")
+        torch.save(w, f"next-{os.getpid()}")
+        os.replace(f"next-{os.getpid()}", "kept")
     if step == 0:
         print(size, "workers train", flush=True)"""
 
@@ -113,7 +114,7 @@ def torchrun(options: argparse.Namespace) -> None:
         file.flush()
         command = [sys.executable, "-m", "torch.distributed.run", f"--nnodes=1:{MACHINES}", "--nproc-per-node=1", "--max-restarts=99"]
         command += ["--rdzv-backend=c10d", f"--rdzv-endpoint=127.0.0.1:{free_ports(1)[0]}", "--local-addr=127.0.0.1"]
-        command += ["--rdzv-conf=last_call_timeout=1,keep_alive_interval=1,keep_alive_max_attempt=2", file.name, str(TABLE)]
+        command += ["--rdzv-conf=last_call_timeout=1,keep_alive_interval=1,keep_alive_max_attempt=3", file.name, str(TABLE)]
         os.environ.update(GLOO_SOCKET_IFNAME="lo", OMP_NUM_THREADS="1", TORCH_DISABLE_SHARE_RDZV_TCP_STORE="1")
         print_recoveries("torchrun", options.runs, command, f"{MACHINES} workers train", f"{MACHINES - 1} workers train")
 
