@@ -9,7 +9,7 @@ namespace Gossip.Torch.Tests;
 
 public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
 {
-    private static readonly string s_normed = $$"""
+    internal static readonly string Normed = $$"""
         problem: { loss: torch, module: "{{Repository.PathOf(
             "tests/Torch/data/normed.pt"
         )}}", data: rows.csv, split: { kind: dirichlet, alpha: 0.5 } }
@@ -44,7 +44,7 @@ public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
     [Fact]
     public void Train_BatchNorm_and_save_the_model_that_they_have_scored()
     {
-        Summary summary = _lab.Run(s_normed, "out", "problem.split=iid");
+        Summary summary = _lab.Run(Normed, "out", "problem.split=iid");
 
         summary.Accuracy!.Value.ShouldBeGreaterThan(0.95);
         // Pixels lie between 0 and 1, so the first layer's outputs vary far less than the initial variance of 1.
@@ -60,32 +60,24 @@ public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
     [FullFact]
     public void Go_on_from_a_saved_model_with_its_statistics()
     {
-        double loss = _lab.Run(s_normed).Loss!.Value;
-        _lab.Run(s_normed, "again", "start.from=out/model.safetensors", "stop.time=2");
+        double loss = _lab.Run(Normed).Loss!.Value;
+        _lab.Run(Normed, "again", "start.from=out/model.safetensors", "stop.time=2");
         Number(File.ReadLines(_lab["again/metrics.csv"]).ElementAt(1).Split(',')[4]).ShouldBe(loss, 1e-6);
-    }
-
-    [Fact]
-    public void Repeat_by_their_seed_with_dropout_on_any_number_of_threads()
-    {
-        string digest = _lab.Run(s_normed, "one", "runtime=sequential").Digest;
-        _lab.Run(s_normed, "three", "runtime={ kind: actors, threads: 3 }", "record.every=7").Digest.ShouldBe(digest);
-        _lab.Run(s_normed, "other", "seed=2").Digest.ShouldNotBe(digest);
     }
 
     [FullFact]
     public void Stay_closer_together_on_a_complete_graph_than_on_a_path_at_equal_bytes()
     {
         string[] constant = ["method.decay=0", "problem.split={ kind: dirichlet, alpha: 0.1 }", "edge-rates.local-steps=8", "stop.time=80"];
-        Summary complete = _lab.Run(s_normed, "complete", [.. constant, "graph=complete:10"]);
-        Summary path = _lab.Run(s_normed, "path", [.. constant, "graph=path:10"]);
+        Summary complete = _lab.Run(Normed, "complete", [.. constant, "graph=complete:10"]);
+        Summary path = _lab.Run(Normed, "path", [.. constant, "graph=path:10"]);
         ((double)path.BytesSent / complete.BytesSent).ShouldBe(1, 0.2);
         path.ConsensusDistance.ShouldBeGreaterThan(1.5 * complete.ConsensusDistance);
     }
 
     [FullFact]
     public void End_as_diverged_where_the_step_is_far_too_long() =>
-        _lab.Run(s_normed, "out", "method.step-size=1e30").StopReason.ShouldBe(StopReason.Diverged);
+        _lab.Run(Normed, "out", "method.step-size=1e30").StopReason.ShouldBe(StopReason.Diverged);
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 
@@ -111,4 +103,19 @@ public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
     }
 
     private double[] Read(string name, params long[] shape) => Safetensors.Read(_lab["out/model.safetensors"], [new(name, shape)]);
+}
+
+/// <summary>Dropout draws from the one generator of the process, as does any other test that makes a layer.</summary>
+[Collection(nameof(OnTheStandIn.Alone))]
+public sealed class Peers_with_dropout : NeedsLibtorch
+{
+    [Fact]
+    public void Repeat_by_their_seed_on_any_number_of_threads()
+    {
+        using Lab lab = new();
+        string normed = Peers_from_a_file.Normed;
+        string digest = lab.Run(normed, "one", "runtime=sequential").Digest;
+        lab.Run(normed, "three", "runtime={ kind: actors, threads: 3 }", "record.every=7").Digest.ShouldBe(digest);
+        lab.Run(normed, "other", "seed=2").Digest.ShouldNotBe(digest);
+    }
 }
