@@ -39,8 +39,8 @@ internal sealed class PoolJob
             Changes = ["problem.test=null"],
         };
         _text = first.Text(_path, new());
-        // A server has no goal, and its processes look at their clocks 500 times a second.
-        Changes = method == "async-fedavg" ? ["stop.time=60"] : [];
+        // A server has no goal. Its time would pass too fast at first, since the gradient that it times takes no simulated time.
+        Changes = method == "async-fedavg" ? ["stop={ rounds: 60, time: 100000 }"] : [];
         _seeds = string.Join(',', Enumerable.Range(0, hosts).Select(host => world.AddressOf($"p{host}")));
         All = new Process?[hosts];
         world.WorkSeconds = _ =>

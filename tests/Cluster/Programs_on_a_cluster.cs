@@ -43,6 +43,35 @@ public sealed class Programs_on_a_cluster : IDisposable
         run.Prints("reached loss .* at time .*without node 2");
     }
 
+    /// <summary>With one processor, two copies are in a gradient at the same time only if the program has got a spare one.</summary>
+    [FullFact]
+    public void Get_a_second_copy_for_each_processor_if_they_wait()
+    {
+        _lab.Write("model.py", """
+            import os, time, numpy as np, gossip
+            class Remote:
+                mu = l = 1
+                def __init__(self, node): pass
+                def start(self): return np.ones(3)
+                def measure(self, x): return x @ x / 2
+                def gradient(self, x, draw):
+                    with open("calls", "a", buffering=1) as calls:
+                        calls.write("(")
+                        calls.flush()
+                        time.sleep(0.1)
+                        calls.write(")")
+                    return x
+            gossip.serve(Remote)
+            """);
+        string[] command = ["node", "served.yaml", "--nodes", "0-3", "--out", "out", "--set", "stop={ time: 12 }"];
+
+        Running run = _lab.Start(new Dictionary<string, string> { ["DOTNET_PROCESSOR_COUNT"] = "1" }, command);
+
+        run.Code().ShouldBe(0, run.Said);
+        int open = 0;
+        File.ReadAllText(_lab["calls"]).Max(mark => open += mark == '(' ? 1 : -1).ShouldBe(2);
+    }
+
     [LongFact]
     public void Give_the_bits_of_one_thread_in_virtual_time()
     {

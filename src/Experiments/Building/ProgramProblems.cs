@@ -46,7 +46,9 @@ internal static partial class ProgramProblems
     {
         int threads = experiment.Runtime.IsReal ? Environment.ProcessorCount : experiment.Runtime.ThreadsEach(nodes);
         IReadOnlyList<int> asked = asksOnlyOwn ? own : [.. own, .. Enumerable.Range(0, nodes).Except(own)];
-        ObjectiveProgram program = Start(experiment, nodes, asked, Math.Min(threads, own.Count), setup);
+        // Gradient actors have a second thread for each processor, for programs that wait.
+        int spare = experiment is { Runtime.IsReal: true, Method: GossipOptions } ? Math.Clamp(own.Count - threads, 0, threads) : 0;
+        ObjectiveProgram program = Start(experiment, nodes, asked, Math.Min(threads, own.Count), setup, spare);
         (double mu, double l) = Constants(experiment, program.Objectives);
         return new([.. program.Objectives.Take(own.Count)], mu, l, [.. own.Select(_ => program.Start)], [.. Notes(experiment, program)]);
     }
@@ -67,7 +69,8 @@ internal static partial class ProgramProblems
         ? new RunFailedException($"{place}: no GPU is ready, since nvidia-smi lists none; {DeviceFault.NotReady.Cure}")
         : InputException.At(place, $"'{ProgramSettings.RoundRobin}'", "devices such as [cuda:0, cuda:1], or cpu; nvidia-smi lists no GPU here, see 'gossip doctor'");
 
-    private static ObjectiveProgram Start(Experiment experiment, int nodes, IReadOnlyList<int> asked, int threads, SetupOptions setup)
+    private static ObjectiveProgram Start(
+        Experiment experiment, int nodes, IReadOnlyList<int> asked, int threads, SetupOptions setup, int spare = 0)
     {
         bool isOnline = experiment.Problem.Program is null;
         ProgramSettings settings = experiment.Problem.Program ?? experiment.Problem.Stream!.Program!;
@@ -90,6 +93,7 @@ internal static partial class ProgramProblems
             IsOnline = isOnline,
             KeepsState = experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer, State: Methods.Federated.OptimizerState.Keep },
             Devices = [.. (devices ?? Enumerable.Repeat("cpu", nodes)).Take(Math.Min(threads, nodes))],
+            SpareCopies = all is null ? spare : 0,
             Shares = all?.Count ?? 1,
             Remote = !isOnline && experiment is { OnlyMeasures: true, Processes: { } processes } && all?.FirstOrDefault(device => device != DeviceChoice.Cpu) is { } gpu ? new(processes, gpu) : null,
             Patience = TimeSpan.FromSeconds(settings.Timeout),

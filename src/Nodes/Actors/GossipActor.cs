@@ -12,7 +12,7 @@ internal sealed class GossipActor : UntypedActor
 
     public GossipActor(ActorPlan plan, TimeProvider wall)
     {
-        Props worker = Props.Create(() => new GradientActor(wall)).WithDispatcher(plan.HasLightWork ? ActorPlan.SharedThread : "gradients");
+        Props worker = Props.Create(() => new GradientActor(wall)).WithDispatcher(plan.WorkDispatcher);
         IActorRef[] children = [.. Enumerable.Range(0, plan.Workers).Select(number => Context.ActorOf(worker, $"worker-{number}"))];
         IActorRef self = Self;
         _behaviour = plan.Behave(work => children[work.Node % children.Length].Tell(work, self));
@@ -45,4 +45,12 @@ internal sealed record ActorPlan(
 
     /// <summary>Whether its children run there too, because their work takes microseconds and cannot block.</summary>
     public bool HasLightWork { get; init; }
+
+    /// <summary>Whether their work mostly waits, so that two threads share each processor.</summary>
+    public bool HasWaitingWork { get; init; }
+
+    public string WorkDispatcher =>
+        HasLightWork ? SharedThread
+        : HasWaitingWork ? "waiting-gradients"
+        : "gradients";
 }

@@ -11,8 +11,11 @@ namespace Gossip.Objectives.Programs;
 /// </summary>
 public sealed class ObjectiveProgram : IDisposable
 {
+    /// <summary>The system counts a process's time in steps of up to 16 ms, which a shorter wait does not stand out from.</summary>
+    private const double ShortestWait = 0.03;
+
     private readonly ProgramOptions _options;
-    private readonly ProgramCopy[] _copies;
+    private readonly List<ProgramCopy> _copies = [];
     private readonly Stack<ProgramCopy> _idle;
     private readonly ProgramDescription _said;
     private bool _isDisposed;
@@ -20,14 +23,14 @@ public sealed class ObjectiveProgram : IDisposable
     /// <summary>Starts it for some nodes. Whatever does not work then is an <see cref="InputException"/>.</summary>
     public ObjectiveProgram(ProgramOptions options, IReadOnlyList<int> nodes)
     {
-        (_options, _copies, _idle) = (options, new ProgramCopy[options.Devices.Count], new());
+        (_options, _idle) = (options, new());
         try
         {
-            for (int k = 0; k < _copies.Length; k++) _copies[k] = new(options, options.Devices[k]);
+            foreach (string device in options.Devices) _copies.Add(new(options, device));
             ProgramDescription[] said = [.. nodes.Select(Describe)];
             _said = said[0];
             Together = options.KeepsState ? 1 : Math.Clamp(_said.Together, 1, (nodes.Count + options.Shares - 1) / options.Shares);
-            foreach (ProgramCopy copy in _copies) copy.Open(nodes[0], _said, options.KeepsState ? 1 + _said.State : Together);
+            _copies.ForEach(copy => Open(copy, nodes[0]));
             Start = _copies[0].Vectors.Answer();
             if (!Start.All(double.IsFinite)) throw _copies[0].Failure(" starts from a point that is not finite");
             for (int k = 1; k < said.Length; k++)
@@ -35,14 +38,14 @@ public sealed class ObjectiveProgram : IDisposable
             for (int k = 1; k < said.Length; k++)
                 if (said[k].Dimension != _said.Dimension) throw _copies[0].Failure($" has {said[k].Dimension} numbers at node {nodes[k]} and {_said.Dimension} at node {nodes[0]}; all nodes need the same model");
             Objectives = [.. nodes.Zip(said, (node, description) => new ProgramObjective(this, node, description))];
-            foreach (ProgramCopy copy in _copies.Reverse()) _idle.Push(copy);
-            IsRepeatable = Compare(nodes[0]);
+            IsRepeatable = TryGradients(nodes[0]);
+            foreach (ProgramCopy copy in Enumerable.Reverse(_copies)) _idle.Push(copy);
             if (options.IsOnline) _copies[0].Ask(new(Operation.Loss, nodes[0]));
             else MeasureNames = NamesOf(nodes[0]);
         }
         catch (Exception error) when (error is RunFailedException or InputException)
         {
-            foreach (ProgramCopy? copy in _copies) copy?.Dispose();
+            _copies.ForEach(copy => copy.Dispose());
             if (error is InputException || DeviceFault.In(error.Message) is { MayPass: true }) throw;
             throw new InputException($"{options.Place}: {error.Message}");
         }
@@ -68,6 +71,9 @@ public sealed class ObjectiveProgram : IDisposable
 
     /// <summary>The seconds that a gradient took at the start of the program that serves an objective; 0 where no program serves it.</summary>
     public static double GradientSecondsOf(IObjective objective) => (objective as ProgramObjective)?.GradientSeconds ?? 0;
+
+    /// <summary>How many copies of a program serve an objective; 0 where none does.</summary>
+    internal static int CopiesOf(IObjective objective) => (objective as ProgramObjective)?.Program._copies.Count ?? 0;
 
     /// <summary>The losses that a node's draws have, one a round.</summary>
     public LossStream Stream(int node, long rounds) => new ProgramStream(this, new(this, node, _said), rounds);
@@ -138,12 +144,24 @@ public sealed class ObjectiveProgram : IDisposable
         return said.Protocol == ProgramOptions.Protocol ? said : throw copy.Failure($" speaks protocol {said.Protocol}, and this gossip {ProgramOptions.Protocol}; take the gossip.py that came with it");
     }
 
-    /// <summary>Whether a copy answers the same twice. If so, all copies have to answer the same.</summary>
-    private bool Compare(int node)
+    private void Open(ProgramCopy copy, int node) => copy.Open(node, _said, _options.KeepsState ? 1 + _said.State : Together);
+
+    private void AddSpareCopies(int node)
+    {
+        int first = _copies.Count;
+        for (int k = 0; k < _options.SpareCopies; k++) _copies.Add(new(_options, "cpu"));
+        foreach (ProgramCopy copy in _copies.Skip(first)) Open(copy, node);
+    }
+
+    /// <summary>Times a gradient, and returns whether a copy answers the same twice. If so, all copies have to answer the same.</summary>
+    private bool TryGradients(int node)
     {
         double[] first = Gradient(_copies[0]);
-        if (!Gradient(_copies[0]).AsSpan().SequenceEqual(first)) return false;
-        foreach (ProgramCopy copy in _copies.Skip(IsRemote ? _copies.Length : 1))
+        double computed = _copies[0].ProcessorSeconds;
+        bool isRepeatable = Gradient(_copies[0]).AsSpan().SequenceEqual(first);
+        if (GradientSeconds > ShortestWait && _copies[0].ProcessorSeconds - computed < GradientSeconds / 4) AddSpareCopies(node);
+        if (!isRepeatable) return false;
+        foreach (ProgramCopy copy in _copies.Skip(IsRemote ? _copies.Count : 1))
             if (!Gradient(copy).AsSpan().SequenceEqual(first)) throw copy.Failure(" answers another gradient in each copy; draw its random numbers from a fixed seed, such as gossip.seed");
         return true;
 

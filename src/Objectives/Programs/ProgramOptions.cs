@@ -39,6 +39,9 @@ public sealed record ProgramOptions
     /// <summary>The data that a site has named for its program, which finds the path in OBJECTIVE_DATA; null for none.</summary>
     internal string? Data { get; init; }
 
+    /// <summary>The further copies on the CPU that it gets if its gradients mostly wait, and so leave the processors idle.</summary>
+    internal int SpareCopies { get; init; }
+
     /// <summary>Whether its optimizer is to keep its state between local rounds.</summary>
     internal bool KeepsState { get; init; }
 

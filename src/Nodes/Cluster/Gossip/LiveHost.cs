@@ -262,6 +262,7 @@ public sealed class LiveHost : ProcessHost
             // A node that waits for its device must not hold up the others.
             IsSmall = _definition.Dimension <= SmallModel && node.Rows.Store is HostRows,
             HasLightWork = around.IsLight,
+            HasWaitingWork = WorkersFor(Composite.SmoothOf(_objectives[place])) > Environment.ProcessorCount,
         };
     }
 

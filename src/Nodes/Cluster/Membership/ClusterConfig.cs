@@ -90,5 +90,10 @@ internal static class ClusterConfig
           throughput = 1
           thread-count = {{Environment.ProcessorCount}}
         }
+        waiting-gradients {
+          executor = "{{Threads}}"
+          throughput = 1
+          thread-count = {{2 * Environment.ProcessorCount}}
+        }
         """);
 }

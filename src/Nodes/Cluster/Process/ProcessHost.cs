@@ -209,7 +209,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
     private protected static double GradientSeconds(IObjective objective, int nodes, TimeProvider clock, Action? differentiate = null)
     {
         if (objective is Objectives.Privacy.PrivateGradient { Plain: var plain }) return 3 * GradientSeconds(plain, nodes, clock);
-        double together = Math.Max(1, (double)nodes / Environment.ProcessorCount);
+        double together = Math.Max(1, (double)nodes / WorkersFor(objective));
         if (objective is not (Minibatch or IFiniteSum)) return together * ObjectiveProgram.GradientSecondsOf(objective);
         double[] x = new double[differentiate is null ? Padding.Of(objective.Dimension) : 0], gradient = new double[x.Length];
         differentiate ??= () => objective.Gradient(x, 0, gradient);
@@ -222,6 +222,10 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
         }
         return seconds * together;
     }
+
+    /// <summary>How many gradients can be under way at once.</summary>
+    private protected static int WorkersFor(IObjective objective) =>
+        Math.Max(Environment.ProcessorCount, ObjectiveProgram.CopiesOf(Minibatch.WholeOf(objective)));
 
     /// <summary>Starts the actors of its nodes, in the place of those of an earlier actor system.</summary>
     private protected void Spawn(ICluster cluster, IEnumerable<ActorPlan> plans)
