@@ -49,7 +49,7 @@ public sealed class Network : IModel
         Return(first);
         if (options.IsPrepared) Return(Borrow(_placement.Of(0), Start));
         if (options.IsPrepared || Remote is not null) return;
-        _placement = _placement.DealtTo(options.Own);
+        _placement = _placement.DealtTo(options.Own, options.Kept);
         IReadOnlyList<string> found = _placement.IsCpu ? [] : _trials.Prepare(_placement.Of(options.FirstNode));
         _placement = _placement.Faster(options.Auto ?? new(), options.FirstNode, () => _trials.Time(_placement.Of(options.FirstNode)));
         Note([.. _placement.AllNotes, .. _placement.IsCpu ? [] : found]);

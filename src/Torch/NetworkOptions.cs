@@ -1,3 +1,5 @@
+using Gossip.Objectives.Contracts;
+
 namespace Gossip.Torch;
 
 /// <summary>What makes a <see cref="Network"/>: one of a built-in architecture, a TorchScript file and a module of your own.</summary>
@@ -50,6 +52,9 @@ public sealed record NetworkOptions
 
     /// <summary>The nodes of a cluster's process; null for all.</summary>
     internal IReadOnlyList<int>? Own { get; init; }
+
+    /// <summary>What a member of a pool has kept from its earlier nodes.</summary>
+    internal KeptParts Kept { get; init; } = KeptParts.None;
 
     /// <summary>The node whose device is checked.</summary>
     internal int FirstNode => Own is [var first, ..] ? first : 0;

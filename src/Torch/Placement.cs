@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Programs;
 using Gossip.Torch.Devices;
 using TorchSharp;
@@ -37,8 +38,8 @@ internal sealed class Placement
     public torch.Device Of(int node) => IsCpu ? torch.CPU : Leases?.Of(node) ?? _gpus[node % _gpus.Count];
 
     /// <summary>The same devices, dealt out to the nodes of a cluster's process. Null stands for a run that has all nodes.</summary>
-    public Placement DealtTo(IReadOnlyList<int>? own) =>
-        IsCpu || own is not [_, ..] ? this : new(_gpus) { Notes = Notes, Leases = new(_gpus, own) };
+    public Placement DealtTo(IReadOnlyList<int>? own, KeptParts kept) =>
+        IsCpu || own is not [_, ..] ? this : new(_gpus) { Notes = Notes, Leases = new(_gpus, own, kept) };
 
     /// <summary>What <see cref="Auto"/> stands for in a run, which a trial decides if there are GPUs; the same placement for other words.</summary>
     public Placement Faster(AutoChoice choice, int node, Func<SpeedTrial> trial)

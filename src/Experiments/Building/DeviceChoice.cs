@@ -63,7 +63,7 @@ internal static class DeviceChoice
     {
         string place = experiment.Place("problem", "device");
         Settings.ProblemSettings problem = experiment.Problem;
-        return new LinearDevices(problem.Device!, place, problem.Deterministic ?? true, own, problem.IsSingle)
+        return new LinearDevices(problem.Device!, place, problem.Deterministic ?? true, own, problem.IsSingle, experiment.Kept)
         {
             Auto = experiment.Auto ?? new(),
             Batch = BatchOf(experiment),

@@ -60,6 +60,7 @@ internal static class NetworkModels
             Device = isOnCpu ? DeviceChoice.Cpu : settings.Device,
             Batch = DeviceChoice.BatchOf(experiment),
             Auto = experiment.Auto,
+            Kept = experiment.Kept,
             Processes = experiment.Processes,
             IsSingle = settings.Type == "float32",
             AllowsTf32 = settings.MixedPrecision == "tf32" && !isOnCpu,

@@ -105,6 +105,7 @@ internal static class Problems
             Devices = DeviceChoice.OfLinear(experiment, own),
             Needs = NeedsOf(experiment),
             Held = UsesNoRows(experiment) ? [] : own,
+            Kept = own is null ? KeptParts.None : experiment.Kept,
         };
 
     /// <summary>Whether this is a launcher whose processes score the models. It reads rows only if it must find the optimum.</summary>

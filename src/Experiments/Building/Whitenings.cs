@@ -42,27 +42,36 @@ internal static class Whitenings
         options.Begin("whitening the columns");
         IGradientsOnDevice? device = problem.Objectives.Select(DeviceObjective.Behind).FirstOrDefault(own => own is not null)?.Device;
         bool hasAll = here.Length == nodes;
-        ISites? sites = hasAll || SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is null ? null : options.Sites;
-        var inFile = IsDiagonal(experiment, here[0]) ? null : problem.Curvature.InFile;
-        if (!hasAll && sites is null)
-            here = inFile?.Nodes ?? RowsOf(experiment, whole());
+        // A lone member of a pool stores the sums too, since later members have only some of the nodes.
+        bool shares = !hasAll || options.Sites is { IsOfPool: true };
+        ISites? sites = shares && SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not null ? options.Sites : null;
+        (Whitening whitening, double? l) = sites is null
+            ? experiment.Kept.Of("whitening", node: null, () => Of(experiment, problem, nodes, RowsOfAll(), sites))
+            : Of(experiment, problem, nodes, here, sites);
+        if (whitening is FullWhitening full && Math.Pow(full.Width, 2) * full.Outputs >= LeastTurnOfDevice)
+            full.Device = device;
+        return problem.WithCurvature(new(problem.Mu, l ?? problem.L) { Whitening = whitening });
+
+        IRowHessians[] RowsOfAll() =>
+            hasAll ? here : (IsDiagonal(experiment, here[0]) ? null : problem.Curvature.InFile?.Nodes) ?? RowsOf(experiment, whole());
+    }
+
+    /// <summary>The whitening of some rows and those of the other sites, and the L that belongs to it; null where none is needed.</summary>
+    private static (Whitening, double?) Of(Experiment experiment, Problem problem, int nodes, IRowHessians[] here, ISites? sites)
+    {
         WhitenedModel model = WhitenedModel.Of(here[0]);
         double typical = Whitening.TypicalCurvature(problem.OfRows!.Labels is Labels.Signs or Labels.Classes, model.Outputs);
         bool skipsEmpty = experiment.Follows(Editions.DiagonalWhitening);
         Whitening whitening = IsDiagonal(experiment, here[0])
             ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, model)
             : new FullWhitening(
-                SiteSums.Total(sites, Topic, inFile?.Gram ?? (() => FullWhitening.GramOf(here))),
+                SiteSums.Total(sites, Topic, problem.Curvature.InFile?.Gram ?? (() => FullWhitening.GramOf(here))),
                 typical / nodes,
                 model,
                 skipsEmpty
-            )
-            {
-                Device = Math.Pow(model.Penalties.Length, 2) * model.Outputs >= LeastTurnOfDevice ? device : null,
-            };
+            );
         // Adaptive constants need no L.
-        double l = experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : problem.L;
-        return problem.WithCurvature(new(problem.Mu, l) { Whitening = whitening });
+        return (whitening, experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : null);
 
         double Steepest() => here.Max(whitening.SmoothnessOf);
     }

@@ -172,6 +172,9 @@ public sealed record Experiment
     /// <summary>What <c>problem.device: auto</c> stands for in this run; null before it is set up.</summary>
     internal Objectives.Programs.AutoChoice? Auto { get; init; }
 
+    /// <summary>What a member of a pool has kept from its earlier nodes.</summary>
+    internal Objectives.Contracts.KeptParts Kept { get; init; } = Objectives.Contracts.KeptParts.None;
+
     /// <summary>Collects the notes of the devices that are opened for the experiment; null where nobody asks for them apart.</summary>
     internal System.Collections.Concurrent.ConcurrentBag<string>? DeviceNotes { get; init; }
 
@@ -262,7 +265,12 @@ public sealed record Experiment
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
 
     /// <summary>The same with a key that was left open.</summary>
-    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Processes = Processes, Auto = Auto, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi, Given = Given };
+    internal Experiment With(string key, object value) =>
+        Of(Source.With([Source.Default(key, value)]), Source.Name) with
+        {
+            Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Processes = Processes,
+            Auto = Auto, Kept = Kept, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi, Given = Given,
+        };
 
     /// <summary>The experiment that its keys give with one more change. The defaults of a network follow from the changed keys.</summary>
     internal Experiment With(Change change) => Of((BeforeDefaults ?? Source).With([change]), Source.Name);

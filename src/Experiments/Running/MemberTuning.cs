@@ -24,7 +24,7 @@ internal static class MemberTuning
         // The rows are agreed on first: a restarted process skips the search, but must ask the same questions.
         LocalProblem own = Problems.BuildFor(experiment, nodes, sites.Own, needsConstants: false, options);
         double step = sites.Min("step size", () => Search(experiment, key, own, nodes, options));
-        own.ToProblem().FreeRows();
+        own.ToProblem().FreeRows(experiment.Kept);
         string told = $"{key}: {Key.Text(step)}, the smallest that a member has found by trials on its own rows; set it to skip them";
         return experiment.With(key, step) with { Choices = [.. experiment.Choices, told] };
     }
@@ -34,12 +34,14 @@ internal static class MemberTuning
         if (experiment.Privacy is not null)
             throw experiment.Refusal("problem.scale", "a number: with privacy, no extreme of the rows leaves a member");
         ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites);
-        PreparedTables tables = SiteProblem.OwnFiles(problem) is { } mine
-            ? SiteProblem.Tables(problem, mine, options.Reading).Tables
-            : problem.ReadTables(options.Reading);
-        double own = Tuning.RangeOfImages(tables.Nodes) ?? 0;
+        double own = experiment.Kept.Of("range of images", node: null, () => Tuning.RangeOfImages(Read().Nodes) ?? 0);
         double[] ranges = [.. options.Sites!.Gather("range of images", _ => own).Select(share => share.Value)];
         return 2 * ranges.Count(range => range > 0) > ranges.Length ? ranges.Max() : null;
+
+        PreparedTables Read() =>
+            SiteProblem.OwnFiles(problem) is { } mine
+                ? SiteProblem.Tables(problem, mine, options.Reading).Tables
+                : problem.ReadTables(options.Reading);
     }
 
     /// <summary>The step size of a run in which the own nodes stand in for all, each with minibatches of its own.</summary>

@@ -62,7 +62,7 @@ public abstract class Setup : IDisposable
     internal virtual Problem? Data => null;
 
     /// <summary>Frees the nodes' rows, when a process of a cluster gives them up.</summary>
-    internal virtual void FreeRows() => Data?.FreeRows();
+    internal virtual void FreeRows() => Data?.FreeRows(Experiment.Kept);
 
     /// <summary>Where the models would start without <c>start.from</c>.</summary>
     internal virtual double[][] UsualStarts => [Data?.Start?[0] ?? new double[Dimension]];

@@ -17,6 +17,9 @@ internal interface ISites
     /// <summary>Whether the process is one of several replicas, which leave the files of other nodes to their hosts.</summary>
     bool IsReplica => false;
 
+    /// <summary>Whether the process is a member of a pool. Later members need its answers, even if it has all nodes now.</summary>
+    bool IsOfPool => false;
+
     /// <summary>The name of an invited site; else null.</summary>
     string? OwnName => null;
 

@@ -9,6 +9,9 @@ namespace Gossip.Objectives.Likelihoods;
 /// <param name="test">The rows that are only scored; null for none.</param>
 internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows training, FitRows? test)
 {
+    /// <summary>The copies of its rows on a device.</summary>
+    public IEnumerable<IFreesRows> Copies => new[] { training.Device, test?.Device }.OfType<IFreesRows>();
+
     /// <summary>The sums of a request.</summary>
     /// <param name="request">The request.</param>
     /// <param name="room">An earlier answer to the same request, which may be overwritten; null for none.</param>
@@ -27,13 +30,6 @@ internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows tra
         if (family is GaussianFamily)
             scores.TargetMoments[..totals.TestMoments.Length].CopyTo(totals.TestMoments);
         return totals;
-    }
-
-    /// <summary>Frees the copies of its rows on a device.</summary>
-    public void FreeRows()
-    {
-        (training.Device as IFreesRows)?.FreeRows();
-        (test?.Device as IFreesRows)?.FreeRows();
     }
 
     /// <summary>Scores are asked for once, at the end. A device counts only those of softmax, which cost the most.</summary>

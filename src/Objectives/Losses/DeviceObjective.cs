@@ -48,12 +48,12 @@ internal sealed class DeviceObjective(IRowHessians host, IGradientsOnDevice devi
     public static DeviceObjective? Behind(IObjective objective) =>
         (Minibatch.WholeOf(objective) is var whole && whole is WeightedRows weighted ? weighted.Plain : whole) as DeviceObjective;
 
-    /// <summary>Frees the rows behind a node's objective, on its device and on the host.</summary>
-    public static void FreeRowsOf(IObjective objective)
-    {
-        (Behind(objective)?.Device as IFreesRows)?.FreeRows();
-        (WeightedRows.Split(Minibatch.WholeOf(objective)).Plain as IFreesRows)?.FreeRows();
-    }
+    /// <summary>The copies of the rows behind a node's objective, on its device and on the host.</summary>
+    public static IEnumerable<IFreesRows> CopiesOf(IObjective objective) =>
+        new object?[] { Behind(objective)?.Device, WeightedRows.Split(Minibatch.WholeOf(objective)).Plain }.OfType<IFreesRows>();
+
+    /// <summary>Frees these copies.</summary>
+    public static void FreeRowsOf(IObjective objective) => KeptParts.None.FreeOthers(CopiesOf(objective));
 
     /// <summary>The same objective with the host's gradients.</summary>
     public static IObjective OnHost(IObjective objective) =>

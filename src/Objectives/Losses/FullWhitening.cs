@@ -74,7 +74,7 @@ internal sealed unsafe class FullWhitening : Whitening
     }
 
     /// <summary>A device that turns the vectors; null for the host.</summary>
-    public IGradientsOnDevice? Device { get; init; }
+    public IGradientsOnDevice? Device { get; set; }
 
     public override bool IsWhole => Dependent is null;
 

@@ -42,7 +42,12 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     {
         try
         {
-            return Prepare(options, source, loss, own, reading);
+            // Members sum the terms of a formula for all their nodes at once.
+            if (options.Kept.IsNone || (own is not null && options is { Table.Formula: not null, Standardise: true }))
+                return Prepare(options, source, loss, own, reading);
+            return own is null
+                ? KeptTables.OfAll(options, () => Prepare(options, source, loss, own, reading)!, reading)
+                : KeptTables.OfOwn(options.Kept, source, own, (files, nodes) => Prepare(options, files, loss, nodes, reading));
         }
         catch (InputException mistake) when (ExcelFile.WithOtherSheets(mistake, source.Files[0], options.Table) is { } fuller)
         {

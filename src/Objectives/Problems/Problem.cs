@@ -199,12 +199,10 @@ public sealed class Problem
         foreach (IDisposable served in Objectives.OfType<IDisposable>()) served.Dispose();
     }
 
-    /// <summary>Frees the rows that its objectives hold on devices, or have from a file. Nobody must share the problem.</summary>
-    internal void FreeRows()
-    {
-        foreach (IObjective f in Objectives) Losses.DeviceObjective.FreeRowsOf(f);
-        TestSet?.FreeRows();
-    }
+    /// <summary>Frees the rows that its objectives hold on devices, or have from a file, unless a pool keeps them.</summary>
+    /// <remarks>Nobody must share the problem.</remarks>
+    internal void FreeRows(Contracts.KeptParts kept) =>
+        kept.FreeOthers([.. Objectives.SelectMany(Losses.DeviceObjective.CopiesOf), .. TestSet?.Copies ?? []]);
 
     private double[] GradientAt(ReadOnlySpan<double> x)
     {

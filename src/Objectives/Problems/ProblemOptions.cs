@@ -125,6 +125,9 @@ public sealed record ProblemOptions
     /// <summary>The nodes whose rows this process will use; null for all.</summary>
     internal IReadOnlyList<int>? Held { get; init; }
 
+    /// <summary>What a member of a pool has kept from its earlier nodes.</summary>
+    internal KeptParts Kept { get; init; } = KeptParts.None;
+
     /// <summary>Whether nothing that is counted in the rows may go to other processes.</summary>
     internal bool IsPrivate { get; init; }
 
@@ -359,15 +362,30 @@ public sealed record ProblemOptions
         IModel? model = loss != Network ? null
             : (Model ?? throw new ArgumentException("the loss of a network needs a model")).Invoke(data.Nodes[0].Width, data.Classes);
         notes.AddRange(data.Notes);
-        IObjective[] objectives = [.. data.Nodes.Select((table, k) => Sampled(Weighted(OfNode(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, Node(k)), Node(k), data), Node(k)))];
+        IObjective[] objectives = [.. data.Nodes.Select((table, k) => Sampled(Weighted(KeptOf(table, Node(k)), Node(k), data), Node(k)))];
         notes.AddRange(model?.Notes ?? Devices?.Notes ?? []);
-        TestSet? test = data.Test is { } held ? TestOf(held, rows, model, data.Classes, Node(0)) : null;
+        // Test rows that every process has count at node 0. Those that were held out at the own nodes change with these.
+        TestSet? test =
+            data.Test is null ? null
+            : own is null ? Kept.Of("test rows", node: 0, TestRows, held => held.Copies)
+            : TestRows();
         return (objectives, test, model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed) ?? MeanModel(data, l2));
 
         int Node(int k) => own?[k] ?? k;
 
-        IFiniteSum OfNode(Table table, int node) =>
-            OnDevice(Objective(table, rows, model, data.Classes, l2, node), table, rows, data.Classes, node);
+        TestSet TestRows() => TestOf(data.Test, rows, model, data.Classes, Node(0));
+
+        IFiniteSum KeptOf(Table table, int node) => Kept.Of("objective", node, () => OfNode(table, node), DeviceObjective.CopiesOf);
+
+        IFiniteSum OfNode(Table table, int node)
+        {
+            table = Flipped?.Contains(node) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table;
+            // A process with all tables needs μ and L of all nodes, so it keeps their losses on the host.
+            IFiniteSum host = own is null && rows is not null ? Kept.Of($"loss of node {node}", node: null, OnHost) : OnHost();
+            return OnDevice(host, table, rows, data.Classes, node);
+
+            IFiniteSum OnHost() => Objective(table, rows, model, data.Classes, l2, node);
+        }
     }
 
     /// <summary>Apart from <see cref="FromTables"/>, so that the test set does not keep the nodes' tables in memory.</summary>
@@ -396,8 +414,7 @@ public sealed record ProblemOptions
     private static Table Flip(Table table, Labels labels, int classes)
     {
         double top = labels switch { Labels.Classes => classes - 1, Labels.Counts => table.Targets.Max(), _ => 0 };
-        foreach (ref double target in table.Targets.AsSpan()) target = top - target;
-        return table;
+        return table.WithTargets(Array.ConvertAll(table.Targets, target => top - target));
     }
 
     /// <summary>The objective times n pᵢ, as the nodes of a graph all count 1/n, and without the penalty of free intercepts.</summary>

@@ -19,7 +19,9 @@ internal static class SiteProblem
         DataSource source = options.Find();
         if (sites.IsInvited)
             return source with { PerNode = true };
-        if (source.PerNode && source.Files.Count == options.Nodes && sites.IsReplica && CanBeReadApart(options, source))
+        // A member of a pool that was given the arrays of all nodes sets up like those that have only some.
+        bool areGiven = sites.IsOfPool && options.Table.Given is not null;
+        if (source.PerNode && source.Files.Count == options.Nodes && sites.IsReplica && (areGiven || CanBeReadApart(options, source)))
             return source with { Files = [.. sites.Own.Select(node => source.Files[node])] };
         if (!source.PerNode || !(source.Files.Count < options.Nodes))
             return null;
@@ -47,14 +49,14 @@ internal static class SiteProblem
         reading?.Admit?.Invoke(mine.Files);
         IReadOnlyList<NodeShare<SiteColumns>> shares = sites.Gather(
             SiteColumns.Topic,
-            node => SiteColumns.Of(Read(options, files[node], reading), options.Table),
+            node => options.Kept.Of("columns", node, () => SiteColumns.Of(Read(options, files[node], reading), options.Table)),
             SiteColumns.Misfits
         );
         SiteColumns columns = shares[0].Value;
         options = options with { Table = SiteColumns.Agreed([.. shares.Select(share => share.Value)], options.Table) };
         Dictionary<int, SiteRows> own = (options.IsPrivate ? [] : files).ToDictionary(
             file => file.Key,
-            file => SiteRows.Of(options, file.Value, file.Key, reading)
+            file => options.Kept.Of("sums of the rows", file.Key, () => SiteRows.Of(options, file.Value, file.Key, reading))
         );
         string outcome = columns.Targets is [var target] ? target : "of the labels";
         IReadOnlyList<NodeShare<SiteRows>> told = options.IsPrivate ? [] : GatherRows(SiteRows.Topic, options, own, files, Misfits);

@@ -20,12 +20,9 @@ internal sealed class TestSet
         _all = lossOf(rows);
     }
 
-    public void FreeRows()
-    {
-        Losses.DeviceObjective.FreeRowsOf(_all);
-        if (_part is { } part)
-            Losses.DeviceObjective.FreeRowsOf(part.Loss);
-    }
+    /// <summary>The copies of its rows on a device, or from a file.</summary>
+    public IEnumerable<Contracts.IFreesRows> Copies =>
+        new[] { _all, _part?.Loss }.OfType<IObjective>().SelectMany(Losses.DeviceObjective.CopiesOf);
 
     /// <summary>The loss without the rows of some nodes; null if no row is left.</summary>
     public IObjective? Without(IEnumerable<int> nodes)

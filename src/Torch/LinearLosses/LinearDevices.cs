@@ -17,14 +17,23 @@ namespace Gossip.Torch.LinearLosses;
 /// <param name="isDeterministic">Whether kernels are chosen whose bits repeat.</param>
 /// <param name="own">The nodes of a cluster's process; null for all. The first one's device is checked at once.</param>
 /// <param name="isSingle">Whether rows and products are float32.</param>
-internal sealed class LinearDevices(string text, string place, bool isDeterministic, IReadOnlyList<int>? own = null, bool isSingle = false)
-    : ILinearDevices
+/// <param name="kept">What a member of a pool has kept from its earlier nodes; null for nothing.</param>
+internal sealed class LinearDevices(
+    string text,
+    string place,
+    bool isDeterministic,
+    IReadOnlyList<int>? own = null,
+    bool isSingle = false,
+    KeptParts? kept = null
+) : ILinearDevices
 {
     /// <summary>Even float32 stays far below this difference.</summary>
     private const double Tolerance = 1e-3;
 
     private readonly ConcurrentDictionary<string, Lazy<(bool IsRight, string[] Notes)>> _checked = new();
-    private Placement _placement = Placement.Parse(text, place, needsFloat64: text == Placement.Auto && !isSingle).DealtTo(own);
+    private Placement _placement = Placement
+        .Parse(text, place, needsFloat64: text == Placement.Auto && !isSingle)
+        .DealtTo(own, kept ?? KeptParts.None);
     private bool _isPrepared;
 
     /// <summary>The choice of the run.</summary>

@@ -11,14 +11,15 @@ using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 using Gossip.Nodes.Wire;
-using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Programs;
 
 namespace Gossip.Experiments.Cluster.Hosting;
 
 /// <summary>
 /// The life of a member of a pool. It stays one member of the cluster, and takes the steps of <see cref="ProcessStages"/> for each hand
-/// that it is dealt. To the others, a new hand is the return of its nodes. It ends when its checkpoints have the result.
+/// that it is dealt. The nodes that stay keep their <see cref="KeptParts"/>. To the others, a new hand is the return of its nodes. It ends
+/// when its checkpoints have the result.
 /// </summary>
 internal sealed class PoolStages : IDisposable
 {
@@ -40,8 +41,8 @@ internal sealed class PoolStages : IDisposable
     private readonly ProcessStages _stages;
     private readonly HostOptions _options;
     private readonly PoolSeat _seat;
-    private readonly HeldParts<IObjective> _objectives;
-    private readonly HeldParts<GivenRows> _rows;
+    private readonly KeptParts _kept = new();
+    private readonly FileHashes _hashes = new();
     private ProcessPlan _plan;
     private PoolAddresses? _addresses;
 
@@ -59,8 +60,6 @@ internal sealed class PoolStages : IDisposable
         _stopped = Background.Never.WaitAsync(stop);
         _platform = Platform.Of(plan.Options.TimeProvider);
         _nodes = NodeCount.Of(plan.Experiment)!.Value;
-        _objectives = new(plan.Options.ObjectiveOf);
-        _rows = new(plan.Options.RowsOf);
         _stages = StagesOf(plan);
         _seat = new(_nodes, new(plan.Options.MostNodes ?? _nodes, CardsOf(plan.Experiment)), _platform, TellNews);
         _options = _stages.HostOptions().For(_nodes, _nodes, 0) with { Pool = _seat };
@@ -86,6 +85,7 @@ internal sealed class PoolStages : IDisposable
         {
             Dispose();
             await Leave(withAll: _seat.Deal.IsOver);
+            _kept.Clear();
         }
     }
 
@@ -113,7 +113,7 @@ internal sealed class PoolStages : IDisposable
         if (_stop.IsCancellationRequested)
             return new();
         if (result is not null)
-            return await WriteStored(result);
+            return await WriteStored();
         _observer.LackResult();
         if (_host is null)
             await Join();
@@ -155,8 +155,7 @@ internal sealed class PoolStages : IDisposable
         if (isSpare)
         {
             _seat.Amend(claim => claim with { Held = [] });
-            _objectives.Of([]);
-            _rows.Of([]);
+            _kept.KeepFor([]);
             _health.Trust();
         }
         else
@@ -247,6 +246,8 @@ internal sealed class PoolStages : IDisposable
     private async Task Decline(Hand hand, string why)
     {
         _options.Notice($"pool: {hand.Nodes.Length} nodes do not fit here, so this member takes fewer ({why})");
+        // Rows whose upload has failed would fail again.
+        _kept.Clear();
         _seat.Amend(claim => claim with { Most = hand.Nodes.Length - 1 });
         for (
             Task changed = _seat.Changed;
@@ -293,13 +294,12 @@ internal sealed class PoolStages : IDisposable
     }
 
     /// <summary>Writes a result that this hand has not agreed on, unless the verdict is that the run starts again.</summary>
-    private async Task<ProcessEnd?> WriteStored(Decision result)
+    private async Task<ProcessEnd?> WriteStored()
     {
-        // One node tells the features. But only all show that the user's code is the same, and a lone member has stored no sums.
-        bool wasAlone = result.Members.Count == 1;
+        // One node tells the features. But only all show that the user's code is the same.
         bool hasCode = _plan.Options.RowsOf is not null || Running.IdentityParts.CodeOf(_plan.Experiment) is not null;
-        int count = wasAlone || (hasCode && _host is null) ? _nodes : 1;
-        int[][] parts = [.. Enumerable.Range(0, count).Chunk(wasAlone ? _nodes : _seat.Claim.Most)];
+        int count = hasCode && _host is null ? _nodes : 1;
+        int[][] parts = [.. Enumerable.Range(0, count).Chunk(_seat.Claim.Most)];
         try
         {
             foreach (int[] part in parts[1..])
@@ -307,8 +307,9 @@ internal sealed class PoolStages : IDisposable
                     return null;
             return await Compare(parts[0], Write);
         }
-        catch (Exception cause) when (!wasAlone && parts[0].Length > 1 && IsShortage(cause))
+        catch (Exception cause) when (parts[0].Length > 1 && IsShortage(cause))
         {
+            _kept.Clear();
             _seat.Amend(claim => claim with { Most = parts[0].Length / 2 });
             return null;
         }
@@ -359,6 +360,7 @@ internal sealed class PoolStages : IDisposable
         if (verdict.WhyAnew is null)
             return;
         _plan = OfNewRun ?? _plan;
+        _kept.Clear();
         _seat.Amend(claim => claim with { Progress = 0 });
     }
 
@@ -388,28 +390,19 @@ internal sealed class PoolStages : IDisposable
 
     private static void Release(Task<ProcessStages.Built> built) => (built.IsCompletedSuccessfully ? built.Result.Nodes : null)?.Release();
 
-    private ProcessPlan PlanFor(IReadOnlyList<int> nodes) => _plan.With(nodes, _objectives.Of(nodes), _rows.Of(nodes));
+    /// <summary>Frees the parts of all other nodes, before those of new nodes are made.</summary>
+    private ProcessPlan PlanFor(IReadOnlyList<int> nodes)
+    {
+        _kept.KeepFor(nodes);
+        return _plan.With(nodes, _kept);
+    }
 
-    private ProcessStages StagesOf(ProcessPlan plan) => new(plan, _files, _observer, _health, new TrainingRole(plan, _files), _stop);
+    private ProcessStages StagesOf(ProcessPlan plan) =>
+        new(plan, _files, _observer, _health, new TrainingRole(plan, _files), _stop) { Hashes = _hashes };
 
     private void TellNews(Deal before, Deal deal)
     {
         foreach (string line in PoolWords.News(before, deal, _nodes))
             _options.Notice(line);
-    }
-
-    /// <summary>The caller's parts of the present nodes. It is asked again only for a node that has been elsewhere.</summary>
-    private sealed class HeldParts<T>(Func<int, T>? make)
-    {
-        private Dictionary<int, T> _held = [];
-
-        /// <summary>The part of each node; null where the caller gives none.</summary>
-        public T[]? Of(IReadOnlyList<int> nodes)
-        {
-            if (make is null)
-                return null;
-            _held = nodes.ToDictionary(node => node, node => _held.TryGetValue(node, out T? part) ? part : make(node));
-            return [.. nodes.Select(node => _held[node])];
-        }
     }
 }

@@ -10,6 +10,7 @@ using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 
 namespace Gossip.Experiments.Cluster.Hosting;
 
@@ -127,11 +128,16 @@ internal sealed record ProcessPlan(
         : Experiment.Serves ? (_, _) => [layout.Replica]
         : NodeSetup.NodesOf(layout, Options.Place("replicas"));
 
-    /// <summary>The plan of a member of a pool for one hand, with the caller's parts for these nodes.</summary>
-    public ProcessPlan With(IReadOnlyList<int> nodes, IReadOnlyList<IObjective>? objectives, IReadOnlyList<GivenRows>? rows)
+    /// <summary>The plan of a member of a pool for one hand. The caller is asked only for the parts of new nodes.</summary>
+    public ProcessPlan With(IReadOnlyList<int> nodes, KeptParts kept)
     {
+        IObjective[]? objectives = Given(nameof(Options.ObjectiveOf), Options.ObjectiveOf);
+        GivenRows[]? rows = Given(nameof(Options.RowsOf), Options.RowsOf);
         GossipNodeOptions own = Options with { Nodes = nodes, NodeText = NodeList.Text(nodes), Objectives = objectives, Rows = rows };
-        return this with { Options = own, Experiment = OwnParts.OfNodes(Experiment, own) };
+        return this with { Options = own, Experiment = OwnParts.OfNodes(Experiment, own) with { Kept = kept } };
+
+        T[]? Given<T>(string name, Func<int, T>? of) =>
+            of is null ? null : [.. nodes.Select(node => kept.Of(name, node, () => of(node)))];
     }
 
     /// <summary>The options of its hosts, without nodes and listeners.</summary>

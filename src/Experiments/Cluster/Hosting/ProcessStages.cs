@@ -54,12 +54,14 @@ internal sealed class ProcessStages(
     private readonly GossipNodeOptions _asked = plan.Options;
     private readonly Task _stopped = Task.WhenAny(observer.Parent, Background.Never.WaitAsync(stop));
     private readonly Platform _platform = Platform.Of(plan.Options.TimeProvider);
-    private readonly FileHashes _hashes = new();
     private bool _isAnnounced;
     private bool _isIntroduced;
 
     /// <summary>The plan of a run that replaces the stored one, where that has an earlier edition; else null.</summary>
     public ProcessPlan? OfNewRun { get; init; }
+
+    /// <summary>The hashes of the input files, which a member of a pool takes along from hand to hand.</summary>
+    public FileHashes Hashes { get; init; } = new();
 
     public async Task<ProcessEnd> Run() => await RunFrom(new(HostOptions(), Verdict.Keep));
 
@@ -199,7 +201,7 @@ internal sealed class ProcessStages(
             Ends = (!_asked.IsEndless || _asked.WithParent) && role.Trains,
             WithParent = _asked.WithParent,
             Checkpoints = files.Checkpoints,
-            Hashes = _hashes,
+            Hashes = Hashes,
             Verdict = earlier,
             Ledger = files.Ledger,
             Invitation = plan.Invitation,
@@ -222,6 +224,9 @@ internal sealed class ProcessStages(
     {
         if (member?.History?.CompareInputs(member.Others) is { StartsAgain: true } onInputs)
             return new(null, onInputs);
+        // Another member may have begun a new run on other files in the same folder.
+        if (_asked.AnyNodes)
+            _experiment.Kept.RequireInputs(string.Join(' ', member!.History!.Files));
         NodeSetup.Refuse(_experiment, files.Ledger);
         IGate? gate = member?.Request.Gate;
         MemoryNeeds needs = new(_experiment, layout, isInvited: gate is not null) { Hand = _asked.AnyNodes ? _asked.Nodes : null };

@@ -21,6 +21,7 @@ using Gossip.Nodes.Online;
 using Gossip.Nodes.Rounds;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Processes;
@@ -32,6 +33,8 @@ namespace Gossip.Experiments.Processes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeSetup
 {
+    private KeptParts _kept = KeptParts.None;
+
     private NodeSetup(LiveRun? live, VirtualRun? @virtual, IReadOnlyList<HostedNode> own, IReadOnlyList<string> warnings) =>
         (Live, Virtual, Own, OwnNodes, Warnings) = (live, @virtual, own, [.. own.Select(o => o.Node)], warnings);
 
@@ -73,13 +76,13 @@ public sealed class NodeSetup
 
     /// <summary>
     /// Gives the nodes up. It ends the programs that serve their objectives, frees their rows, and gives their GPUs back. Only a linear
-    /// loss's table that was read whole stays on the host, until nothing refers to this setup.
+    /// loss's table that was read whole stays on the host, until nothing refers to this setup. A pool frees what it keeps by itself.
     /// </summary>
     public void Release()
     {
         foreach (IDisposable served in OwnObjectives.OfType<IDisposable>()) served.Dispose();
-        foreach (IObjective objective in OwnObjectives) Objectives.Losses.DeviceObjective.FreeRowsOf(objective);
-        Model?.Problem?.FreeRows();
+        _kept.FreeOthers(OwnObjectives.SelectMany(Objectives.Losses.DeviceObjective.CopiesOf));
+        Model?.Problem?.FreeRows(_kept);
         InLobby?.FreeRows();
     }
 
@@ -136,10 +139,12 @@ public sealed class NodeSetup
         // what the defaults take from the data of all nodes has to be the same in every process
         if (experiment.Profile.IsOfPeers && experiment.Defaults.Any(usual => usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("graph"), "nothing", "a graph of all processes' nodes, such as complete:4");
         if (experiment.Defaults.Any(usual => options.Sites is null || usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
-        experiment = OnCluster(experiment) with { Auto = new() };
+        experiment = OnCluster(experiment) with { Auto = experiment.Kept.Of("device", node: null, () => new Objectives.Programs.AutoChoice()) };
         Refuse(experiment, options.Ledger);
         if (experiment.Problem.Network is not null && options.Sites is not null && NodeCount.Of(experiment) is { } nodes) experiment = MemberTuning.Complete(experiment, nodes, options);
-        return (build ?? FamilyList.Of(experiment).InCluster)(experiment, ownOf, options);
+        NodeSetup setup = (build ?? FamilyList.Of(experiment).InCluster)(experiment, ownOf, options);
+        setup._kept = experiment.Kept;
+        return setup;
     }
 
     /// <summary>Refuses what a process of a cluster cannot run, before any data are read.</summary>

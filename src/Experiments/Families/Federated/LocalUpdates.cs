@@ -144,8 +144,9 @@ internal static class LocalUpdates
     {
         double[] x = new double[Padding.Of(problem.Dimension)], gradient = new double[x.Length];
         start?.CopyTo(x, 0);
-        if (!problem.Objectives.Any(f => f is RemoteObjective)) problem.Gradient(x, gradient);
-        else gradient = GradientOfSites(problem, x, sites!);
+        bool isShared = sites is { IsOfPool: true } || problem.Objectives.Any(f => f is RemoteObjective);
+        if (isShared) gradient = GradientOfSites(problem, x, sites!);
+        else problem.Gradient(x, gradient);
         return Vectors.Norm(gradient) is > 0 and var norm ? norm / Math.Sqrt(problem.Dimension) : 1;
     }
 

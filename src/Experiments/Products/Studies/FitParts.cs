@@ -7,6 +7,7 @@ using Gossip.Experiments.Settings;
 using Gossip.Methods.Fits;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Likelihoods;
@@ -23,11 +24,13 @@ internal sealed class FitParts
     private readonly Likelihood[] _nodes;
     private readonly IReadOnlyList<NodeShare<FirstTable>> _described;
     private readonly Table[] _inFiles;
+    private readonly KeptParts _kept;
     private string? _dataHash;
 
     private FitParts(Experiment experiment, GraphFile graph, IReadOnlyList<int>? ofProcess, PreparedTables tables, AllSums? sums)
     {
         IReadOnlyList<int> own = ofProcess ?? [.. Enumerable.Range(0, graph.Graph.Nodes)];
+        _kept = experiment.Kept;
         _inFiles = [.. tables.Nodes.Append(tables.Test).OfType<Table>().Where(table => table.InFile is not null)];
         (Graph, Own, Loss) = (graph.Graph, own, experiment.Problem.OfRows!);
         bool hasAll = sums is null;
@@ -86,11 +89,11 @@ internal sealed class FitParts
         {
             FitRows[] rows = [.. own.Select((node, k) => RowsOf(tables.Nodes[hasAll ? node : k], node, holders))];
             // Test rows that every process has count at node 0.
-            FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? RowsOf(table, own[0], holders) : null;
+            FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? RowsOf(table, own[0], holders, isTest: true) : null;
             return [.. rows.Select((training, k) => new Likelihood(Problem.Family, shape, training, k == 0 ? test : null))];
         }
 
-        FitRows RowsOf(Table all, int node, ILinearDevices? holders)
+        FitRows RowsOf(Table all, int node, ILinearDevices? holders, bool isTest = false)
         {
             FitRows kept = Columns.RowsOf(all);
             LinearData data = new(all, Loss, outputs)
@@ -99,7 +102,11 @@ internal sealed class FitParts
                 Offsets = kept.Offsets,
                 Weights = kept.Weights,
             };
-            return kept with { Device = holders?.Hold(data, node) };
+            IRowsOnDevice? copy = holders?.Hold(data, node);
+            // Rows that were held out at the own nodes change with these.
+            if (copy is IFreesRows && (hasAll || !isTest))
+                copy = _kept.Of(isTest ? "test rows" : "rows on the device", node, () => copy, rows => [(IFreesRows)rows]);
+            return kept with { Device = copy };
         }
     }
 
@@ -158,9 +165,13 @@ internal sealed class FitParts
         int nodes = graph.Graph.Nodes;
         IReadOnlyList<int>? own = ownOf?.Invoke(nodes);
         options.Begin("reading the data");
+        // Centring changes the tables in place, so a pool cannot keep them for its next nodes.
+        if (experiment.Problem is not ({ Standardise: true, Bias: true } or { Bias: false, OfRows: not CoxLoss }))
+            experiment = experiment with { Kept = KeptParts.None };
         ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites) with
         {
             Guards = options.Guards,
+            Kept = experiment.Kept,
             Unfitted = Unfitted(experiment.Problem),
         };
         // Without an intercept, centred columns would make another model. Only a penalty needs their scale.
@@ -238,12 +249,8 @@ internal sealed class FitParts
         }
     }
 
-    /// <summary>Frees the rows that the nodes hold on devices, or have from a file.</summary>
-    public void FreeRows()
-    {
-        Array.ForEach(_nodes, node => node.FreeRows());
-        Array.ForEach(_inFiles, table => table.Free());
-    }
+    /// <summary>Frees the rows that the nodes hold on devices, or have from a file, unless a pool keeps them.</summary>
+    public void FreeRows() => _kept.FreeOthers([.. _nodes.SelectMany(node => node.Copies), .. _inFiles]);
 
     /// <summary>The total of some answers. They are added in their order, so the number of threads changes no bit.</summary>
     public static double[] Total(IEnumerable<double[]> answers)

@@ -65,12 +65,19 @@ internal static class EmbeddingFiles
             return first.Sums is not null;
         }
 
-        static int[] PlacesIn(RowFile file, IEnumerable<Table> tables) =>
-            [.. tables.Select(table => table.InFile!).Where(rows => rows.File == file).SelectMany(rows => rows.Places)];
-
         static Table Marked(Table table) =>
             table.With(["mark"], new Numbers<double>(Array.ConvertAll(table.InFile!.Places, row => table.InFile.File.Marks[row])));
     }
+
+    /// <summary>Loads the rows that are added to those of the own nodes, in one pass over each of their files.</summary>
+    public static void Load(IReadOnlyList<Table> own, IReadOnlyList<Table> added, ReadOptions? reading)
+    {
+        foreach (RowFile file in own.Select(table => table.InFile!.File).Distinct())
+            file.Load(PlacesIn(file, own), PlacesIn(file, added), reading);
+    }
+
+    private static int[] PlacesIn(RowFile file, IEnumerable<Table> tables) =>
+        [.. tables.Select(table => table.InFile!).Where(rows => rows.File == file).SelectMany(rows => rows.Places)];
 
     /// <summary>The lists of all files and their parts; null unless each has some, and all are alike.</summary>
     private static JoinedLists? Find(DataSource source)

@@ -18,6 +18,7 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
     private readonly double[] _wide = new double[lists.Width + Vector<double>.Count];
     private readonly double[] _weights = [.. Enumerable.Range(0, lists.Width + Vector<double>.Count).Select(k => Math.Sqrt(2 + k))];
     private int[] _own = [];
+    private ReadOptions? _reading = reading;
 
     public int Width => lists.Width;
 
@@ -47,7 +48,7 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
         double[] squares = new double[_wide.Length];
         // A process without nodes needs no rows, or all.
         _own = own is [] ? summed : own;
-        if (!TryKeep(own, Take, reading) || !Array.TrueForAll(Marks, double.IsFinite))
+        if (!TryKeep(own, Take, _reading) || !Array.TrueForAll(Marks, double.IsFinite))
             return null;
         double n = Math.Max(1, summed.Length);
         return [.. Enumerable.Range(0, Width).Select(SumsOf)];
@@ -82,7 +83,20 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
     public void Visit(RowVisitor visit)
     {
         lock (_gate)
-            PassAgain([], visit, reading);
+            PassAgain([], visit, _reading);
+    }
+
+    /// <summary>Takes the rows of other nodes as the own ones. A further pass fetches the added rows, unless they are in memory.</summary>
+    /// <exception cref="InputException">The file has changed since the first pass.</exception>
+    public void Load(int[] own, int[] added, ReadOptions? watcher)
+    {
+        lock (_gate)
+        {
+            _own = own;
+            _reading = watcher;
+            if (Array.Exists(added, row => _kept[row].IsEmpty))
+                PassAgain(added, (_, _) => { }, watcher);
+        }
     }
 
     public void Free(IEnumerable<int> rows)
@@ -107,10 +121,21 @@ internal sealed class RowFile(IListColumn lists, ReadOptions? reading)
     {
         int[] absent = [.. rows.Where(row => _kept[row].IsEmpty)];
         bool isSame = true;
-        if (TryKeep(absent, Compare, watcher) && isSame)
-            return;
-        Free(absent);
-        throw InputException.At(lists.Path, "other rows than when the run began", "a file that stays as it is; start the run again");
+        try
+        {
+            if (!TryKeep(absent, Compare, watcher) || !isSame)
+                throw InputException.At(
+                    lists.Path,
+                    "other rows than when the run began",
+                    "a file that stays as it is; start the run again"
+                );
+        }
+        catch
+        {
+            // A pass that was stopped has not filled its rows.
+            Free(absent);
+            throw;
+        }
 
         void Compare(int row, ReadOnlySpan<float> numbers)
         {

@@ -1,11 +1,12 @@
 using Gossip.Core;
 using Gossip.Core.Tables;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 
 /// <summary>Rows of numbers with a target or several each, and where they came from.</summary>
-public sealed class Table
+public sealed class Table : IFreesRows
 {
     private Numbers _features;
 
@@ -147,6 +148,8 @@ public sealed class Table
     /// <summary>Frees the memory of rows that their file can give again.</summary>
     internal void Free() => InFile?.File.Free(InFile.Places);
 
+    void IFreesRows.FreeRows() => Free();
+
     /// <summary>The same table with rows that are in memory, and that no other table shares with a file.</summary>
     internal Table Detached() => InFile is { } rows ? With(Columns, new Numbers<double>(rows.Wide())) : this;
 
@@ -181,8 +184,18 @@ public sealed class Table
 
     /// <summary>The same rows with a number subtracted from each of their targets.</summary>
     internal Table WithTargetsLess(IReadOnlyList<double> shifts) =>
-        shifts.Count == 0 ? this
-        : new(Source, Columns, _features, [.. Targets.Select((target, k) => target - shifts[k % Outputs])], Lines, Outputs) { Records = Records, TargetNames = TargetNames, Owner = Owner, HasGaps = HasGaps, Keys = Keys };
+        shifts.Count == 0 ? this : WithTargets([.. Targets.Select((target, k) => target - shifts[k % Outputs])]);
+
+    /// <summary>The same rows with other numbers as their targets.</summary>
+    internal Table WithTargets(double[] targets) =>
+        new(Source, Columns, _features, targets, Lines, Outputs)
+        {
+            Records = Records,
+            TargetNames = TargetNames,
+            Owner = Owner,
+            HasGaps = HasGaps,
+            Keys = Keys,
+        };
 
     /// <summary>The same rows with so many targets each, all of them NaN.</summary>
     internal Table WithUnknownTargets(int outputs) => new(Source, Columns, _features, [.. Enumerable.Repeat(double.NaN, Rows * outputs)], Lines, outputs) { Records = Records };

@@ -1,0 +1,89 @@
+namespace Gossip.Objectives.Contracts;
+
+/// <summary>
+/// The costly parts that a member of a pool keeps from one set of nodes to the next, such as prepared rows and their copies on a device.
+/// The builders run anew for each set, and ask here before they make a part. A part stays as long as its node, or as the run's inputs.
+/// </summary>
+internal sealed class KeptParts
+{
+    private readonly Lock _gate = new();
+    private readonly Dictionary<(string Name, int? Node), Part> _parts = [];
+    private HashSet<int> _nodes = [];
+    private string? _inputs;
+
+    /// <summary>Keeps nothing, as outside a pool.</summary>
+    public static KeptParts None { get; } = new();
+
+    public bool IsNone => this == None;
+
+    /// <summary>The part that was made under a name before, or else a new one. Parts of other members' nodes are not kept.</summary>
+    /// <param name="name">Tells the part from others of the same node.</param>
+    /// <param name="node">The node that the part belongs to; null for a part of the whole run.</param>
+    /// <param name="make">Makes the part.</param>
+    /// <param name="rowsOf">The rows to free when the part is given up; null for none.</param>
+    public T Of<T>(string name, int? node, Func<T> make, Func<T, IEnumerable<IFreesRows>>? rowsOf = null)
+    {
+        lock (_gate)
+            if (_parts.TryGetValue((name, node), out Part? kept))
+                return (T)kept.Value!;
+        // A builder may wait for other members here, so it holds no lock.
+        T made = make();
+        lock (_gate)
+            if (!IsNone && Stays(node))
+                _parts[(name, node)] = new(made, [.. rowsOf?.Invoke(made) ?? []]);
+        return made;
+    }
+
+    public bool Has(string name, int node)
+    {
+        lock (_gate)
+            return _parts.ContainsKey((name, node));
+    }
+
+    /// <summary>Takes the member's next nodes, and frees the parts of all others.</summary>
+    public void KeepFor(IEnumerable<int> nodes)
+    {
+        lock (_gate)
+            _nodes = [.. nodes];
+        GiveUp(node => !Stays(node));
+    }
+
+    /// <summary>Frees all parts if they were made of other inputs.</summary>
+    /// <param name="inputs">The hashes of the run's files.</param>
+    public void RequireInputs(string inputs)
+    {
+        if (Interlocked.Exchange(ref _inputs, inputs) is { } earlier && earlier != inputs)
+            Clear();
+    }
+
+    /// <summary>Frees all parts.</summary>
+    public void Clear() => GiveUp(_ => true);
+
+    /// <summary>Frees some rows, except those of kept parts.</summary>
+    public void FreeOthers(IEnumerable<IFreesRows> rows)
+    {
+        HashSet<IFreesRows> kept;
+        lock (_gate)
+            kept = [.. _parts.Values.SelectMany(part => part.Rows)];
+        foreach (IFreesRows other in rows.Except(kept))
+            other.FreeRows();
+    }
+
+    private bool Stays(int? node) => node is null || _nodes.Contains(node.Value);
+
+    private void GiveUp(Func<int?, bool> goes)
+    {
+        List<IFreesRows> rows = [];
+        lock (_gate)
+        {
+            foreach ((string Name, int? Node) key in _parts.Keys.Where(key => goes(key.Node)).ToList())
+            {
+                rows.AddRange(_parts[key].Rows);
+                _parts.Remove(key);
+            }
+        }
+        FreeOthers(rows);
+    }
+
+    private sealed record Part(object? Value, IFreesRows[] Rows);
+}
