@@ -20,10 +20,10 @@ public sealed class Network : IModel
     private readonly NetworkOptions _options;
     private readonly Func<torch.Device, torch.nn.Module> _make;
     private readonly List<string> _notes = [];
-    private readonly Placement _placement;
     private readonly ConcurrentDictionary<string, ConcurrentBag<ThreadModule>> _replicas = new();
     private readonly NetworkTrials _trials;
     private readonly PassSize _hostPass, _devicePass;
+    private Placement _placement;
     private string? _statistics;
 
     /// <summary>Whether the device that it has opened still waits for rows to be checked with.</summary>
@@ -178,6 +178,13 @@ public sealed class Network : IModel
         Start = [];
         foreach (ThreadModule idle in _replicas.Values.SelectMany(bag => bag).Where(idle => idle.Device.type != DeviceType.CPU)) idle.Dispose();
         _replicas.Clear();
+    }
+
+    /// <summary>Gives cards to the next nodes of a member of a pool. Those that stay keep theirs.</summary>
+    internal Network DealtTo(IReadOnlyList<int> own)
+    {
+        _placement = _placement.DealtTo(own, _options.Kept);
+        return this;
     }
 
     /// <summary>Gives the card of a node back, and frees the modules that are idle there. Other nodes make new ones.</summary>

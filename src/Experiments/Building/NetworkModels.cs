@@ -16,7 +16,9 @@ internal static class NetworkModels
     public static Func<int, int, IModel> Of(Experiment experiment, IReadOnlyList<int>? own = null)
     {
         NetworkOptions options = Options(experiment) with { Own = own, Noted = note => experiment.DeviceNotes?.Add(note) };
-        return (features, classes) => new Network(options, features, classes);
+        if (own is null || experiment.Kept.IsNone) return (features, classes) => new Network(options, features, classes);
+        // The nodes of a pool's member share the modules of one network, whenever they have come.
+        return (features, classes) => experiment.Kept.Of("network", node: null, () => new Network(options, features, classes)).DealtTo(own);
     }
 
     /// <summary>Whether the modules that a caller's function makes have a layer of BatchNorm or dropout.</summary>

@@ -34,7 +34,7 @@ internal sealed class KeptParts
         return made;
     }
 
-    public bool Has(string name, int node)
+    public bool Has(string name, int? node)
     {
         lock (_gate)
             return _parts.ContainsKey((name, node));

@@ -7,6 +7,7 @@ namespace Gossip.Objectives.Problems;
 /// <summary>The prepared tables of a member of a pool. It reads and prepares only the rows that its <see cref="KeptParts"/> lack.</summary>
 internal static class KeptTables
 {
+    private const string OfAllNodes = "tables of all nodes";
     private const string OfNode = "tables";
     private const string Loaded = "rows from the file";
 
@@ -16,18 +17,22 @@ internal static class KeptTables
     /// <summary>The tables of all nodes, which are prepared once. Of rows that stay in their file, one pass loads the new nodes'.</summary>
     public static PreparedTables OfAll(ProblemOptions options, Func<PreparedTables> prepare, ReadOptions? reading)
     {
-        PreparedTables tables = options.Kept.Of("tables of all nodes", node: null, prepare);
+        KeptParts kept = options.Kept;
+        bool wereKept = kept.Has(OfAllNodes, node: null);
+        PreparedTables tables = kept.Of(OfAllNodes, node: null, prepare);
         if (tables.Nodes[0].InFile is null)
             return tables;
-        Table[] own = OwnRows.Admit(options, tables.Nodes, tables.Test, tables.Nodes[0].Width, reading);
         List<Table> added = [];
-        foreach (int node in options.Held!.Where(node => !options.Kept.Has(Loaded, node)))
-        {
-            Table[] ofNode = node == 0 && tables.Test is { } test ? [tables.Nodes[node], test] : [tables.Nodes[node]];
-            added.AddRange(options.Kept.Of(Loaded, node, () => ofNode, rows => rows));
-        }
-        EmbeddingFiles.Load(own, added, reading);
+        foreach (int node in options.Held!.Where(node => !kept.Has(Loaded, node)))
+            added.AddRange(kept.Of(Loaded, node, () => TablesOf(node), rows => rows));
+        // The first pass has loaded the first nodes.
+        if (!wereKept)
+            return tables;
+        reading?.AdmitRows?.Invoke(OwnRows.BytesOf(options, added, tables.Nodes[0].Width));
+        EmbeddingFiles.Load([.. options.Held!.SelectMany(TablesOf)], added, reading);
         return tables;
+
+        Table[] TablesOf(int node) => node == 0 && tables.Test is { } test ? [tables.Nodes[node], test] : [tables.Nodes[node]];
     }
 
     /// <summary>The tables of nodes that have a file each.</summary>

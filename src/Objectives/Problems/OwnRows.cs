@@ -63,7 +63,7 @@ internal static class OwnRows
     )
     {
         int width = training[0].Width + (options.Bias ? 1 : 0);
-        bool areApart = AreApart(options);
+        bool areApart = options.Needs.HasFlag(RowNeeds.L) || (options.LossOfRow!.IsCurved && !options.Table.IsOfFit);
         // A node's matrix must not be larger than its rows.
         if (areApart && (width > FullWhitening.MostColumns || nodes.Any(node => node.Rows < width)))
             return null;
@@ -73,26 +73,21 @@ internal static class OwnRows
         bool areNeeded = areApart || (options.Needs.HasFlag(RowNeeds.Whitening) && width <= FullWhitening.MostColumns);
         FileGrams? atOnce = areNeeded && options.Devices?.IsChosen != false ? grams : null;
 
-        Table[] kept = Admit(options, nodes, test, width, reading);
+        HashSet<int> held = [.. options.Held ?? Enumerable.Range(0, nodes.Count)];
+        Table[] kept = [.. nodes.Where((_, node) => held.Contains(node)), .. test is not null && held.Contains(0) ? [test] : (Table[])[]];
+        long ofGrams = areApart ? nodes.Count * (long)width * width / 2 * sizeof(double) : 0;
+        reading?.AdmitRows?.Invoke(BytesOf(options, kept, width) + ofGrams);
         if (EmbeddingFiles.Survey(training, test, kept, atOnce, options.Table) is not { } warnings)
             return null;
         notes.AddRange(warnings);
         return grams;
     }
 
-    /// <summary>The tables whose rows this process will hold. Throws if so wide rows cannot fit into the memory.</summary>
-    public static Table[] Admit(ProblemOptions options, IReadOnlyList<Table> nodes, Table? test, int width, ReadOptions? reading)
+    /// <summary>The memory that a process needs for some tables with so many features.</summary>
+    public static long BytesOf(ProblemOptions options, IEnumerable<Table> tables, int width)
     {
-        HashSet<int> held = [.. options.Held ?? Enumerable.Range(0, nodes.Count)];
-        Table[] kept = [.. nodes.Where((_, node) => held.Contains(node)), .. test is not null && held.Contains(0) ? [test] : (Table[])[]];
         // The losses of the CPU copy their rows to float64.
         int bytesEach = options.Table.IsOfFit || options.Devices is { IsCpu: false } ? sizeof(float) : sizeof(double);
-        long ofGrams = AreApart(options) ? nodes.Count * (long)width * width / 2 * sizeof(double) : 0;
-        reading?.AdmitRows?.Invoke(kept.Sum(table => (long)table.Rows) * width * bytesEach + ofGrams);
-        return kept;
+        return tables.Sum(table => (long)table.Rows) * width * bytesEach;
     }
-
-    /// <summary>Whether each node needs a Gram matrix of its own.</summary>
-    private static bool AreApart(ProblemOptions options) =>
-        options.Needs.HasFlag(RowNeeds.L) || (options.LossOfRow!.IsCurved && !options.Table.IsOfFit);
 }

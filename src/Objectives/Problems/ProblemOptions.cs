@@ -380,8 +380,9 @@ public sealed record ProblemOptions
         IFiniteSum OfNode(Table table, int node)
         {
             table = Flipped?.Contains(node) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table;
-            // A process with all tables needs μ and L of all nodes, so it keeps their losses on the host.
-            IFiniteSum host = own is null && rows is not null ? Kept.Of($"loss of node {node}", node: null, OnHost) : OnHost();
+            // A process with all tables has the losses of all nodes on its host. Only a network's own nodes move theirs to a device.
+            bool staysOnHost = own is null && (rows is not null || Held?.Contains(node) == false);
+            IFiniteSum host = staysOnHost ? Kept.Of($"loss of node {node}", node: null, OnHost) : OnHost();
             return OnDevice(host, table, rows, data.Classes, node);
 
             IFiniteSum OnHost() => Objective(table, rows, model, data.Classes, l2, node);

@@ -324,7 +324,7 @@ public sealed class FederatedSetup : Setup
     private IEnumerable<string> WarningsOf()
     {
         foreach (string note in Whitenings.Notes(Experiment, Problem)) yield return note;
-        foreach (string note in KnowsOptimum ? Problems.OptimumNotes(Problem) : []) yield return note;
+        foreach (string note in _isWhole && KnowsOptimum ? Problems.OptimumNotes(Problem) : []) yield return note;
         if (_isWhole && Experiment.Stop.Error is not null && !KnowsOptimum)
             yield return "the optimum is not computed (record.optimum): stop.error has no effect";
         if (Federation.Method.Local is { Steps: 1, KeepsState: false, Optimizer: { IsNormalised: true } optimizer })
