@@ -20,6 +20,12 @@ internal sealed record Players(Func<double, double, LinearMethod> Method, IReadO
     public bool IsAccelerated { get; init; }
 
     public bool CorrectsSpeed { get; init; }
+
+    /// <inheritdoc cref="NodeEnvironment.ExpectedSeconds"/>
+    public double ExpectedSeconds { get; init; }
+
+    /// <inheritdoc cref="LiveNode.Applied"/>
+    public Action<LiveNode, Link?>? Applied { get; init; }
 }
 
 /// <summary>
@@ -239,7 +245,7 @@ internal sealed class SimulatedCluster : IDisposable
             Clock = new(options.Unit, this);
             _ticker = new(Clock) { Wake = () => Sleep(0) };
             MembershipView alone = cluster.View(process => process == number);
-            Nodes = [.. own.Select(node => new LiveNode(node.Node, node.Objective, alone, this) { Memory = node.Objective as ILiveState })];
+            Nodes = [.. own.Select(node => new LiveNode(node.Node, node.Objective, alone, this) { Memory = node.Objective as ILiveState, Applied = cluster._players.Applied })];
             Pacer = new(Clock, _ticker, Nodes, options) { AwaitsGradients = cluster._players.IsAccelerated };
             for (int k = 0; k < own.Length; k++)
                 Host(Nodes[k], own[k], checkpoints.ElementAtOrDefault(k));
@@ -325,6 +331,7 @@ internal sealed class SimulatedCluster : IDisposable
             NodeEnvironment around = new(hosted.Objective, Pacer, at => _ticker.SetAlarm(_mailboxes[id], at))
             {
                 Log = _cluster.Log.Add,
+                ExpectedSeconds = _cluster._players.ExpectedSeconds,
                 CorrectsSpeed = _cluster._players.CorrectsSpeed,
                 Watch = _cluster.IsUnattended ? new RowWatch(false, how => _cluster.Notices.Add($"node {id}: {how}")) : null,
             };

@@ -73,6 +73,13 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
     {
         if (_begun is not null)
             return;
+        // The end of the stage would throw such a gradient away, and yet wait for its worker.
+        if (_ticks > 0 && node.IsTicking && node.OutlastsStage(_spans.Of(_spans.Last, _pacer.ShortestUnit)))
+        {
+            node.EndStageIfDue();
+            if (node.IsTicking)
+                return;
+        }
         if (!node.AskedPoint.IsEmpty)
         {
             node.Rows.Store.Write(WorkVector.Point, node.AskedPoint);
@@ -114,7 +121,7 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
         }
         double weight = isIdle ? 1 : _correction?.Weigh(Slowest) ?? 1;
         (_begun, _computed, Due) = (null, null, double.PositiveInfinity);
-        node.ApplyGradient(era, weight);
+        node.ApplyGradient(era, weight, hadSpan: span > 0);
         around.Watch?.Follow(node);
     }
 

@@ -39,9 +39,6 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
 
     private bool IsAtRest => around.Watch?.IsAtRest == true;
 
-    /// <summary>While nodes are away, the estimate is out of date, or refers to the others alone.</summary>
-    private double? ExcessLoss => node.HasStarted && node.Epoch.Away.IsEmpty ? node.Stage?.Excess : null;
-
     private WaitKind OwnWait =>
         !_clock.IsRunning || node.State == NodeState.Waiting ? WaitKind.Pause
         : _gradients.IsComputing && (node.IsStarting ? !node.AskedPoint.IsEmpty : _gradients.Due <= node.Time) ? WaitKind.Gradient
@@ -126,7 +123,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
             IsStarting = !node.HasStarted,
             TimeWithAll = node.TimeWithAll,
             Epoch = node.Epoch.Id,
-            ExcessLoss = ExcessLoss,
+            ExcessLoss = node.ExcessLoss,
             GradientsInAbsences = node.InAbsences.Gradients,
             ExchangesInAbsences = node.InAbsences.Exchanges,
         };
@@ -202,7 +199,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
         // Like a simulation, it measures the rows of the last event, which lie in the node's set.
         NodeSnapshot own = new(node.Gradients, node.Exchanges, node.InAbsences, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray())
         {
-            ExcessLoss = ExcessLoss,
+            ExcessLoss = node.ExcessLoss,
         };
         around.Snapshots!.Add(node.Time, node.Epoch.Id, node.Id, own);
         _nextSnapshot = around.Snapshots.After(node.Time);

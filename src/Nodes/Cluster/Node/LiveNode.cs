@@ -91,6 +91,9 @@ internal sealed class LiveNode(
     /// <summary>The present stage, where the constants are measured. Other threads may read it.</summary>
     public AdaptiveStage? Stage => _stages?.Stage;
 
+    /// <summary>The stage's estimate of the excess loss; null after an absence has disturbed the stage, until its end.</summary>
+    public double? ExcessLoss => HasStarted && Epoch.Away.IsEmpty && _stages is { IsCommon: true } ? Stage?.Excess : null;
+
     /// <summary>The next tick of its gradient clock or of one of its edges.</summary>
     public Event NextTick { get; private set; }
 
@@ -174,6 +177,9 @@ internal sealed class LiveNode(
     /// <summary>The era that the end of the present stage begins.</summary>
     private ulong NextStageEnd => Era + (IsStageEnd(Era + 1) ? 1UL : 2);
 
+    /// <summary>Whether the stage can end without a census.</summary>
+    private bool MaySpareCensus => !KeepsPull && _stages!.IsCommon;
+
     /// <summary>The epoch's method, with the constants of the stage.</summary>
     private LinearKernel Kernel => Stage is { } stage ? Epoch.Kernel.For(stage) : Epoch.Kernel;
 
@@ -246,7 +252,8 @@ internal sealed class LiveNode(
     /// <summary>Takes the gradient that its rows have computed.</summary>
     /// <param name="era">The era in which its point was taken.</param>
     /// <param name="weight">The factor of the step's length.</param>
-    public void ApplyGradient(ulong era, double weight = 1)
+    /// <param name="hadSpan">Whether the node's time has passed since that point.</param>
+    public void ApplyGradient(ulong era, double weight = 1, bool hadSpan = false)
     {
         // It counts even where it moves no row: it may have spent privacy.
         Gradients++;
@@ -276,8 +283,18 @@ internal sealed class LiveNode(
         // The census of a new era tells all members.
         if (Model.Drift.HasDrifted)
             BeginEra(Epoch, NextCensus);
-        else if (_stages?.IsDue(Time) == true && !KeepsPull)
-            BeginEra(Epoch, NextStageEnd);
+        else if (!hadSpan || _stages?.HasSecant == true)
+            EndStageIfDue();
+    }
+
+    /// <summary>Whether a gradient that begins now would end after the stage, which does not need it for a secant.</summary>
+    public bool OutlastsStage(double span) => span > 0 && _stages?.HasSecant == true && EndsStageBy(Time + span);
+
+    /// <summary>Begins the end of the stage, if its time is over.</summary>
+    public void EndStageIfDue()
+    {
+        if (EndsStageBy(Time))
+            EndStage();
     }
 
     /// <summary>To be called several times a second. Adds to the model's weight, and asks again for what has not come in time.</summary>
@@ -384,8 +401,12 @@ internal sealed class LiveNode(
         if (KeepsPull)
             Model.Drift.Trip();
         Model.HasLearned = true;
-        BeginEra(Epoch, KeepsPull ? NextCensus : NextStageEnd);
+        EndStage();
     }
+
+    private void EndStage() => BeginEra(Epoch, MaySpareCensus ? NextStageEnd : NextCensus);
+
+    private bool EndsStageBy(double time) => _stages?.IsDue(time) == true && !KeepsPull;
 
     private bool IsStageEnd(ulong era) => _stages is not null && era % 2 == 0;
 
@@ -396,7 +417,7 @@ internal sealed class LiveNode(
         // On a large graph, a short stage may end before its last sum has reached all nodes.
         if (endsOwnStage && State == NodeState.Starting)
             _overtakenAt ??= now;
-        else if (!IsStageEnd(era) || (endsOwnStage && IsTicking && !KeepsPull))
+        else if (!IsStageEnd(era) || (endsOwnStage && IsTicking && MaySpareCensus))
             BeginEra(Epoch, era);
         else
             BeginEra(Epoch, era + 1);

@@ -17,6 +17,9 @@ internal sealed class LiveStages
     /// <summary>Whether the node's last gradient belongs to the rows that it has now.</summary>
     private bool _hasLast;
 
+    /// <summary>The node's gradients in this stage.</summary>
+    private int _gradients;
+
     /// <summary>The numbers of a node's part in the census.</summary>
     public static int Numbers => 1 + StageNumbers.Count;
 
@@ -29,6 +32,14 @@ internal sealed class LiveStages
     /// <summary>The last <see cref="PooledPoint.Scales"/> that it has seen; empty before the first. The array never changes.</summary>
     public double[] Scales { get; private set; } = [];
 
+    /// <summary>Whether all members have begun the stage together, and none has been away since.</summary>
+    public bool IsCommon { get; private set; }
+
+    /// <summary>
+    /// Whether it has seen a secant in this stage. Where gradients have spans, all nodes take their first at the stage's first point.
+    /// </summary>
+    public bool HasSecant => _gradients >= 2;
+
     /// <summary>Whether the stage ends at a time, unless a node is away.</summary>
     public bool IsDue(double time) => time >= Stage!.End;
 
@@ -38,6 +49,7 @@ internal sealed class LiveStages
         if (_hasLast || !double.IsFinite(secant.Square))
             Steepest = Math.Max(Steepest, Stage!.SteepnessOf(secant));
         _hasLast = true;
+        _gradients++;
         return !Stage!.IsCutBy(Steepest);
     }
 
@@ -60,12 +72,14 @@ internal sealed class LiveStages
     /// <param name="isOwn">Whether that is the node's own model.</param>
     public void Join(Census census, bool isOwn)
     {
+        IsCommon = false;
         Stage = census.Current.Order().Select(node => StageNumbers.Of(census[node].Stage.AsSpan(1))).FirstOrDefault(one => one is not null);
         _hasLast = false;
         if (isOwn)
             return;
         _anchor = null;
         Steepest = 0;
+        _gradients = 0;
     }
 
     /// <summary>Begins a stage at a point at which the node has just taken a gradient.</summary>
@@ -76,6 +90,8 @@ internal sealed class LiveStages
         Stage = next.Stage;
         Scales = next.Scales;
         Steepest = 0;
+        _gradients = 0;
+        IsCommon = true;
         _anchor = (anchor, epoch.Members);
         _hasLast = true;
     }

@@ -101,8 +101,9 @@ internal sealed class ModelHistory(LiveNode node, LiveStages? stages)
             return node.SharesModel && !areAlike ? new SharedModel(means, Rows, census.Current.Contains(node.Id)) : null;
         }
         // A model that has drifted is compared with the one before the loss, which needs the gradients of all nodes.
-        // The end of a stage keeps the momentum, so a method with stages keeps its rows only for an absence.
-        if (!census.HasRows || ((census.HasDrifted || stages is not null) && Epoch.Away.IsEmpty))
+        // A stage goes on when a node returns within its time. Any other census with all nodes ends it.
+        bool endsStage = stages?.Stage is { } stage && (census.Current.Count == Epoch.Members.Length || means.Time >= stage.End);
+        if (!census.HasRows || ((census.HasDrifted || endsStage) && Epoch.Away.IsEmpty))
             return BeginRestart(means, census);
         int era = Lineage.NameOf(Epoch, node.Era);
         return new KeptRows(node.Id, era, Epoch, means, census, Rows, Lineage, _checkpoint.Share?.Numbers ?? []);
