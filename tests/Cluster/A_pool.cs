@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
 using Gossip.Objectives;
@@ -36,7 +37,12 @@ public sealed class A_pool
             await job[0].Tells("pool: p0 has nodes 0-2; p1 has nodes 3-5");
             await job[1].Tells("pool: all nodes train again; at time .*, p1 came, which cost");
             await job.ShouldEndAtOptimum();
-            File.ReadAllText(job[1]["out/report.html"]).ShouldContain("p1 came, which cost");
+            string report = File.ReadAllText(job[1]["out/report.html"]);
+            report.ShouldContain("p1 came, which cost");
+            report.ShouldMatch(@">p1 came: [\d.]+ s</text>");
+            // All members had new hands, and yet the seconds of the move count.
+            using JsonDocument summary = JsonDocument.Parse(File.ReadAllText(job[1]["out/summary.json"]));
+            summary.RootElement.GetProperty("seconds").GetDouble().ShouldBe(job.GradientTimes[^1] - job.GradientTimes[0], tolerance: 2);
         });
 
     [Theory]

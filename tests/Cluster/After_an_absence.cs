@@ -223,6 +223,8 @@ public sealed class After_an_absence
         Regex.Count(report, @"node \d for \d+ s").ShouldBe(1);
         report.ShouldMatch("node 2 for 1[2-7] s");
         report.ShouldContain(">seconds</text>");
+        report.ShouldMatch(@"At [\d.]+ s, node 2 away for 1[2-7] s\.");
+        Regex.Matches(report, @"At [\d.]+ s, ").Select(band => band.Value).Distinct().Count().ShouldBe(1);
     }
 
     [Theory, InlineData(15, 0), InlineData(29, 0, 1, 3)]

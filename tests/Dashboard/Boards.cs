@@ -84,21 +84,6 @@ public class Boards
     }
 
     [Fact]
-    public void The_curves_show_who_is_away_and_since_when_as_the_largest_part_sees_it()
-    {
-        DashboardState board = new();
-        ClusterFeed feed = new(board, "demo");
-        Cursor at = default;
-        ProcessReport cutOff = Report("b", time: 5, Node(2, 5)) with { Members = 1, Away = new Dictionary<int, long> { [0] = 9, [1] = 9 } };
-
-        feed.Take(new([cutOff, Report("a", time: 10, Node(0, 1), Node(1, 3)) with { Away = new Dictionary<int, long> { [2] = 3723 } }]));
-        board.Read(ref at).ToJson().ShouldContain("""absences":[{"words":"node 2 has been away since 01:02:03 UTC","from":10""");
-
-        feed.Take(new([Report("a", time: 30, Node(0, 1), Node(1, 3))]));
-        board.Read(ref at).Present.Absences.ShouldBe([new("node 2 went away at 01:02:03 UTC", 10, 30)]);
-    }
-
-    [Fact]
     public void A_process_that_cannot_be_asked_is_named()
     {
         DashboardState board = new();

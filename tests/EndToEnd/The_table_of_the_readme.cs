@@ -35,7 +35,7 @@ public sealed partial class The_table_of_the_readme : IDisposable
         ((double)uniform["exchanges"]! / (double)optimal["exchanges"]!).ShouldBe((double)optimal["rate_gain"]!, 0.1);
         ((double)optimal["rate_gain"]!).ShouldBeInRange(3.7, 4);
         // 561 of the 569 rows, as the confusion matrix has them
-        _shell.Read("runs/quickstart/report.html").ShouldMatch(@"<dt>accuracy</dt><dd>0\.986</dd>");
+        _shell.Read("runs/quickstart/report.html").ShouldMatch(@"<dt>training accuracy</dt><dd>0\.986</dd>");
     }
 
     [Fact]

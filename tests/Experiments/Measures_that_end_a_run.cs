@@ -48,9 +48,10 @@ public sealed class Measures_that_end_a_run : IDisposable
         Run($"method: dgd\nstart: away.csv\nstop: {{ accuracy: {goal}, time: 100 }}");
         string report = File.ReadAllText(_temp["out/report.html"]);
         report.ShouldContain(headline);
-        report.ShouldContain("<dt>accuracy</dt><dd>0.769</dd>");
-        report.ShouldContain(">node-weighted accuracy</th>");
+        report.ShouldContain("<dt>training accuracy</dt><dd>0.769</dd>");
+        report.ShouldContain(">node-weighted training accuracy</th>");
         report.ShouldNotContain(">accuracy</text>");
+        report.ShouldNotContain(">training accuracy</text>");
     }
 
     [Fact]

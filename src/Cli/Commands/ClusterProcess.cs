@@ -40,6 +40,9 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     /// <summary>The metrics of the page; null without a page.</summary>
     private Telemetry? _pageMetrics;
 
+    /// <summary>Feeds the page of a member of a pool through all its hosts, also while it has no nodes; else null.</summary>
+    private ClusterSource? _poolSource;
+
     /// <summary>Sets the progress line of a process with a folder for results, which has that line from start to end; else null.</summary>
     private Action<string>? _progress;
 
@@ -125,6 +128,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     {
         Console.Out.WriteLine(new NodeReady(node.Name, Environment.ProcessId, host.Address.ToString(), host.Lane.ToString()).ToJson());
         Console.Out.Flush();
+        if (node.Plan.Options.AnyNodes && _pageMetrics is { } telemetry)
+            _poolSource ??= SourceOf(host.Options, host, telemetry);
     }
 
     public override void Fail(HostExit end)
@@ -162,6 +167,7 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         ProcessEnd end = node.Run(this, DrainTime() is { } time ? AfterDrain(signals, hosted, time) : signals.Token)
             .GetAwaiter()
             .GetResult();
+        _poolSource?.DisposeAsync().AsTask().GetAwaiter().GetResult();
         if (end.Work?.Summary is { } summary)
             _board.End(summary);
         else if (end.Failure is { Code: not (ExitCode.Done or ExitCode.Interrupted) } failure)
@@ -192,7 +198,7 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         }
     }
 
-    /// <summary>Feeds the page, if any. It looks at the cluster as anybody may who has its secret: through lanes, its own first.</summary>
+    /// <summary>Feeds the page, if any.</summary>
     public override IAsyncDisposable? Watch(NodeSetup setup, HostOptions options, ClusterHost host)
     {
         if (_pageMetrics is not { } telemetry)
@@ -203,12 +209,20 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
             await using ClusterInspector visit = ClusterInspector.Through(client, host.Lane, options);
             return await ExportRoom.OfCluster(visit, scratch, stop);
         };
+        ClusterSource source = _poolSource ?? SourceOf(options, host, telemetry);
+        source.Graph = setup.Live?.Graph;
+        return source == _poolSource ? null : source;
+    }
+
+    /// <summary>Looks at the cluster as anybody may who has its secret: through lanes, its own first.</summary>
+    private ClusterSource SourceOf(HostOptions options, ClusterHost host, Telemetry telemetry)
+    {
         ClusterFeed feed = new(_board, Experiment.Name, $"{Experiment.Method.Name}, seen by {options.Name}")
         {
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),
             OwnTiles = () => ServiceFigureViews.Tiles(node.Services),
         };
-        return new ClusterSource(new(options.Visitor($"a dashboard ({Guid.NewGuid():N})")), [host.Lane], feed, setup.Live?.Graph, _meter)
+        return new ClusterSource(new(options.Visitor($"a dashboard ({Guid.NewGuid():N})")), [host.Lane], feed, graph: null, _meter)
         {
             Own = () => host.Lane,
         };

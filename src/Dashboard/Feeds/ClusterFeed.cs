@@ -1,10 +1,13 @@
 using System.ComponentModel;
 using System.Globalization;
 using Gossip.Dashboard.Views;
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Topology;
@@ -22,9 +25,6 @@ namespace Gossip.Dashboard.Feeds;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterFeed(DashboardState board, string title, string subtitle = "", bool notes = false)
 {
-    /// <summary>What is known where nobody measures.</summary>
-    private static readonly string[] Unmeasured = ["time", "consensus_distance", "rounds", "updates"];
-
     private readonly Lock _gate = new();
     private readonly Dictionary<Edge, ExchangeRateEstimator> _paces = [];
     private readonly Dictionary<Edge, EdgeReport> _edges = [];
@@ -32,10 +32,12 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     private readonly SortedDictionary<string, ProcessReport> _processes = new(StringComparer.Ordinal);
     private readonly HashSet<string> _there = [];
     private readonly PeerTable _peers = new();
-    private readonly AbsenceLog _absences = new();
     private HashSet<int> _members = [];
     private Graph? _graph;
-    private bool _hasBegun, _isMeasured;
+    private bool _hasBegun;
+
+    /// <summary>The last measurement; null while nobody has measured.</summary>
+    private Row? _point;
     private double _recorded = double.NegativeInfinity;
 
     /// <summary>Told what is measured of the whole cluster, by columns: where nobody else measures, how far apart the nodes that were heard are.</summary>
@@ -43,6 +45,9 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
 
     /// <summary>The figures that only the process of the page knows.</summary>
     internal Func<IEnumerable<Tile>> OwnTiles { get; init; } = () => [];
+
+    /// <summary>Counts the seconds of the run.</summary>
+    internal Timeline Timeline { get; init; } = new(TimeProvider.System);
 
     /// <summary>Whether anybody sees the board.</summary>
     internal bool IsWatched => board.IsWatched;
@@ -55,17 +60,28 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
             IReadOnlyList<ProcessReport> reports = sight.Reports;
             board.Tell = sight.Tell;
             _graph ??= sight.Graph;
-            if (!_hasBegun || !_isMeasured && sight.Point is not null) board.Begin(sight.Point?.Columns.Names ?? Unmeasured);
+            if (reports.Any(r => r.Pool?.HasResult == true))
+            {
+                board.Restate("stopping", "the members fetch and write the result");
+                return;
+            }
+            if (!_hasBegun || _point is null && sight.Point is not null)
+            {
+                board.Begin(sight.Point?.Columns.Names ?? []);
+                _recorded = double.NegativeInfinity;
+            }
             _hasBegun = true;
+            _point = sight.Point ?? _point;
             Remember(reports);
+            ClusterCondition condition = new(reports, Numbers());
+            _members = condition.Present;
+            Timeline.Take(sight, condition);
             (double[] distances, double consensus) = Consensus(SmallRun.Holds(reports) ? reports : []);
             if (double.IsNaN(consensus) && Server(reports) is null) consensus = sight.Point?["consensus_distance"] ?? double.NaN;
-            _isMeasured |= sight.Point is not null;
             if (sight.Point is { } point) Measured?.Invoke(point.Columns.Names.Zip(point.Values));
-            else if (!_isMeasured) Measured?.Invoke([("consensus_distance", consensus)]);
+            else if (_point is null) Measured?.Invoke([("consensus_distance", consensus)]);
             Record(sight, reports, consensus);
-            _absences.Take(reports, Math.Max(0, _recorded));
-            RunStatus status = Status(reports) with { Title = title, Subtitle = subtitle, Absences = _absences.Bands };
+            RunStatus status = Status(reports, condition);
             if (_nodes.Count == 0)
             {
                 board.Show(_peers.HasPeers ? _peers.Complete(status, sight) : status with { Tiles = [.. OwnTiles()] });
@@ -78,10 +94,10 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
                 TakesOrders = reports.Count > 0,
                 TakesRates = reports.Count > 0 && _edges.Count > 0,
                 Rates = reports.Select(r => r.Rates).FirstOrDefault(r => r.Length > 0) ?? "",
-                Tiles = Tiles(sight, reports, consensus),
+                Tiles = Tiles(reports, consensus),
                 ErrorName = sight.NodeErrors is not null ? "distance² to the optimum" : "distance² to the mean",
                 ErrorRange = shading.Range,
-                Nodes = [.. Numbers().Select(node => Line(node, shading))],
+                Nodes = [.. Numbers().Select(node => Line(node, shading) with { State = condition.StateOf(node, status.State) })],
                 Edges = Edges(),
                 Processes = [.. _processes.Values.Select(Line)],
             });
@@ -91,7 +107,8 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     private void Remember(IReadOnlyList<ProcessReport> reports)
     {
         _peers.Remember(reports);
-        foreach (ProcessReport report in reports)
+        // The last answer of a member that has left its pool still names its nodes.
+        foreach (ProcessReport report in reports.OrderBy(r => r.Pool?.Seconds))
         {
             _processes[report.Name] = report;
             if (_there.Add(report.Name) && notes) board.Note(report.Name, $"process {report.ProcessId} answers");
@@ -113,7 +130,6 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
             _there.Remove(name);
             if (notes) board.Note(name, "no longer answers");
         }
-        _members = [.. reports.SelectMany(r => r.Nodes).Select(n => n.Node)];
     }
 
     /// <summary>An edge that its node speaks of no more is not used in the present epoch; one that only mended the graph is forgotten.</summary>
@@ -166,41 +182,54 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     {
         ServerReport? server = Server(reports);
         double time = sight.Point?.Time ?? reports.Where(r => r.Epoch != 0).Select(r => r.Time).DefaultIfEmpty(double.NaN).Max();
-        if (!(time > _recorded) || !sight.IsOnAgenda || _isMeasured && sight.Point is null) return;
+        if (!(time > _recorded) || !sight.IsOnAgenda || _point is not null && sight.Point is null) return;
         _recorded = time;
-        board.Add(
-        [
-            // zeros have no place on the logarithmic axis of distances
-            sight.Point is { } point ? [.. point.Columns.Names.Select(name => Column.Of(name).IsLog && point[name] == 0 ? double.NaN : point[name])]
-                : [time, consensus, server?.Rounds ?? double.NaN, server?.Updates ?? double.NaN],
-        ]);
+        IEnumerable<(string Column, double Value)> cells = sight.Point is { } point
+            ? point.Columns.Names.Zip(point.Values)
+            : [("time", time), ("consensus_distance", consensus)];
+        if (sight.Point is null && server is not null) cells = [.. cells, ("rounds", server.Rounds), ("updates", server.Updates)];
+        // zeros have no place on the logarithmic axis of distances
+        cells = cells.Select(cell => Column.Of(cell.Column).IsLog && cell.Value == 0 ? (cell.Column, double.NaN) : cell);
+        board.AddCells([.. cells, (Charts.Seconds, sight.Seconds ?? Timeline.Seconds)]);
     }
 
     private static ServerReport? Server(IReadOnlyList<ProcessReport> reports) => reports.Select(r => r.Server).Where(s => s is not null).MaxBy(s => s!.Term);
 
-    private RunStatus Status(IReadOnlyList<ProcessReport> reports)
+    private RunStatus Status(IReadOnlyList<ProcessReport> reports, ClusterCondition condition)
     {
-        string paused = reports.Select(r => r.Paused).FirstOrDefault(p => p.Length > 0) ?? "";
-        string[] silent = [.. reports.SelectMany(r => r.Others).Distinct().Except(reports.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => _processes.Values.FirstOrDefault(p => p.Lane == lane)?.Name ?? $"{lane}").Order(StringComparer.Ordinal)];
-        (string state, string words) =
-            reports.Count == 0 ? (_processes.Count == 0 ? "waiting" : "lost", "no process answers")
-            : reports.Any(r => r.IsStopping) ? ("stopping", "all processes are saving and leaving")
-            : reports.Any(r => r.IsHeld) ? ("paused", "all clocks are paused on request")
-            : reports.All(r => r.Paused.Length > 0) ? ("waiting", paused)
-            : reports.All(r => r.Epoch == 0) ? ("waiting", "the run has not started")
-            : ("running", silent.Length > 0 ? $"no answer from {string.Join(", ", silent)}" : paused.Length > 0 ? $"some wait: {paused}" : "");
-        return new() { Title = "", State = state, Words = words };
+        IEnumerable<string> silent =
+            from lane in reports.SelectMany(r => r.Others).Distinct().Except(reports.Select(r => r.Lane).OfType<PeerAddress>())
+            select _processes.Values.FirstOrDefault(p => p.Lane == lane)?.Name ?? $"{lane}";
+        (string state, string words) = reports.Count == 0
+            ? (_processes.Count == 0 ? "waiting" : "lost", "no process answers")
+            : condition.Name(Timeline.HasBegun, [.. silent.Order(StringComparer.Ordinal)]);
+        return new()
+        {
+            Title = title,
+            Subtitle = subtitle,
+            State = state,
+            Words = words,
+            Seconds = Timeline.Seconds,
+            Absences = Timeline.Bands,
+            Pool = condition.Pool is { } pool ? Lines(pool) : null,
+        };
     }
 
-    private List<Tile> Tiles(ClusterSnapshot sight, IReadOnlyList<ProcessReport> reports, double consensus)
+    private static PoolLines Lines(PoolReport pool)
+    {
+        IEnumerable<PoolMember> members = pool.Members.OrderBy(member => member.Name, NaturalOrder.Comparer);
+        return new([.. members.Select(member => PoolWords.Holding(member.Name, member.Nodes))], [.. pool.Changes.Select(PoolWords.Change)]);
+    }
+
+    private List<Tile> Tiles(IReadOnlyList<ProcessReport> reports, double consensus)
     {
         List<Tile> tiles = [.. OwnTiles()];
         ServerReport? server = Server(reports);
-        if (sight.Point is { } point)
+        if (_point is { } point)
         {
             if (double.IsFinite(point["relative_squared_distance"])) tiles.Add(new("error", Display.Number(point["relative_squared_distance"]), "to the participants' optimum, relative to the start"));
             foreach (string name in (string[])["loss", "test_accuracy", "regret", .. Column.Asked.Select(column => column.Name)])
-                if (double.IsFinite(point[name])) tiles.Add(new(Column.Of(name).Title, Display.Number(point[name])));
+                if (double.IsFinite(point[name])) tiles.Add(new(Charts.TitleOf(name, point.Columns.Names), Display.Number(point[name])));
         }
         if (double.IsFinite(consensus)) tiles.Add(new("consensus distance", Display.Number(consensus), "the nodes' mean squared distance to their mean"));
         if (server is not null) tiles.Add(new("rounds", Display.Count(server.Rounds), $"of {Display.Count(server.Updates)} updates"));
@@ -209,9 +238,12 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
         tiles.Add(new("nodes", there == all ? $"{all}" : $"{there} of {all}", $"in {Counted(reports.Count, "process", "processes")}"));
         if (reports.Count == 0) return tiles;
         tiles.Add(new("unit of time", $"{Display.Number(reports.Max(r => r.Unit) * 1e3)} ms", reports.All(r => r.Margin == 1) ? "as measured" : $"{Display.Number(reports.Min(r => r.Margin))} times the recommended unit"));
-        tiles.Add(new("gradients", Display.Count(reports.Sum(r => r.Nodes.Sum(n => n.Gradients)))));
-        if (_edges.Count > 0) tiles.Add(new("exchanges", Display.Count(reports.Sum(r => r.Nodes.Sum(n => n.Exchanges)) / 2)));
+        tiles.Add(Total("gradients", reports.Sum(r => r.Nodes.Sum(n => n.Gradients))));
+        if (_edges.Count > 0) tiles.Add(Total("exchanges", reports.Sum(r => r.Nodes.Sum(n => n.Exchanges)) / 2));
         return tiles;
+
+        // The counts of the nodes fall when some are away or start again.
+        Tile Total(string name, long ofNodes) => new(name, Display.Count(Math.Max(ofNodes, _point?.Count(name) ?? 0)));
     }
 
     private static string Counted(int count, string one, string many) => $"{count} {(count == 1 ? one : many)}";
@@ -261,7 +293,9 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     private ProcessLine Line(ProcessReport report)
     {
         bool isThere = _there.Contains(report.Name);
-        return new(report.Name, report.ProcessId.ToString(CultureInfo.InvariantCulture), isThere, NodeList.Text(report.Nodes.Select(n => n.Node)),
+        // In a pool, others take the nodes of a process that has gone.
+        string nodes = NodeList.Text(report.Nodes.Select(n => n.Node).Where(node => _nodes[node].Process == report.Name));
+        return new(report.Name, report.ProcessId.ToString(CultureInfo.InvariantCulture), isThere, nodes,
             report.Epoch == 0 ? "none" : report.Epoch.ToString("x16", CultureInfo.InvariantCulture)[..8], Display.Number(report.Time), $"{Display.Number(report.Unit * 1e3)} ms",
             report.Margin == 1 ? "" : Display.Number(report.Margin), Display.Count(report.BytesSent), isThere ? report.Paused : "does not answer");
     }

@@ -35,11 +35,15 @@ public sealed class ClusterSource : IAsyncDisposable
         _client = client;
         _watch = new(client) { Every = Every, Detail = meter is null ? Detail.Counts : Detail.Estimates };
         foreach (PeerAddress lane in lanes) _watch.Follow(lane);
-        _looking = Task.Run(() => Look(feed, graph, meter));
+        Graph = graph;
+        _looking = Task.Run(() => Look(feed, meter));
     }
 
     /// <summary>The lane of the process that shows the page. It changes when that process closes its port.</summary>
     internal Func<PeerAddress>? Own { get; init; }
+
+    /// <summary>The graph when everybody is there. A member of a pool knows it only once it has had nodes.</summary>
+    internal Graph? Graph { get; set; }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -51,7 +55,7 @@ public sealed class ClusterSource : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private async Task Look(ClusterFeed feed, Graph? graph, OutsideMeter? meter)
+    private async Task Look(ClusterFeed feed, OutsideMeter? meter)
     {
         (IReadOnlyList<ProcessReport> Reports, Row? Point) last = ([], null);
         while (!_stop.IsCancellationRequested)
@@ -64,7 +68,7 @@ public sealed class ClusterSource : IAsyncDisposable
             // the same reports give the same numbers, and to measure a large model takes seconds
             if (!reports.SequenceEqual(last.Reports, ReferenceEqualityComparer.Instance))
                 last = (reports, meter is null ? MemberRecord.RowOf(MemberRecord.Latest(reports)) : meter.Measure(reports));
-            feed.Take(new(reports) { Graph = graph, Tell = _watch.Tell, Point = last.Point });
+            feed.Take(new(reports) { Graph = Graph, Tell = _watch.Tell, Point = last.Point });
             await Task.Delay(Every, _stop.Token).ContinueWith(_ => { }, TaskScheduler.Default).ConfigureAwait(false);
         }
     }

@@ -141,10 +141,10 @@ public sealed class FolderFeed : IAsyncDisposable
             if (_metrics.Last(column) is { } value && double.IsFinite(value)) tiles.Add(new(name, Display.Number(value), note));
         }
         Last("relative_squared_distance", "error", "relative to the start");
-        Last("loss", "loss");
+        Last("loss", Charts.TitleOf("loss", _metrics.Columns));
         Last("test_accuracy", "test accuracy");
         Last("regret", "regret");
-        foreach (Column column in Column.Asked) Last(column.Name, column.Title);
+        foreach (Column column in Column.Asked) Last(column.Name, Charts.TitleOf(column.Name, _metrics.Columns));
         Last("consensus_distance", "consensus distance");
         Last("rounds", "rounds");
         Last("round", "rounds");

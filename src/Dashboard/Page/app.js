@@ -89,13 +89,18 @@ function show() {
     t => make('div', '', null, make('dt', '', t.name), make('dd'), make('dd', 'note')),
     (e, t) => { setText(e.children[1], t.value); setText(e.children[2], t.note); e.children[2].hidden = !t.note; });
 
+  by('pool-section').hidden = !p.pool;
+  sentences(by('members'), p.pool?.members ?? []);
+  sentences(by('changes'), p.pool?.changes.toReversed() ?? []);
+  by('no-changes').hidden = p.pool?.changes.length > 0;
+
   by('nodes-section').hidden = p.nodes.length === 0;
   setText(by('error-name'), p.errorName);
   keep(by('nodes'), p.nodes, n => n.id, () => row(['th', 'td', 'td', 'n', 'n', 'n', 'n', 'n'], true), (e, n) => {
     e.className = n.isThere ? '' : 'gone';
     e.firstChild.firstChild.className = `swatch ${n.shade}`;
     setText(e.firstChild.lastChild, n.name);
-    fill(e, 1, [n.process || !n.isThere ? n.isThere ? 'takes part' : 'gone' : '', n.process, n.error, n.gradients, n.exchanges, n.gradientTime, n.busy]);
+    fill(e, 1, [n.state, n.process, n.error, n.gradients, n.exchanges, n.gradientTime, n.busy]);
   });
   hideEmpty(by('nodes-table'));
   by('peers-section').hidden = p.peers.length === 0;
@@ -115,6 +120,10 @@ function show() {
     fill(r, 0, [`${e.i}–${e.j}`, wordsOfEdge[e.state] ?? e.state, e.planned, e.realised, e.roundTrip]);
   });
   colour();
+}
+
+function sentences(list, texts) {
+  keep(list, [...texts.keys()], k => k, () => make('li'), (item, k) => setText(item, texts[k]));
 }
 
 function row(kinds, hasSwatch) {
@@ -212,10 +221,10 @@ function colour() {
       mark.label.setAttribute('visibility', n.isThere ? 'visible' : 'hidden');
       if (n.name === 'server') setText(mark.label, 'S');
     }
-    setText(mark.title, `${n.name === 'server' ? 'server' : `node ${n.name}`}${n.process ? ` of ${n.process}` : ''}${n.isThere ? n.error ? `, ${p.errorName} ${n.error}` : '' : ', gone'}`);
+    setText(mark.title, `${n.name === 'server' ? 'server' : `node ${n.name}`}${n.process ? ` of ${n.process}` : ''}${n.isThere ? n.error ? `, ${p.errorName} ${n.error}` : '' : `, ${n.state}`}`);
   }
   const off = p.edges.filter(e => e.state === 'weak' || e.state === 'poor').length;
-  setText(by('graph-words'), [`${p.nodes.length} nodes${gone ? `, ${gone} gone` : ''}`, `${p.edges.length} edges${off ? `, ${off} used less than planned` : ''}`, world.drawing.words].filter(t => t).join('; '));
+  setText(by('graph-words'), [`${p.nodes.length} nodes${gone ? `, ${gone} missing` : ''}`, `${p.edges.length} edges${off ? `, ${off} used less than planned` : ''}`, world.drawing.words].filter(t => t).join('; '));
   legend(p);
 }
 
@@ -223,8 +232,8 @@ function legend(p) {
   const states = [...new Set(p.edges.map(e => e.state))];
   const keys = [];
   if (p.errorRange.length === 2) keys.push(['shades', `${p.errorName}, ${p.errorRange[0]} to ${p.errorRange[1]}`]);
-  for (const state of ['well', 'weak', 'poor', 'young', 'unused', 'gone']) if (states.includes(state)) keys.push([state, `edge ${wordsOfEdge[state]}`]);
-  if (p.nodes.some(n => !n.isThere)) keys.push(['dead', 'node gone']);
+  for (const state of ['weak', 'poor', 'unused', 'gone']) if (states.includes(state)) keys.push([state, `edge ${wordsOfEdge[state]}`]);
+  if (p.nodes.some(n => !n.isThere)) keys.push(['dead', 'node missing']);
   keep(by('legend'), keys, k => k[0], k => make('li', '', null, sample(k[0]), make('span')), (e, k) => setText(e.lastChild, k[1]));
 }
 
@@ -267,29 +276,51 @@ function chart() {
     const x = world.columns.indexOf(c.across);
     const curves = c.series.map(s => {
       const y = world.columns.indexOf(s.column);
-      return { s, dots: world.points.filter(p => p[x] !== null && p[y] !== null && (!c.isLog || p[y] > 0)).map(p => [p[x], p[y]]) };
+      const dots = world.points.filter(p => p[x] !== null && p[y] !== null && (!c.isLog || p[y] > 0)).map(p => [p[x], p[y]]);
+      return { s, dots: s.column === 'consensus_distance' ? withoutDips(dots) : dots };
     }).filter(curve => curve.dots.length > 0);
-    if (curves.length > 0) wanted.push({ c, curves });
+    if (curves.length > 0) wanted.push({ c, curves, stages: stagesOver(x) });
   }
   by('charts-section').hidden = wanted.length === 0;
-  keep(by('away'), world.present.absences.filter(a => a.to == null), a => a.words, a => make('li', '', a.words), () => {});
+  by('band-key').hidden = world.present.absences.length === 0;
+  by('stage-key').hidden = !wanted.some(w => w.stages.length > 0);
   keep(by('charts'), wanted, w => w.c.title,
     w => make('figure', '', null, make('figcaption', '', w.c.title), make('ul', 'keys'), make('div')),
     (e, w) => { keys(e.children[1], w); e.children[2].replaceChildren(plot(w)); });
 }
 
+/** Leaves out the points at which all nodes have just taken one model. Their rounding would squash the axis. */
+function withoutDips(dots) {
+  const kept = [];
+  for (const [k, dot] of dots.entries()) {
+    const isFarBelow = other => dot[1] < 1e-9 * other[1];
+    const rises = k + 1 === dots.length || dots.slice(k + 1, k + 4).some(isFarBelow);
+    if (!(kept.length > 0 && isFarBelow(kept.at(-1)) && rises)) kept.push(dot);
+  }
+  return kept;
+}
+
+/** Where stages begin. Adaptive constants estimate the excess loss once for each stage. */
+function stagesOver(x) {
+  const excess = world.columns.indexOf('excess_loss');
+  const known = excess < 0 ? [] : world.points.filter(p => p[excess] !== null);
+  return known.filter((p, k) => k > 0 && p[excess] !== known[k - 1][excess]).map(p => p[x]);
+}
+
 function keys(list, { curves }) {
-  // a bound that is drawn no further has no present value
+  // a bound that is drawn no further has no present value, and a tile may have a newer one
+  const isShown = k => k.dots.at(-1)[0] === end && !world.present.tiles.some(t => t.name === k.s.name);
   const end = curves.map(k => k.dots.at(-1)[0]).reduce((a, b) => Math.max(a, b));
   keep(list, curves, k => k.s.column, k => make('li', '', null,
     draw('svg', { class: 'figure', viewBox: '0 0 26 10', 'aria-hidden': 'true' }, draw('path', { class: `curve ${k.s.style}`, d: 'M1 5h24' })), make('span', '', k.s.name), make('b')),
-  (e, k) => setText(e.lastChild, k.dots.at(-1)[0] === end ? shown(k.dots.at(-1)[1]) : ''));
+  (e, k) => setText(e.lastChild, isShown(k) ? shown(k.dots.at(-1)[1]) : ''));
 }
 
-function plot({ c, curves }) {
+function plot({ c, curves, stages }) {
   // drawn as large as it is shown, so that its letters are as large as the page's
-  const W = Math.max(300, Math.min(760, by('charts').clientWidth || 640)), H = W < 480 ? 260 : 330;
+  const W = Math.max(300, Math.min(760, by('charts').clientWidth || 640)), H = W < 480 ? 260 : 290;
   const xs = curves.flatMap(k => [k.dots[0][0], k.dots.at(-1)[0]]);
+  if (world.present.absences.some(a => a.to == null)) xs.push(world.present.seconds);
   let [x0, x1] = [Math.min(...xs), Math.max(...xs)];
   if (!(x1 > x0)) x1 = x0 + 1;
   let [y0, y1] = [Infinity, -Infinity];
@@ -315,12 +346,12 @@ function plot({ c, curves }) {
   svg.append(drawText({ x: (L + W - R) / 2, y: H - 4, 'text-anchor': 'middle' }, c.acrossName));
   svg.append(draw('path', { class: 'axis', fill: 'none', d: `M${L} ${T}V${H - B}H${W - R}` }));
   const inside = draw('g', { 'clip-path': `url(#${clip})` }), dots = draw('g', {});
-  for (const a of world.present.absences) {
-    // the time of a job stands still meanwhile, so a band has a least width
-    const right = X(a.to ?? x1), width = Math.max(4, right - X(a.from)), title = draw('title', {});
-    title.textContent = a.words;
-    inside.append(draw('rect', { class: 'away', x: Math.max(L, right - width), y: T, width: Math.min(width, Math.max(4, right - L)), height: H - T - B }, title));
-  }
+  const isHighAt = x => {
+    const [, y] = curves[0].dots.findLast(dot => dot[0] <= x) ?? curves[0].dots[0];
+    return Y(c.isLog ? Math.log10(y) : y) < (T + H - B) / 2;
+  };
+  inside.append(...bands(X, x0, x1, H - B, isHighAt));
+  for (const x of new Set(stages.map(at => Math.round(X(at))))) inside.append(draw('path', { class: 'stage', d: `M${x} ${H - B}v-8` }));
   for (const k of curves) {
     const path = thin(k.dots).map(([x, y], n) => `${n ? 'L' : 'M'}${X(x).toFixed(1)} ${Y(c.isLog ? Math.log10(y) : y).toFixed(1)}`).join('');
     inside.append(draw('path', { class: `curve ${k.s.style}`, d: path }));
@@ -329,6 +360,28 @@ function plot({ c, curves }) {
   }
   svg.append(inside, dots);
   return svg;
+}
+
+/** The absences and moves between two seconds. A band has a least width, and its words where they do not touch the last ones. */
+function bands(X, x0, x1, bottom, isHighAt) {
+  const marks = [];
+  let free = L;
+  for (const a of world.present.absences.filter(each => (each.to ?? x1) > x0 && each.from <= x1)) {
+    const left = X(Math.max(a.from, x0)), width = Math.max(3, X(Math.min(a.to ?? x1, x1)) - left), title = draw('title', {});
+    title.textContent = a.words;
+    marks.push(draw('rect', { class: 'away', x: left, y: T, width, height: bottom - T }, title));
+    const x = Math.min(Math.max(left + width / 2 + 4, L + 14), X(x1) - 3);
+    if (x < free) continue;
+    const words = a.words.length > 32 ? `…${a.words.slice(-31)}` : a.words;
+    // the words keep to the half that the first curve leaves free
+    const [anchor, y] = isHighAt(a.from) ? ['start', bottom - 12] : ['end', T + 5];
+    const place = width > 7 * words.length
+      ? { 'text-anchor': 'middle', x: left + width / 2, y: anchor === 'end' ? y + 10 : y }
+      : { 'text-anchor': anchor, transform: `translate(${x} ${y}) rotate(-90)` };
+    marks.push(drawText({ class: 'cause', ...place }, words));
+    free = x + 14;
+  }
+  return marks;
 }
 
 /** Whole powers of ten, not more than some eight. */

@@ -5,6 +5,12 @@ namespace Gossip.Dashboard.Views;
 /// <summary>What is drawn of measurements with given columns. Curves without numbers are left out by who draws them.</summary>
 internal static class Charts
 {
+    /// <summary>The column with the seconds of a cluster. Its time stands still while nodes are away, so it is drawn against these.</summary>
+    public const string Seconds = "seconds";
+
+    /// <summary>Stands in for the error, where nobody knows the optimum.</summary>
+    private static readonly Series s_gradient = new("gradient_norm", "gradient norm", "error");
+
     private static readonly Chart[] OfRuns =
     [
         new("Convergence", "time", "time", true,
@@ -29,13 +35,33 @@ internal static class Charts
     ];
 
     /// <summary>Those that some of the columns are for.</summary>
-    public static IReadOnlyList<Chart> Of(IReadOnlyCollection<string> columns) =>
-    [
-        .. (columns.Contains("round") ? OfLearners : OfRuns)
-            .Select(chart => chart with { Series = [.. chart.Series.Where(s => columns.Contains(s.Column))] })
-            .Where(chart => columns.Contains(chart.Across) && chart.Series.Count > 0),
+    public static IReadOnlyList<Chart> Of(IReadOnlyCollection<string> columns)
+    {
+        Chart[] usual = columns.Contains("round") ? OfLearners : [.. OfRuns];
+        if (usual != OfLearners && !columns.Contains("relative_squared_distance"))
+            usual[0] = usual[0] with { Series = [s_gradient, .. usual[0].Series] };
         // what somebody asked to be measured
-        .. Column.Asked.Where(column => columns.Contains(column.Name))
-            .Select(column => new Chart(column.Heading, "time", "time", column.IsLog, [new(column.Name, column.Title, "error")])),
-    ];
+        IEnumerable<Chart> asked = Column.Asked.ExceptBy(usual[0].Series.Select(series => series.Column), column => column.Name)
+            .Select(column => new Chart(column.Heading, "time", "time", column.IsLog, [new(column.Name, column.Title, "error")]));
+        return
+        [
+            .. from chart in usual.Concat(asked)
+            let series = chart.Series.Where(each => columns.Contains(each.Column)).Select(Named).ToArray()
+            where columns.Contains(chart.Across) && series.Length > 0
+            let drawn = chart with { Series = series }
+            select chart.Across == "time" && columns.Contains(Seconds) ? drawn with { Across = Seconds, AcrossName = Seconds } : drawn,
+        ];
+
+        Series Named(Series series) => IsOfTraining(series.Column, columns) ? series with { Name = TitleOf(series.Column, columns) } : series;
+    }
+
+    /// <summary>The name of a column for people. A score says which rows it is of.</summary>
+    public static string TitleOf(string column, IReadOnlyCollection<string> columns) =>
+        !IsOfTraining(column, columns) ? Column.Of(column).Title
+        : column == "accuracy" ? "node-weighted training accuracy"
+        : $"training {Column.Of(column).Title}";
+
+    /// <summary>A learner is scored on each row before it learns from that row, and only learners have the columns named here.</summary>
+    private static bool IsOfTraining(string column, IReadOnlyCollection<string> columns) =>
+        column is "loss" or "accuracy" or "r2" && !columns.Any(name => name is "round" or "regret" or "recent_loss" or "model_loss");
 }

@@ -33,6 +33,9 @@ public sealed class DashboardState
     /// <summary>Where a run stands now.</summary>
     public void Show(RunStatus present) => Change(() => _present = _present.IsLast ? _present : present);
 
+    /// <summary>Changes the state alone, and takes no more orders.</summary>
+    internal void Restate(string state, string words) => Show(_present with { State = state, Words = words, TakesOrders = false });
+
     /// <summary>Says how the run has ended, before its page closes.</summary>
     internal void End(string state, string words) =>
         Change(() => _present = _present with { State = state, Words = words, TakesOrders = false, TakesRates = false, IsLast = true });
@@ -75,6 +78,23 @@ public sealed class DashboardState
             (_stride, _edition) = (2 * _stride, _edition + 1);
         }
     });
+
+    /// <summary>Adds one measurement by the names of its columns. Earlier points have no number in a column that is new.</summary>
+    internal void AddCells(IReadOnlyList<(string Column, double Value)> cells)
+    {
+        lock (_gate)
+        {
+            if (cells.Select(cell => cell.Column).Except(_columns).ToArray() is [_, ..] further)
+            {
+                _columns = [.. _columns, .. further];
+                _charts = Charts.Of(_columns);
+                _points = _points.ConvertAll<double[]>(point => [.. point, .. further.Select(_ => double.NaN)]);
+                _edition++;
+            }
+            Dictionary<string, double> values = cells.ToDictionary();
+            Add([[.. _columns.Select(name => values.GetValueOrDefault(name, double.NaN))]]);
+        }
+    }
 
     /// <summary>What a page that is at <paramref name="at"/> has to be told; a new page is at 0.</summary>
     public Update Read(ref Cursor at)

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Gossip.Dashboard.Views;
 
@@ -12,6 +13,10 @@ public sealed record NodeLine(int Id, string Name, string Process, bool IsThere,
 {
     /// <summary>The share of the time in which it has computed lately; empty where that is not measured.</summary>
     public string Busy { get; init; } = "";
+
+    /// <summary>takes part, waits, away, gone or excluded; empty for a node that is in no process.</summary>
+    [JsonInclude]
+    internal string State { get; set; } = "";
 }
 
 /// <summary>An edge: exchanges per unit of time as planned and as they are, and how it fares: well, weak, poor, young, unused or gone.</summary>
@@ -30,8 +35,11 @@ public sealed record Notice(string At, string Who, string Line);
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Chart(string Title, string Across, string AcrossName, bool IsLog, IReadOnlyList<Series> Series);
 
-/// <summary>A span of time that is marked on all charts. One without an end lasts until now.</summary>
+/// <summary>A span of seconds that is marked on all charts. One without an end lasts until now.</summary>
 internal sealed record Band(string Words, double From, double? To);
+
+/// <summary>Which member of a pool has which nodes, and what each change has cost, a sentence each.</summary>
+internal sealed record PoolLines(IReadOnlyList<string> Members, IReadOnlyList<string> Changes);
 
 /// <summary>A curve of a chart.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

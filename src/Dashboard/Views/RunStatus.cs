@@ -59,7 +59,15 @@ public sealed record RunStatus
         _ => "done",
     };
 
-    /// <summary>Where nodes were away.</summary>
+    /// <summary>The seconds of a cluster's run so far.</summary>
+    [JsonInclude]
+    internal double? Seconds { get; set; }
+
+    /// <summary>Null outside a pool.</summary>
+    [JsonInclude]
+    internal PoolLines? Pool { get; set; }
+
+    /// <summary>When nodes were away or moved.</summary>
     [JsonInclude]
     internal IReadOnlyList<Band> Absences { get; set; } = [];
 

@@ -46,7 +46,7 @@ public static class ConvergencePlot
         IAxis y = IAxis.Covering(error.Values, [.. bound.Values, .. expected.Values.Where(double.IsFinite)]);
         Curve[] parts =
         [
-            new("consensus", "consensus", WithoutRestarts(FromFirstMove(points.Of("consensus_distance")))),
+            Consensus(points),
             new("suboptimality", "suboptimality", FromFirstMove(points.Of("suboptimality"))),
         ];
         bool isWallsOwn = time.Zip(wall).Any(pair => pair.First != pair.Second && !double.IsNaN(pair.Second));
@@ -59,13 +59,23 @@ public static class ConvergencePlot
         ];
     }
 
-    /// <summary>Leaves out single points at which all nodes have just taken one model. Their rounding would squash the axis.</summary>
-    private static double[] WithoutRestarts(double[] distances)
+    /// <summary>
+    /// The consensus distance, as one line. It passes by the points at which all nodes have just taken one model, as at the end of a stage.
+    /// Their rounding would squash the axis.
+    /// </summary>
+    internal static Curve Consensus(IReadOnlyList<Row> points)
     {
-        const double Dip = 1e-12;
-        return [.. distances.Select((distance, k) => k > 0 && distance < Dip * LeastBeside(k) ? double.NaN : distance)];
+        const double Dip = 1e-9;
+        double[] distances = FromFirstMove(points.Of("consensus_distance"));
+        double before = double.NaN;
+        for (int k = 0; k < distances.Length; k++)
+        {
+            if (distances[k] < Dip * before && IsFollowedByRise(k)) distances[k] = double.NaN;
+            else before = distances[k];
+        }
+        return new("consensus", "consensus", distances) { IsJoined = true };
 
-        double LeastBeside(int k) => k + 1 < distances.Length ? Math.Min(distances[k - 1], distances[k + 1]) : distances[k - 1];
+        bool IsFollowedByRise(int k) => k + 1 == distances.Length || distances.Skip(k + 1).Take(3).Any(next => distances[k] < Dip * next);
     }
 
     /// <summary>A column of measurements.</summary>

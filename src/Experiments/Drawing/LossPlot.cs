@@ -21,14 +21,17 @@ internal static class LossPlot
 
     /// <summary>The share of rows that are not classified rightly.</summary>
     public static Curve[] Mistakes(IReadOnlyList<Row> points, string style) =>
-        [new("mistakes", style, [.. points.Of("accuracy").Select(right => 1 - right)]), new("on the test set", "test", [.. points.Of("test_accuracy").Select(right => 1 - right)])];
+        [
+            new("training rows", style, [.. points.Of("accuracy").Select(right => 1 - right)]),
+            new("test rows", "test", [.. points.Of("test_accuracy").Select(right => 1 - right)]),
+        ];
 
     private static PlotPanel[] Panels(IReadOnlyList<Row> points)
     {
         const string Time = ConvergencePlot.Time;
         double[] time = points.Of("time");
         Curve[] loss = [new("loss", "error", points.Of("loss")), new("on the test set", "test", points.Of("test_loss"))], mistakes = Mistakes(points, "error");
-        Curve consensus = new("consensus", "consensus", ConvergencePlot.FromFirstMove(points.Of("consensus_distance")));
+        Curve consensus = ConvergencePlot.Consensus(points);
         IAxis y = IAxis.Covering(loss.SelectMany(c => c.Values), []);
         return
         [

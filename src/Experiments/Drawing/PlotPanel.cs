@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Gossip.Experiments.Drawing;
 
 namespace Gossip.Experiments.Report;
 
@@ -17,6 +18,19 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
 
     private readonly LinearAxis _x = LinearAxis.Covering(X);
 
+    /// <summary>The x of all points.</summary>
+    public IReadOnlyList<double> X
+    {
+        get;
+        init => (field, _x) = (value, LinearAxis.Covering(value));
+    } = X;
+
+    /// <summary>The points that are the first of a stage.</summary>
+    public IReadOnlyList<int> Stages { get; init; } = [];
+
+    /// <summary>The spans of x that get a band.</summary>
+    public IReadOnlyList<Interruption> Interruptions { get; init; } = [];
+
     /// <summary>Curves between which the plot is shaded, from the lowest to the highest at each x.</summary>
     public IReadOnlyList<Curve> Band { get; init; } = [];
 
@@ -30,7 +44,8 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
         {
             IEnumerable<string> told = Curves.Where(c => c.Values.Any(double.IsFinite)).Select(c =>
                 $"{c.Name} from {Display.Number(c.Values.First(double.IsFinite))} to {Display.Number(c.Values.Last(double.IsFinite))}");
-            return $"{Title}, {Y.Kind}: {string.Join("; ", told.DefaultIfEmpty("no measurements"))}.";
+            string bands = string.Concat(Interruptions.Select(each => $" At {Display.Number(each.From)} s, {each.Words}."));
+            return $"{Title}, {Y.Kind}: {string.Join("; ", told.DefaultIfEmpty("no measurements"))}.{bands}";
         }
     }
 
@@ -44,6 +59,7 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
         AxisAcross(svg, _x, XName);
         // an svg of its own cuts off what leaves the frame
         svg.Add($"<svg x=\"{Left - 2}\" y=\"{Top - 2}\" width=\"{Right - Left + 4}\" height=\"{Bottom - Top + 4}\" viewBox=\"{Left - 2} {Top - 2} {Right - Left + 4} {Bottom - Top + 4}\">");
+        Mark(svg);
         if (Outline() is [_, ..] outline) svg.Add($"<path class=\"band c0\" d=\"{outline}\"/>");
         foreach (Curve curve in Curves.Reverse())
         {
@@ -68,6 +84,31 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
     private double Up(double value) => Bottom - Y.Position(value) * (Bottom - Top);
 
     private bool Shown(Curve curve, int k) => double.IsFinite(curve.Values[k]) && Y.Position(curve.Values[k]) <= 1;
+
+    /// <summary>Draws the interruptions and the stages. A band has a least width, and its words where they do not touch the last ones.</summary>
+    private void Mark(Markup svg)
+    {
+        const double Narrowest = 3, LineHeight = 13;
+        double free = Left;
+        foreach (Interruption each in Interruptions.Where(each => each.From <= _x.End))
+        {
+            double from = Across(each.From), width = Math.Max(Narrowest, Across(Math.Min(each.To, _x.End)) - from);
+            svg.Add($"<rect class=\"band c4\" x=\"{from}\" y=\"{Top}\" width=\"{width}\" height=\"{Bottom - Top}\"/>");
+            double x = Math.Clamp(from + width / 2 + 4, Left + LineHeight, Right - 2);
+            if (x < free) continue;
+            string words = each.Words.Length > 32 ? $"…{each.Words[^31..]}" : each.Words;
+            // The words keep to the half that the first curve leaves free.
+            bool isHigh = Y.Position(Curves[0].Values[Nearest(each.From)]) > 0.5;
+            (string anchor, double y) = isHigh ? ("start", Bottom - 10) : ("end", Top + 4);
+            if (width > 6.5 * words.Length)
+                svg.Add($"<text text-anchor=\"middle\" x=\"{from + width / 2}\" y=\"{(isHigh ? y : y + 10)}\">{words}</text>");
+            else
+                svg.Add($"<text text-anchor=\"{anchor}\" transform=\"translate({x} {y}) rotate(-90)\">{words}</text>");
+            free = x + LineHeight;
+        }
+        foreach (int x in Stages.Select(k => (int)Math.Round(Across(X[k]))).Distinct())
+            svg.Add($"<path class=\"axis stage\" d=\"M{x} {Bottom}v-7\"/>");
+    }
 
     private void Legend(Markup svg)
     {
@@ -100,7 +141,7 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
         bool open = false;
         for (int k = 0; k < X.Count;)
         {
-            if (!double.IsFinite(curve.Values[k])) { open = false; k++; continue; }
+            if (!double.IsFinite(curve.Values[k])) { open &= curve.IsJoined; k++; continue; }
             int column = Column(k), first = k, low = k, high = k;
             for (; k < X.Count && double.IsFinite(curve.Values[k]) && Column(k) == column; k++)
             {

@@ -1,3 +1,4 @@
+using Gossip.Experiments.Drawing;
 using Gossip.Experiments.Measures;
 using Gossip.Objectives.Measures;
 
@@ -48,33 +49,49 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
     }
 
     /// <summary>
-    /// The same figures with seconds in the place of the run's time, if those of all measurements are known. That time stands still during
-    /// an absence, so what the other nodes gain meanwhile would seem to cost nothing.
+    /// The same figures with stages marked, and with seconds in the place of the run's time, if those of all measurements are known. That
+    /// time stands still during an interruption, so what the other nodes gain meanwhile would seem to cost nothing.
     /// </summary>
-    public RunFigures AgainstSeconds(IReadOnlyList<double> seconds)
+    public RunFigures Timed(IReadOnlyList<double> seconds, IReadOnlyList<Interruption> interruptions)
     {
-        if (seconds.Count != Points.Count || !seconds.All(double.IsFinite)) return this;
-        double[] time = Points.Of("time");
-        return this with { Panels = [.. Panels.Select(panel => panel.X.SequenceEqual(time) ? Redrawn(panel) : panel)] };
+        double[] time = Points.Of("time"), excess = Points.Of(Columns.ExcessLoss);
+        bool hasSeconds = seconds.Count == Points.Count && seconds.All(double.IsFinite);
+        // Adaptive constants estimate the excess loss once for each stage.
+        int[] stages = [.. Enumerable.Range(0, Points.Count).Skip(1).Where(k => Math.Abs(excess[k] - excess[k - 1]) > 0)];
+        if (!Panels.Any(IsOverTime)) return this;
+        return this with
+        {
+            Panels = [.. Panels.Select(panel => IsOverTime(panel) ? Redrawn(panel) : panel)],
+            Explanation = Explanation
+                + (stages.Length == 0 ? "" : " A tick above the axis marks a new stage, which all nodes begin from one model.")
+                + (hasSeconds && interruptions.Count > 0 ? " A band marks the seconds in which nodes were away or moved." : ""),
+        };
 
-        PlotPanel Redrawn(PlotPanel panel) =>
-            new(panel.Title.Replace("against time", "against seconds", StringComparison.Ordinal), "seconds", seconds,
-                panel.Curves, panel.Y);
+        bool IsOverTime(PlotPanel panel) => panel.X.SequenceEqual(time);
+
+        PlotPanel Redrawn(PlotPanel panel) => !hasSeconds ? panel with { Stages = stages } : panel with
+        {
+            Title = panel.Title.Replace("against time", "against seconds", StringComparison.Ordinal),
+            XName = "seconds",
+            X = seconds,
+            Stages = stages,
+            Interruptions = interruptions,
+        };
     }
 
-    /// <summary>The same figures, with another title over the plot and the numbers of a column.</summary>
+    /// <summary>The same figures, with another title for the plots and the numbers of a column.</summary>
     public RunFigures Retitled(string name, string title)
     {
         Column usual = Column.Of(name);
         return this with
         {
-            Panels = [.. Panels.Select(panel => panel.Title == usual.Heading ? Renamed(panel) : panel)],
-            Table = [.. Table.Select(cell => cell.Column == name ? (title, name) : cell)],
+            Panels = [.. Panels.Select(Renamed)],
+            Table = [.. Table.Select(cell => cell.Column == name && cell.Head == usual.Title ? (title, name) : cell)],
         };
 
         PlotPanel Renamed(PlotPanel panel) => panel with
         {
-            Title = (usual with { Title = title }).Heading,
+            Title = panel.Title == usual.Heading ? (usual with { Title = title }).Heading : panel.Title,
             Curves = [.. panel.Curves.Select(curve => curve.Name == usual.Title ? curve with { Name = title } : curve)],
         };
     }

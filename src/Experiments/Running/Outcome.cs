@@ -58,6 +58,9 @@ internal sealed record Outcome
     /// </summary>
     public IReadOnlyList<double> SecondsOfRows { get; init; } = [];
 
+    /// <summary>Of a cluster in real time: when nodes were away, on the scale of <see cref="SecondsOfRows"/>.</summary>
+    public IReadOnlyList<Drawing.Interruption> Absences { get; init; } = [];
+
     /// <summary>Of a cluster in real time: which edge and which node did less than was planned, a sentence each.</summary>
     public IReadOnlyList<string> Laggards { get; init; } = [];
 

@@ -121,6 +121,9 @@ public abstract class Setup : IDisposable
     /// <summary>What its report says of the pool that it has run in.</summary>
     internal IReadOnlyList<Report.ReportEntry> PoolFacts { get; set; } = [];
 
+    /// <summary>When a pool moved nodes; empty for other runs.</summary>
+    internal IReadOnlyList<Drawing.Interruption> Moves { get; set; } = [];
+
     /// <summary>Told once in words: what the user should know while it runs.</summary>
     internal Action<string>? Notice { get; set; }
 

@@ -93,8 +93,7 @@ internal static class Summaries
             new("seed", $"{summary.Seed}"),
             new("digest", summary.Digest),
         ],
-        Figures = setup.Description.Figures(run, summary).AgainstSeconds(run.SecondsOfRows).With(setup.Measures)
-            .Retitled("accuracy", TitleOf(Column.Of("accuracy"), summary)),
+        Figures = Figures(setup, run, summary),
         Confusion = summary.ConfusionMatrix is { } counts ? new(setup.Classes ?? [.. counts.Select((_, c) => $"{c}")], counts, summary.TestLoss is null ? "the nodes' rows" : "the test set") : null,
         Command = setup.Study is not null ? "" : $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
         Dispatch = summary.Dispatch,
@@ -106,6 +105,20 @@ internal static class Summaries
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
         Warnings = [.. Cautions(setup, run, summary).Where(note => !Remarks.Includes(note))],
     };
+
+    private static RunFigures Figures(Setup setup, Outcome run, Summary summary)
+    {
+        RunFigures figures = setup.Description.Figures(run, summary).With(setup.Measures);
+        figures = figures.Timed(run.SecondsOfRows, [.. run.Absences, .. setup.Moves]);
+        // A learner is scored on each row before it learns from that row.
+        if (setup.Experiment.Profile.IsOnline) return figures;
+        string accuracy = TitleOf(Column.Of("accuracy"), summary).Replace("accuracy", "training accuracy", StringComparison.Ordinal);
+        figures = figures.Retitled("accuracy", accuracy).Retitled("r2", "training R²").Retitled("loss", "training loss");
+        return figures with { Tiles = [.. figures.Tiles.Select(OfTraining)] };
+
+        static ReportEntry OfTraining(ReportEntry tile) =>
+            tile.Label is "accuracy" or "R²" or "loss" or "AUC" ? tile with { Label = $"training {tile.Label}" } : tile;
+    }
 
     /// <summary>The run's advice, and then its other <see cref="Warnings"/>.</summary>
     public static IEnumerable<string> Cautions(Setup setup, Outcome run, Summary summary) =>
@@ -157,7 +170,7 @@ internal static class Summaries
         ? (double)counts.Select((row, c) => row[c]).Sum() / counts.Sum(row => row.Sum()) : null;
 
     /// <summary>
-    /// What a report calls a column. There, "accuracy" is the <see cref="PooledAccuracy"/>. The column of that name is a mean over the nodes, and
+    /// What a report calls a column. There, the accuracy is the <see cref="PooledAccuracy"/>. The column of that name is a mean over the nodes, and
     /// says so where the two differ.
     /// </summary>
     public static string TitleOf(Column column, Summary summary) =>

@@ -49,6 +49,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private Action<Row> _record = _ => { };
     private ClusterFile _states = null!;
     private AbsenceFile _absences = null!;
+    private AbsenceLog _log = null!;
 
     public Row Start => _points[0];
 
@@ -86,12 +87,13 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             foreach (Row row in earlier)
                 _secondsOfPoints.Add(Math.Max(known.GetValueOrDefault(row.Time), _secondsOfPoints.LastOrDefault()));
             _earlierSeconds = _secondsOfPoints.LastOrDefault();
+            _log = new(absences.Earlier, _earlierSeconds);
             using ClusterFile states = _states = new(folder[RunFolder.Cluster], continues: _isResumed = earlier.Count > 0);
             _points.AddRange(earlier);
             if (earlier.Count > 0) _counters.Continue(earlier[^1]);
             else Add(Accounted(meter.Start, _counters), seconds: 0);
             _clock.Continue(_counters.Time, new(0, 0));
-            launch.Seen?.Invoke(Sight([]) with { Point = meter.Start });
+            launch.Seen?.Invoke(Sight([]) with { Point = meter.Start, IsOnAgenda = !_isResumed, Seconds = _earlierSeconds });
             Task<Outcome> ending = Finish(await new RunFollower(_experiment, setup.Data).Follow(this).ConfigureAwait(false));
             await Waits.Explain(ending, client.Platform, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s")).ConfigureAwait(false);
             return await ending.ConfigureAwait(false);
@@ -141,6 +143,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Busiest = Outside.MeasuredLinks.Of(reports)?.Busiest,
             Laggards = supervisor.FirstEnd is null ? [.. StragglerDetector.Of(reports)] : [],
             Warnings = notes,
+            Absences = _log.Interruptions,
             Away = RealTimeNotes.OfAbsences(_timeAway.Seconds(setup.Nodes), _excluded, node => $"{setup.Words.Node} {node}"),
         };
         double[] ofRows = [.. _secondsOfPoints, Math.Max(_earlierSeconds + seconds, _secondsOfPoints[^1])];
@@ -266,7 +269,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     public Task<StopReason?> Record(ClusterReading reading, StopReason? verdict)
     {
         (Measurement due, RunCounters counts) = (reading.Due, reading.Counts);
-        Show(Present(_measured.Reports), due, isDue: true);
+        Show(Present(_measured.Reports), due, reading.Seconds, isDue: true);
         Add(due.Point, reading.Seconds);
         _states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, _secondsOfPoints[^1], counts);
         if (verdict is not null && counts != _counters) _ending = (due, counts, reading.Seconds);
@@ -277,7 +280,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         if (HasFailed()) return StopReason.LostQuorum;
         ProcessReport[] reports = Present(_measured.Reports);
-        Show(reports, IsAnyAway ? null : _measured.Reading, isDue: false);
+        Show(reports, IsAnyAway ? null : _measured.Reading, Seconds, isDue: false);
         if (reports.Any(r => r.Paused == Ledger.Spent)) return StopReason.Budget;
         if (options.Stop.IsCancellationRequested) return StopReason.Interrupted;
         if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
@@ -328,7 +331,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         IEnumerable<int> missing = _policy.HasSuspicion || supervisor.FirstEnd is null ? now.Away.Concat(lost) : Absent();
         _timeAway.TakeFromOutside(present: now.Members.Except(lost), missing);
-        _absences.Keep(_timeAway.Seconds(setup.Nodes));
+        double[] totals = _timeAway.Seconds(setup.Nodes);
+        _absences.Keep(totals);
+        _log.Take(totals, _excluded, _earlierSeconds + Seconds);
     }
 
     private ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => _clock.InRunTime(Snapshots.Select(answer, null)))];
@@ -378,11 +383,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     /// <summary>Whether the counts include those of an earlier run.</summary>
     private bool IsContinued(IReadOnlyList<ProcessReport> reports) => _points[^1].Time > 0 || reports.Any(report => report.Server is not null);
 
-    private void Show(IReadOnlyList<ProcessReport> reports, Measurement? reading, bool isDue)
+    private void Show(IReadOnlyList<ProcessReport> reports, Measurement? reading, double seconds, bool isDue)
     {
         if (launch.Seen is null || (!isDue && client.Platform.GetElapsedTime(_shownAt) < ShowEvery)) return;
         _shownAt = client.Platform.GetTimestamp();
-        launch.Seen(Sight(reports) with { Point = reading?.Point, IsOnAgenda = isDue && reading is not null });
+        bool isOnAgenda = isDue && reading is not null;
+        launch.Seen(Sight(reports) with { Point = reading?.Point, IsOnAgenda = isOnAgenda, Seconds = _earlierSeconds + seconds });
     }
 
     private ClusterSnapshot Sight(IReadOnlyList<ProcessReport> reports) => new(reports) { NodeErrors = IsAnyAway ? null : meter.NodeErrors, Graph = meter.Graph, Tell = _watch.Tell };

@@ -144,6 +144,8 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
     private static PlotPanel Panel(IReadOnlyList<Row> rows, Column column)
     {
         Curve curve = new(column.Title, "error", column.IsLog ? ConvergencePlot.FromFirstMove(rows.Of(column.Name)) : rows.Of(column.Name));
+        if (column.Name == "consensus_distance")
+            curve = ConvergencePlot.Consensus(rows) with { Name = curve.Name, Style = curve.Style };
         return new(
             column.Heading,
             Time,

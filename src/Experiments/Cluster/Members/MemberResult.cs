@@ -25,7 +25,7 @@ internal sealed record MemberResult(
     /// <summary>The bytes that the members' sums took during the training, which are part of the column <c>bytes</c>.</summary>
     public long MeasuringBytes { get; init; }
 
-    /// <summary>The seconds of training, without the time in which the members paused to wait for one.</summary>
+    /// <summary>The seconds of training, without the time in which members outside a pool paused to wait for one.</summary>
     public double Seconds { get; init; }
 
     /// <summary>The privacy that each node has spent; empty without privacy, and in results of earlier releases.</summary>
@@ -36,6 +36,9 @@ internal sealed record MemberResult(
 
     /// <inheritdoc cref="Outcome.Away"/>
     public string Away { get; init; } = "";
+
+    /// <inheritdoc cref="Outcome.Absences"/>
+    public IReadOnlyList<Drawing.Interruption> Absences { get; init; } = [];
 
     /// <inheritdoc cref="Outcome.Lag"/>
     public Methods.Linear.CoordinateLag? Lag { get; init; }

@@ -68,6 +68,7 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
         {
             SecondsOfRows = [.. rows.Select(row => row[Columns.ElapsedSeconds])],
             Away = agreed.Away,
+            Absences = agreed.Absences,
             Lag = agreed.Lag,
             Missing = agreed.Lacking.Count == 0 ? "" : $"the model lacks the data of {string.Join(", ", agreed.Lacking)}",
             Model = () => agreed.Model,

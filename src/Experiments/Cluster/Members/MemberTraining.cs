@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Drawing;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
@@ -35,6 +36,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private readonly ITimer _limiter;
     private readonly RunClock _clock;
     private readonly AbsenceFile _absences;
+    private readonly AbsenceLog _log;
 
     /// <summary>What each own node had done at its last report. A node that is set aside is in no report, but goes on from there.</summary>
     private readonly SortedDictionary<int, RunCounts> _done = [];
@@ -72,6 +74,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             };
             _seconds = double.IsNaN(last[Columns.ElapsedSeconds]) ? 0 : last[Columns.ElapsedSeconds];
         }
+        _log = new(_absences.Earlier, _seconds);
         _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -218,6 +221,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // Where the nodes train on, the seconds between two rounds count too.
         bool hasTrainedOn = Host.Options.Absence.Mode == AbsenceMode.TrainOn && _pulsedAt is not null;
         double seconds = _seconds + (hasTrainedOn ? Wall.GetElapsedTime(_pulsedAt!.Value).TotalSeconds : 0);
+        seconds = Math.Max(seconds, _site.Pool?.Seconds ?? 0);
         double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll];
         double[] counts = _counts.ToArray();
         double[] absences = [_pulsedAt is null ? 0 : 1, .. Host.TimeAway.Ended(_model.Nodes), .. _absences.Earlier];
@@ -266,8 +270,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             _clock.Continue(pulse.Reading.Clock, pulse.Reading);
         _state.Pulse = pulse;
         _state.Report = report;
+        _log.Take(Host.TimeAway.Certain(_model.Nodes), report.Excluded, _seconds);
         if (pulse is { IsSettled: true, IsStarting: false } && report.Away.Count == 0)
-            _site.Pool?.Advance(_state.Round, Time, pulse.Unit);
+            _site.Pool?.Advance(_state.Round, Time, pulse.Unit, _seconds);
     }
 
     private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, Time, _counts, _state.Pulse);
@@ -402,6 +407,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         foreach (string warning in RealTimeNotes.OfWeights(_model.Experiment, slow))
             _site.Notice($"warning: {warning}");
         double[] away = (await round.Sum(new() { Maxima = Host.TimeAway.Seconds(_model.Nodes) })).Maxima;
+        // A member that has started again has not seen the earlier absences.
+        Interruption[][] seen = _site.Pool is null && away.Any(seconds => seconds > 0) ? await round.Union<Interruption[]>([[.. _log.Interruptions]]) : [];
         // Nodes may have gone on since the last pulse.
         Dictionary<string, double> cells = last.Cells();
         foreach ((string name, double value) in reading.Measured.Measures.Where(each => each.Column == MemberScore.TestR2))
@@ -417,6 +424,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             Privacy = [.. spent.OrderBy(node => node.Node)],
             Underweighted = slow,
             Away = RealTimeNotes.OfAbsences(away, report.Excluded, quorum.NameOf),
+            Absences = seen.MaxBy(all => (all.Length, all.Sum(each => each.To - each.From))) ?? [],
             Model = reading.Measured.Model,
             Confusion = reading.Measured.Confusion,
             MeasuringBytes = (long)_counts.SumBytes,

@@ -25,6 +25,7 @@ internal static class PoolResult
         if (File.Exists(folder[Mark]) && DiskFile.ReadText(folder[Mark]) == MarkOf(result, folder))
             return (result, Summary.FromJson(DiskFile.ReadText(folder[RunFolder.Summary])));
         setup.PoolFacts = [.. PoolWords.Facts(request.Pool!.Deal)];
+        setup.Moves = [.. request.Pool.Deal.Changes.Select(PoolWords.Move)];
         RunOutput.Prepare(setup, folder, options, isNew: true, keepsNodes: true);
         Summary summary = setup.Conclude(result, folder, options);
         AtomicFile.Write(folder[Mark], MarkOf(result, folder));

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Drawing;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
@@ -7,7 +8,7 @@ using Gossip.Nodes.Cluster.Membership;
 
 namespace Gossip.Experiments.Cluster.Members;
 
-/// <summary>What the log, the status and the report say of a pool.</summary>
+/// <summary>What the log, the status, the page and the report say of a pool.</summary>
 internal static class PoolWords
 {
     /// <summary>The lines that tell what is new in a deal of so many nodes.</summary>
@@ -28,6 +29,12 @@ internal static class PoolWords
     public static string Change(PoolChange change) =>
         $"at time {NumberFormat.Number(change.Time)}, {change.Cause}, which cost {change.Seconds:0.0} s";
 
+    public static Interruption Move(PoolChange change) =>
+        new($"{change.Cause}: {change.Seconds:0.0} s", Math.Max(0, change.Until - change.Seconds), change.Until);
+
+    public static string Holding(string name, IReadOnlyCollection<int> nodes) =>
+        $"{name} {(nodes.Count == 0 ? "is a spare" : $"has {NodeList.Named(nodes)}")}";
+
     public static IEnumerable<ReportEntry> Facts(Deal deal)
     {
         if (!deal.Hands.IsEmpty)
@@ -40,6 +47,6 @@ internal static class PoolWords
         string.Join(
             "; ",
             from hand in deal.Hands.Values.OrderBy(hand => hand.Name, NaturalOrder.Comparer)
-            select $"{hand.Name} {(hand.Nodes.IsEmpty ? "is a spare" : $"has {NodeList.Named(hand.Nodes)}")}"
+            select Holding(hand.Name, hand.Nodes)
         );
 }

@@ -7,6 +7,7 @@ using System.Text.Json.Serialization;
 using Gossip.Core;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 using Gossip.Nodes.Wire;
@@ -212,7 +213,7 @@ public sealed record ClusterStatus
 
     /// <summary>The last changes of a pool, a note each.</summary>
     private static IEnumerable<string> ChangesOfPool(IReadOnlyList<ProcessReport> reports) =>
-        from change in (reports.Select(r => r.PoolChanges).MaxBy(changes => changes?.Count ?? 0) ?? []).TakeLast(5)
+        from change in (PoolReport.Latest(reports)?.Changes ?? []).TakeLast(5)
         select $"pool: {Cluster.Members.PoolWords.Change(change)}";
 
     /// <summary>All but a server, which is reported as one more.</summary>

@@ -52,7 +52,7 @@ internal sealed class PeerDescription(PeerSetup setup) : RunDescription
     public override RunFigures Figures(Outcome run, Summary summary)
     {
         RunFigures usual = LossPlot.Figures(run.Shown, Summaries.Quality(summary));
-        Curve batches = new("training loss", "error", run.Shown.Of(PeerSetup.TrainingLoss));
+        Curve batches = new("loss of the batches", "error", run.Shown.Of(PeerSetup.TrainingLoss));
         PlotPanel training = new(
             "Loss of the batches",
             "time, in steps",
@@ -66,7 +66,7 @@ internal sealed class PeerDescription(PeerSetup setup) : RunDescription
                 ? "The curve is the loss of each node's own model on its batches. The common model is scored at the start and at the end."
                 : usual.Explanation,
             Panels = IsReal ? [training] : [.. usual.Panels, training],
-            Table = [.. usual.Table, ("training loss", PeerSetup.TrainingLoss)],
+            Table = [.. usual.Table, ("loss of the batches", PeerSetup.TrainingLoss)],
         };
     }
 }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
@@ -37,6 +38,9 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     private (Deal Deal, double Time, double At)? _advanced;
     private PoolChange? _unrecorded;
 
+    /// <summary>When the run's seconds were 0, on the platform's clock; null before the run has advanced.</summary>
+    private double? _origin;
+
     public Claim Claim { get; private set; } = claim;
 
     public Deal Deal { get; private set; } = Deal.None;
@@ -58,6 +62,16 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     /// <summary>Addresses at which other members may be, beside the seeds.</summary>
     public IReadOnlyList<PeerAddress> Addresses { get; set; } = [];
 
+    /// <summary>The seconds of the run, which go on while nodes move; null before the run has advanced.</summary>
+    public double? Seconds
+    {
+        get
+        {
+            lock (_gate)
+                return platform.GetElapsedTime(0).TotalSeconds - _origin;
+        }
+    }
+
     private long Self => _life?.SelfUniqueAddress.Uid ?? 0;
 
     public void Amend(Func<Claim, Claim> change)
@@ -65,6 +79,9 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         lock (_gate)
             Claim = change(Claim);
     }
+
+    public PoolReport Report() =>
+        new([.. Deal.Hands.Values.Select(hand => new PoolMember(hand.Name, hand.Nodes))], Deal.Changes, Seconds, Claim.HasResult);
 
     /// <summary>Whether a host with this hand has no further part in the run.</summary>
     public bool Outdates(Hand hand) => !Claim.HasResult && (hand != Hand || Finisher is not null);
@@ -77,7 +94,8 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     }
 
     /// <summary>Hears that all nodes train with the members of a round, the time of the run, and the seconds of a unit of it.</summary>
-    public void Advance(SumRound round, double time, double unit)
+    /// <remarks>Members that count the <paramref name="seconds"/> of the run together give these too.</remarks>
+    public void Advance(SumRound round, double time, double unit, double? seconds = null)
     {
         lock (_gate)
         {
@@ -85,8 +103,9 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
             if (!HoldersIn(Deal).SetEquals(round.Members.Select(member => (member.Name, member.Incarnation))))
                 return;
             double now = platform.GetElapsedTime(0).TotalSeconds;
+            _origin = now - seconds ?? _origin ?? now;
             if (_advanced is var (before, then, at) && !HoldersIn(before).SetEquals(HoldersIn(Deal)))
-                _unrecorded = new(time, CauseOf(before, Deal), Math.Max(0, now - at - (time - then) * unit));
+                _unrecorded = new(time, CauseOf(before, Deal), Math.Max(0, now - at - (time - then) * unit)) { Until = now - _origin.Value };
             _advanced = (Deal, time, now);
         }
     }

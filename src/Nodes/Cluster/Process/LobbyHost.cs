@@ -49,7 +49,7 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
             Standing = state.Standing,
             AllNodes = AllNodes,
             Measured = state.Measured,
-            PoolChanges = Options.Pool?.Deal.Changes,
+            Pool = Options.Pool?.Report(),
             IsSpare = Options is { Pool: not null, Hand: null },
         };
         return Task.FromResult(state.Describe?.Invoke(report) ?? report);

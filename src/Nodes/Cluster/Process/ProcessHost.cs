@@ -308,7 +308,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
             CheckpointAge = Checkpoints?.Age(CheckpointKeys) ?? double.NaN,
             CheckpointFailures = Checkpoints?.Failures ?? 0,
             Measured = Options.Member?.Measured,
-            PoolChanges = Options.Pool?.Deal.Changes,
+            Pool = Options.Pool?.Report(),
             Trouble = string.Join("; ", Troubles()),
         };
 

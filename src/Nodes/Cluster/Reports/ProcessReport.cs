@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Text.Json.Serialization;
-using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Wire;
 
@@ -119,10 +118,10 @@ public sealed record ProcessReport(
     [JsonInclude]
     internal bool IsStarting { get; set; }
 
-    /// <summary>The latest changes of its pool; null outside a pool.</summary>
+    /// <summary>What it knows of its pool; null outside a pool.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal IReadOnlyList<PoolChange>? PoolChanges { get; set; }
+    internal PoolReport? Pool { get; set; }
 
     /// <summary>Whether it is a member of a pool that has no nodes.</summary>
     [JsonInclude]

@@ -1,0 +1,19 @@
+using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Nodes.Cluster.Reports;
+
+/// <summary>What a member says of its pool.</summary>
+/// <param name="Members">The members, with the nodes that they are dealt.</param>
+/// <param name="Changes">The latest changes, oldest first.</param>
+/// <param name="Seconds">The seconds of the run, with those of all changes; null before the member has trained.</param>
+/// <param name="HasResult">Whether the member has the result.</param>
+internal sealed record PoolReport(IReadOnlyList<PoolMember> Members, IReadOnlyList<PoolChange> Changes, double? Seconds, bool HasResult)
+{
+    /// <summary>The newest of what some processes say; null outside a pool.</summary>
+    public static PoolReport? Latest(IEnumerable<ProcessReport> reports) =>
+        reports.Select(report => report.Pool).OfType<PoolReport>().MaxBy(pool => (pool.Seconds, pool.Changes.Count));
+}
+
+/// <summary>A member of a pool, and its nodes. A spare has none.</summary>
+internal sealed record PoolMember(string Name, IReadOnlyList<int> Nodes);
