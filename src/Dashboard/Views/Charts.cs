@@ -61,7 +61,6 @@ internal static class Charts
         : column == "accuracy" ? "node-weighted training accuracy"
         : $"training {Column.Of(column).Title}";
 
-    /// <summary>A learner is scored on each row before it learns from that row, and only learners have the columns named here.</summary>
     private static bool IsOfTraining(string column, IReadOnlyCollection<string> columns) =>
-        column is "loss" or "accuracy" or "r2" && !columns.Any(name => name is "round" or "regret" or "recent_loss" or "model_loss");
+        column is "loss" or "accuracy" or "r2" && Columns.ScoreTrainingRows(columns);
 }

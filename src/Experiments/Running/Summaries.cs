@@ -110,8 +110,7 @@ internal static class Summaries
     {
         RunFigures figures = setup.Description.Figures(run, summary).With(setup.Measures);
         figures = figures.Timed(run.SecondsOfRows, [.. run.Absences, .. setup.Moves]);
-        // A learner is scored on each row before it learns from that row.
-        if (setup.Experiment.Profile.IsOnline) return figures;
+        if (!Columns.ScoreTrainingRows(run.Last.Columns.Names)) return figures;
         string accuracy = TitleOf(Column.Of("accuracy"), summary).Replace("accuracy", "training accuracy", StringComparison.Ordinal);
         figures = figures.Retitled("accuracy", accuracy).Retitled("r2", "training R²").Retitled("loss", "training loss");
         return figures with { Tiles = [.. figures.Tiles.Select(OfTraining)] };

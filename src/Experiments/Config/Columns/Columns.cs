@@ -32,6 +32,12 @@ public sealed class Columns
     /// <summary>Their names.</summary>
     public IReadOnlyList<string> Names { get; }
 
+    /// <summary>
+    /// Whether a run with these columns is scored on its training rows. A learner is not: it is scored on each row before it learns from it.
+    /// </summary>
+    internal static bool ScoreTrainingRows(IEnumerable<string> names) =>
+        !names.Any(name => name is "round" or "regret" or "recent_loss" or "model_loss");
+
     /// <summary>The place of a column, by its name or one that it had; −1 where the run does not have it.</summary>
     public int IndexOf(string name) => _places.GetValueOrDefault(Renamed.Now(name), -1);
 
