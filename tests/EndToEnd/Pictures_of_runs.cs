@@ -125,7 +125,7 @@ public sealed class Pictures_of_runs : IDisposable
         }
     }
 
-    /// <summary>Waits for a pool's changes, and then for three more measurements. Returns the time of the page's first measurement.</summary>
+    /// <summary>Waits for a pool's changes, and then for three more measurements. Returns the time of the first of all.</summary>
     private static double TrainAfter(HttpClient page, int changes)
     {
         Shell.Until(() => State()["present"]!["pool"]?["changes"]!.AsArray().Count >= changes, $"the page does not list change {changes}");

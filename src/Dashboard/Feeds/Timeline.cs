@@ -55,7 +55,11 @@ internal sealed class Timeline
         Bands =
         [
             .. moves.Select(move => new Band(move.Words, move.From, move.To)),
-            .. absences.Select(each => new Band(each.Words, each.From, each.To == Seconds && condition.Missing.Length > 0 ? null : each.To)),
+            .. absences.Select(each => new Band(
+                each.Words,
+                each.From,
+                each.To == Seconds && condition.Missing.Length > 0 ? null : each.To
+            )),
         ];
     }
 }

@@ -5,7 +5,7 @@ namespace Gossip.Dashboard.Views;
 /// <summary>What is drawn of measurements with given columns. Curves without numbers are left out by who draws them.</summary>
 internal static class Charts
 {
-    /// <summary>The column with the seconds of a cluster. Its time stands still while nodes are away, so it is drawn against these.</summary>
+    /// <summary>The column with a cluster's seconds. Its curves are drawn against these, since its time may stand still.</summary>
     public const string Seconds = "seconds";
 
     /// <summary>Stands in for the error, where nobody knows the optimum.</summary>
@@ -52,7 +52,8 @@ internal static class Charts
             select chart.Across == "time" && columns.Contains(Seconds) ? drawn with { Across = Seconds, AcrossName = Seconds } : drawn,
         ];
 
-        Series Named(Series series) => IsOfTraining(series.Column, columns) ? series with { Name = TitleOf(series.Column, columns) } : series;
+        Series Named(Series series) =>
+            IsOfTraining(series.Column, columns) ? series with { Name = TitleOf(series.Column, columns) } : series;
     }
 
     /// <summary>The name of a column for people. A score says which rows it is of.</summary>

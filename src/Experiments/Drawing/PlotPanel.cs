@@ -85,7 +85,7 @@ internal sealed record PlotPanel(string Title, string XName, IReadOnlyList<doubl
 
     private bool Shown(Curve curve, int k) => double.IsFinite(curve.Values[k]) && Y.Position(curve.Values[k]) <= 1;
 
-    /// <summary>Draws the interruptions and the stages. A band has a least width, and its words where they do not touch the last ones.</summary>
+    /// <summary>Draws the interruptions and the stages. A band has a least width, and words where there is room.</summary>
     private void Mark(Markup svg)
     {
         const double Narrowest = 3, LineHeight = 13;

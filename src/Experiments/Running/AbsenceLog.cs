@@ -37,7 +37,7 @@ internal sealed class AbsenceLog(IReadOnlyList<double> earlier, double start)
         _lookedAt = now;
     }
 
-    /// <summary>The seconds of a run that pauses for an absence do not count that pause, so a span may be shorter than its absence.</summary>
+    /// <summary>A run's seconds may leave a pause out, so a span may be shorter than its absence.</summary>
     private void Add(int[] nodes, double seconds, double now)
     {
         if (_lasts && _all[^1] is var last)

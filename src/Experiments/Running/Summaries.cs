@@ -169,8 +169,8 @@ internal static class Summaries
         ? (double)counts.Select((row, c) => row[c]).Sum() / counts.Sum(row => row.Sum()) : null;
 
     /// <summary>
-    /// What a report calls a column. There, the accuracy is the <see cref="PooledAccuracy"/>. The column of that name is a mean over the nodes, and
-    /// says so where the two differ.
+    /// What a report calls a column. There, the accuracy is the <see cref="PooledAccuracy"/>. The column of that name is a mean over the
+    /// nodes, and says so where the two differ.
     /// </summary>
     public static string TitleOf(Column column, Summary summary) =>
         column.Name == "accuracy" && PooledAccuracy(summary) - summary.Accuracy is > 1e-9 or < -1e-9

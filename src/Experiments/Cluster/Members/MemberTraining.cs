@@ -408,7 +408,12 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             _site.Notice($"warning: {warning}");
         double[] away = (await round.Sum(new() { Maxima = Host.TimeAway.Seconds(_model.Nodes) })).Maxima;
         // A member that has started again has not seen the earlier absences.
-        Interruption[][] seen = _site.Pool is null && away.Any(seconds => seconds > 0) ? await round.Union<Interruption[]>([[.. _log.Interruptions]]) : [];
+        Interruption[][] seen =
+            _site.Pool is null && away.Any(seconds => seconds > 0)
+                ? await round.Union<Interruption[]>([
+                    [.. _log.Interruptions],
+                ])
+                : [];
         // Nodes may have gone on since the last pulse.
         Dictionary<string, double> cells = last.Cells();
         foreach ((string name, double value) in reading.Measured.Measures.Where(each => each.Column == MemberScore.TestR2))

@@ -33,7 +33,7 @@ public sealed class Columns
     public IReadOnlyList<string> Names { get; }
 
     /// <summary>
-    /// Whether a run with these columns is scored on its training rows. A learner is not: it is scored on each row before it learns from it.
+    /// Whether a run with these columns is scored on its training rows. A learner is scored on each row before it learns from it.
     /// </summary>
     internal static bool ScoreTrainingRows(IEnumerable<string> names) =>
         !names.Any(name => name is "round" or "regret" or "recent_loss" or "model_loss");

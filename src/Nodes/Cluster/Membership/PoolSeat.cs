@@ -105,7 +105,10 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
             double now = platform.GetElapsedTime(0).TotalSeconds;
             _origin = now - seconds ?? _origin ?? now;
             if (_advanced is var (before, then, at) && !HoldersIn(before).SetEquals(HoldersIn(Deal)))
-                _unrecorded = new(time, CauseOf(before, Deal), Math.Max(0, now - at - (time - then) * unit)) { Until = now - _origin.Value };
+                _unrecorded = new(time, CauseOf(before, Deal), Math.Max(0, now - at - (time - then) * unit))
+                {
+                    Until = now - _origin.Value,
+                };
             _advanced = (Deal, time, now);
         }
     }
