@@ -40,7 +40,7 @@ internal sealed class PoolJob
         };
         _text = first.Text(_path, new());
         // A server has no goal. Its time would pass too fast at first, since the gradient that it times takes no simulated time.
-        Changes = method == "async-fedavg" ? ["stop={ rounds: 60, time: 100000 }"] : [];
+        Changes = method == "async-fedavg" ? [$"stop={{ rounds: {20 * nodes}, time: 100000 }}"] : [];
         _seeds = string.Join(',', Enumerable.Range(0, hosts).Select(host => world.AddressOf($"p{host}")));
         All = new Process?[hosts];
         world.WorkSeconds = _ =>
