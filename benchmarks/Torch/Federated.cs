@@ -23,6 +23,7 @@ internal static class Federated
         {
             ("FedAvg", "name: fedavg"), ("asynchronous", "name: async-fedavg"), ("FedFix 0.2", "name: fedfix, interval: 0.2"),
             ("FedFix 0.5", "name: fedfix, interval: 0.5"), ("FedFix 0.8", "name: fedfix, interval: 0.8"), ("FedBuff 5", "name: fedbuff, buffer: 5, aggregation-weights: unbiased"),
+            ("latest models", "name: async-fedavg, combine: latest-models"),
         })
         {
             (double Rate, List<Row> Points) best = budget.Rates.Select(rate => (rate, Run(data, model, alpha, method, rate, budget))).MaxBy(run => Quality(run.Item2, goals));

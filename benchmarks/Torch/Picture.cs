@@ -7,7 +7,7 @@ namespace Gossip.Benchmarks.Torch;
 internal static class Picture
 {
     private const double Left = 60, Right = 520, Top = 40, Bottom = 320;
-    private static readonly string[] Colours = ["#1d5fd1", "#b45309", "#0b7a6f", "#7442c8", "#b42318", "#566273"];
+    private static readonly string[] Colours = ["#1d5fd1", "#b45309", "#0b7a6f", "#7442c8", "#b42318", "#566273", "#111111"];
 
     public static void Write(string path, string title, string xName, double[] x, IReadOnlyList<(string Name, double[] Values)> curves)
     {

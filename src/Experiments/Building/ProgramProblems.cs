@@ -47,7 +47,7 @@ internal static partial class ProgramProblems
         int threads = experiment.Runtime.IsReal ? Environment.ProcessorCount : experiment.Runtime.ThreadsEach(nodes);
         IReadOnlyList<int> asked = asksOnlyOwn ? own : [.. own, .. Enumerable.Range(0, nodes).Except(own)];
         // Gradient actors have a second thread for each processor, for programs that wait.
-        int spare = experiment is { Runtime.IsReal: true, Method: GossipOptions } ? Math.Clamp(own.Count - threads, 0, threads) : 0;
+        int spare = experiment is { Runtime.IsReal: true, Profile.IsOnGraph: true } ? Math.Clamp(own.Count - threads, 0, threads) : 0;
         ObjectiveProgram program = Start(experiment, nodes, asked, Math.Min(threads, own.Count), setup, spare);
         (double mu, double l) = Constants(experiment, program.Objectives);
         return new([.. program.Objectives.Take(own.Count)], mu, l, [.. own.Select(_ => program.Start)], [.. Notes(experiment, program)]);
