@@ -106,6 +106,24 @@ public sealed class Nodes_that_stay_in_a_pool
                 );
         });
 
+    [Fact]
+    public Task Of_a_lone_learner_leave_their_result_to_a_late_machine() => World.With(1, async world =>
+        {
+            new DrawnRows(world.RandomFor("rows"), sites: 3, decades: 1).Write(Path.Combine(world.Folder, "rows"));
+            Experiment experiment = Experiment.Parse(
+                "{ problem: { stream: { file: rows, loss: least-squares, order: random }, target: y, standardise: true, bias: true }, "
+                    + "graph: ring:3, method: { name: sea-omd, schedule: asynchronous }, stop: { rounds: 20 } }",
+                Path.Combine(world.Folder, "learn.yaml")
+            );
+            GossipNodeOptions options = new() { AnyNodes = true, Folder = Path.Combine(world.Folder, "shared") };
+            await world.ShouldAllEndWell(world.Start(experiment, options with { Name = "p0" }));
+
+            Process late = world.Start(experiment, options with { Name = "p1", MostNodes = 1 });
+
+            await world.ShouldAllEndWell(late);
+            late.Said.ShouldContain("this is a stored result");
+        });
+
     private static string FileOf(World world, int site) => Path.Combine(world.Folder, "rows", $"site-{site}.csv");
 
     private static double Measure(Process process, string name) =>

@@ -3,6 +3,8 @@ namespace Gossip.Cluster.Tests;
 /// <summary>Objectives that a Python program serves to every process. Node 2 is far from the others, whose optimum without it is at 0.</summary>
 public sealed class Programs_on_a_cluster : IDisposable
 {
+    private const string Hashing = "os.system('head -c 40000000 /dev/zero | md5sum >/dev/null')";
+
     private readonly Lab _lab = new();
 
     public Programs_on_a_cluster()
@@ -44,10 +46,12 @@ public sealed class Programs_on_a_cluster : IDisposable
     }
 
     /// <summary>With one processor, two copies are in a gradient at the same time only if the program has got a spare one.</summary>
-    [FullFact]
-    public void Get_a_second_copy_for_each_processor_if_they_wait()
+    [FullTheory]
+    [InlineData("time.sleep(0.1)", 2)]
+    [InlineData(Hashing, 1, SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
+    public void Get_a_second_copy_for_each_processor_if_they_wait_and_no_child_computes(string work, int copies)
     {
-        _lab.Write("model.py", """
+        _lab.Write("model.py", $"""
             import os, time, numpy as np, gossip
             class Remote:
                 mu = l = 1
@@ -58,7 +62,7 @@ public sealed class Programs_on_a_cluster : IDisposable
                     with open("calls", "a", buffering=1) as calls:
                         calls.write("(")
                         calls.flush()
-                        time.sleep(0.1)
+                        {work}
                         calls.write(")")
                     return x
             gossip.serve(Remote)
@@ -69,7 +73,7 @@ public sealed class Programs_on_a_cluster : IDisposable
 
         run.Code().ShouldBe(0, run.Said);
         int open = 0;
-        File.ReadAllText(_lab["calls"]).Max(mark => open += mark == '(' ? 1 : -1).ShouldBe(2);
+        File.ReadAllText(_lab["calls"]).Max(mark => open += mark == '(' ? 1 : -1).ShouldBe(copies);
     }
 
     [LongFact]

@@ -11,7 +11,7 @@ namespace Gossip.Objectives.Programs;
 /// </summary>
 public sealed class ObjectiveProgram : IDisposable
 {
-    /// <summary>The system counts a process's time in steps of up to 16 ms, which a shorter wait does not stand out from.</summary>
+    /// <summary>The system counts a process's time in steps of 10 ms, which a shorter wait does not stand out from.</summary>
     private const double ShortestWait = 0.03;
 
     private readonly ProgramOptions _options;
@@ -157,9 +157,10 @@ public sealed class ObjectiveProgram : IDisposable
     private bool TryGradients(int node)
     {
         double[] first = Gradient(_copies[0]);
-        double computed = _copies[0].ProcessorSeconds;
+        double computed = _options.SpareCopies > 0 && GradientSeconds > ShortestWait ? _copies[0].ProcessorSeconds : double.NaN;
         bool isRepeatable = Gradient(_copies[0]).AsSpan().SequenceEqual(first);
-        if (GradientSeconds > ShortestWait && _copies[0].ProcessorSeconds - computed < GradientSeconds / 4) AddSpareCopies(node);
+        bool waits = computed >= 0 && GradientSeconds > ShortestWait && _copies[0].ProcessorSeconds - computed < GradientSeconds / 4;
+        if (waits) AddSpareCopies(node);
         if (!isRepeatable) return false;
         foreach (ProgramCopy copy in _copies.Skip(IsRemote ? _copies.Count : 1))
             if (!Gradient(copy).AsSpan().SequenceEqual(first)) throw copy.Failure(" answers another gradient in each copy; draw its random numbers from a fixed seed, such as gossip.seed");

@@ -84,22 +84,8 @@ internal sealed class ProgramCopy : IDisposable
 
     public bool IsRunning => !_process.HasExited;
 
-    /// <summary>The seconds for which its process has computed so far; 0 once it has ended.</summary>
-    public double ProcessorSeconds
-    {
-        get
-        {
-            try
-            {
-                _process.Refresh();
-                return _process.TotalProcessorTime.TotalSeconds;
-            }
-            catch (Exception error) when (error is InvalidOperationException or Win32Exception)
-            {
-                return 0;
-            }
-        }
-    }
+    /// <inheritdoc cref="ProcessTree.ProcessorSeconds"/>
+    public double ProcessorSeconds => ProcessTree.ProcessorSeconds(_process.Id);
 
     /// <summary>What it did wrong, in one line with node, draw and what it last said.</summary>
     public RunFailedException Failure(string what)

@@ -46,6 +46,9 @@ internal sealed class PoolStages : IDisposable
     private ProcessPlan _plan;
     private PoolAddresses? _addresses;
 
+    /// <summary>Whether it may have kept rows of an earlier hand.</summary>
+    private bool _hasPlayed;
+
     /// <summary>The present host; null until the process needs the others.</summary>
     private ClusterHost? _host;
 
@@ -169,6 +172,8 @@ internal sealed class PoolStages : IDisposable
         _seat.Amend(claim => claim with { Held = hand.Nodes });
         _health.StandBy("it is loading its nodes");
         ProcessPlan plan = PlanFor(hand.Nodes);
+        bool hasKept = _hasPlayed;
+        _hasPlayed = true;
         ProcessStages stages = StagesOf(plan);
         HostOptions options = _options with { Hand = hand, Nodes = hand.Nodes };
         using CancellationTokenSource building = CancellationTokenSource.CreateLinkedTokenSource(_stop);
@@ -213,6 +218,9 @@ internal sealed class PoolStages : IDisposable
         await Task.WhenAny(built, _stopped);
         Release(built);
         if (isTooMany)
+            FreeKept();
+        // Kept rows may have counted twice, so the hand is first tried without them.
+        if (isTooMany && !hasKept)
             await Decline(hand, exit!.Line);
         return member.Work?.Agreed is null ? null : new(Work: member.Work);
     }
@@ -242,12 +250,16 @@ internal sealed class PoolStages : IDisposable
         _health.StandBy("it is giving its nodes up");
     }
 
+    private void FreeKept()
+    {
+        _kept.Clear();
+        _hasPlayed = false;
+    }
+
     /// <summary>Says that the process has room for fewer nodes, and waits for these.</summary>
     private async Task Decline(Hand hand, string why)
     {
         _options.Notice($"pool: {hand.Nodes.Length} nodes do not fit here, so this member takes fewer ({why})");
-        // Rows whose upload has failed would fail again.
-        _kept.Clear();
         _seat.Amend(claim => claim with { Most = hand.Nodes.Length - 1 });
         for (
             Task changed = _seat.Changed;

@@ -20,6 +20,9 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
     /// <summary>Whether the tables of some nodes are at other processes.</summary>
     public bool IsPart => ByNode.Contains(null);
 
+    /// <summary>Whether the set-up asks the other processes. A lone member of a pool asks too, so that later ones find its answers.</summary>
+    public bool AsksSites { get; private init; }
+
     /// <summary>What the sites have told of their features; null where all rows are here, and with privacy.</summary>
     public AllSums? All { get; private init; }
 
@@ -47,7 +50,8 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
         bool areUntold = tables.Features.Matrix is not null || (all is { OmitsZeros: true } && tables.Nodes[0].Sparse is null);
         bool lacksSums = areUntold && !options.Standardise && LiveDefaults.LearnsFile(experiment);
         AllSums? ofFeatures = lacksSums ? SiteProblem.SumsOfTerms(options, tables.Nodes, setup.Sites!.Own) : tables.Sums;
-        return Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.Nodes) with { All = ofFeatures };
+        NodeTables own = Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.Nodes);
+        return own with { All = ofFeatures, AsksSites = own.IsPart || setup.Sites.IsOfPool };
     }
 
     /// <summary>How the files of a stream are read and prepared.</summary>

@@ -202,7 +202,7 @@ internal sealed class OnlineSetup : Setup
             PrivacyAccount? account = PrivacyAccount.Of(experiment, graph?.Schedule.Nodes ?? 1, options);
             for (int node = 0; node < account?.Nodes; node++)
                 if (own?.IsPart != true || own.ByNode[node] is not null) new Protection(experiment, account, options).Online(RowsOf(stream, node), node, own?.ByNode[node]!.Rows ?? (table?.Table.Rows ?? 0) / account.Nodes);
-            ISites? sites = own is { IsPart: true } ? options.Sites : null;
+            ISites? sites = own is { AsksSites: true } ? options.Sites : null;
             return new(experiment, stream, table, program, graph, compares ? options : null, account, sites, own);
         }
         catch

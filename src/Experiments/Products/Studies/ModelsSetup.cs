@@ -97,6 +97,8 @@ internal sealed class ModelsSetup : Setup
 
         public bool IsReplica => sites.IsReplica;
 
+        public bool IsOfPool => sites.IsOfPool;
+
         public bool IsInvited => sites.IsInvited;
 
         public Core.FileHashes Hashes => sites.Hashes;
