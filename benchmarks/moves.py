@@ -5,14 +5,14 @@ folder   the same rows in a file for each node
 network  a small network on the one file
 program  a program that loads each node's rows with numpy
 
-Two processes share eight nodes. The second gets SIGTERM, and the first takes its nodes. Then the second comes again. The figures are the
-seconds that the pool gives as the cost of each change. It needs Linux, numpy, pyarrow and an idle machine.
+A process has eight nodes. A second one comes and takes four, and then gets SIGTERM. The figures are the CPU seconds of the first process
+and its programs, from each change until it hosts its nodes again. The clocks nearly stand still. It needs Linux, numpy and pyarrow.
 """
 
 import argparse
 import contextlib
 import json
-import re
+import os
 import shutil
 import subprocess
 import sys
@@ -23,9 +23,10 @@ from typing import Any
 import numpy as np
 from ahead import compiled_ahead
 from own_rows import write
-from pool import ROOT, await_line, kill, spread
+from pool import ROOT, await_line, family, kill, spread
 
 NODES, FEATURES, CLASSES = 8, 256, 10
+HOSTED = "the members are setting up"
 PROGRAM = """import gossip, numpy
 class Node:
     def __init__(self, node): self.rows = numpy.load(f"node-{node}.npy").astype(float)
@@ -51,35 +52,49 @@ def experiment_of(case: str, folder: Path, rows: int) -> dict[str, Any]:
     data = {"data": "rows" if case == "folder" else "rows/part0.parquet", "standardise": True}
     if case == "network":
         return {"problem": {**data, "loss": "torch", "model": "mlp", "hidden": [16], "batch": 64}, "method": sgd}
-    return {"problem": {**data, "loss": "softmax", "l2": 1e-4, "bias": True, "whiten": True}, "method": {"name": "dadao", "constants": "auto"}}
+    return {
+        "problem": {**data, "loss": "softmax", "l2": 1e-4, "bias": True, "whiten": True},
+        "method": {"name": "dadao", "constants": "auto"},
+    }
+
+
+def cpu_seconds(pid: int) -> float:
+    """Those of a process and of its programs, also of those that have ended."""
+    ticks = sum(int(field) for each in family(pid) for field in Path(f"/proc/{each}/stat").read_text().split()[13:17])
+    return ticks / os.sysconf("SC_CLK_TCK")
 
 
 def measure(gossip: str, case: str, folder: Path, rows: int, runs: int) -> None:
-    (folder / "run.yaml").write_text(json.dumps({**experiment_of(case, folder, rows), "graph": f"ring:{NODES}", "stop": {"time": 1e9}}))
-    log = folder / "log"
-    costs: dict[str, list[float]] = {"went": [], "came": []}
+    common = {"graph": f"ring:{NODES}", "stop": {"time": 1e9}, "cluster": {"min-time-scale": 1000}}
+    (folder / "run.yaml").write_text(json.dumps(experiment_of(case, folder, rows) | common))
+    log = folder / "a.log"
+    shrinks, grows = [], []
     with contextlib.ExitStack() as stack:
-        lines = stack.enter_context(log.open("a"))
 
         def start(name: str) -> subprocess.Popen[bytes]:
             command = [gossip, "node", "run.yaml", "--nodes", "any", "--name", name, "--out", "out"]
+            lines = stack.enter_context((folder / f"{name}.log").open("a"))
             process = stack.enter_context(subprocess.Popen(command, cwd=folder, stdout=lines, stderr=lines))
             stack.callback(kill, process)
             return process
 
-        start("a")
-        await_line(log, f"{NODES} of {NODES} nodes")
+        def cost(deal: str, said: int) -> float:
+            await_line(log, deal, said)
+            began = cpu_seconds(first.pid)
+            await_line(log, f"(?s){deal}.*{HOSTED}", said)
+            seconds = cpu_seconds(first.pid) - began
+            await_line(log, f"(?s){deal}.*{HOSTED}.*continues", said)
+            return seconds
+
+        first = start("a")
+        await_line(log, "continues")
         for run in range(runs):
-            for change in "came", "went":
-                said = len(log.read_text())
-                if change == "came":
-                    second = start(f"b{run}")
-                else:
-                    second.terminate()
-                pattern = rf"b{run} {change}, which cost ([\d.]+) s"
-                await_line(log, pattern, said)
-                costs[change].append(float(re.findall(pattern, log.read_text())[0]))
-    print(f"{case}: a machine goes: {spread(costs['went'])}; a machine comes: {spread(costs['came'])}", flush=True)
+            said, second = len(log.read_text()), start(f"b{run}")
+            shrinks.append(cost("pool: a has nodes 0-3", said))
+            said = len(log.read_text())
+            second.terminate()
+            grows.append(cost("pool: a has nodes 0-7", said))
+    print(f"{case}: from eight nodes to four: {spread(shrinks)}; from four to eight: {spread(grows)}", flush=True)
 
 
 def main() -> None:

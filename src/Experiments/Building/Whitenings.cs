@@ -44,7 +44,8 @@ internal static class Whitenings
         bool hasAll = here.Length == nodes;
         // A lone member of a pool stores the sums too, since later members have only some of the nodes.
         bool shares = !hasAll || options.Sites is { IsOfPool: true };
-        ISites? sites = shares && SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not null ? options.Sites : null;
+        ISites? sites =
+            shares && SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not null ? options.Sites : null;
         (Whitening whitening, double? l) = sites is null
             ? experiment.Kept.Of("whitening", node: null, () => Of(experiment, problem, nodes, RowsOfAll(), sites))
             : Of(experiment, problem, nodes, here, sites);

@@ -29,8 +29,7 @@ internal sealed class CardLeases
     }
 
     /// <summary>Which card computes for which nodes, in a sentence.</summary>
-    public string Note =>
-        "this process computes on " + string.Join("; ", _leases.Keys.GroupBy(node => Of(node).ToString()).Select(Words));
+    public string Note => "this process computes on " + string.Join("; ", _leases.Keys.GroupBy(node => Of(node).ToString()).Select(Words));
 
     /// <summary>The card of a node. Rows of other processes' nodes would go to the first own card.</summary>
     public torch.Device Of(int node) => _leases.GetValueOrDefault(node)?.Card ?? _first;

@@ -6,7 +6,7 @@ using System.Text.RegularExpressions;
 
 namespace Gossip.Torch.Tests;
 
-/// <summary>Real processes of a pool, each with two cards of the stand-in. The member <c>a</c> stays while the others come and go.</summary>
+/// <summary>Real processes of a pool, each with two cards of the stand-in. The member <c>a</c> stays, and the others move.</summary>
 public sealed class A_pool_on_cards : OnTheStandIn
 {
     private const int Nodes = 8;
@@ -17,9 +17,11 @@ public sealed class A_pool_on_cards : OnTheStandIn
     /// <summary>What a card may hold beside rows, such as the vectors of its nodes and of their gradients.</summary>
     private const long Others = BytesOfNode / 3;
 
+    /// <summary>On these rows, adaptive constants do not bear exchanges during the gradients of slow cards, even without a pool.</summary>
     private const string Job = """
         problem: { data: rows.parquet, loss: logistic, l2: 0.01, whiten: true, device: round-robin }
         graph: ring:8
+        nodes: { overlap: false }
         method: { name: dadao, constants: adaptive }
         stop: { time: 1500 }
         """;
@@ -50,15 +52,13 @@ public sealed class A_pool_on_cards : OnTheStandIn
             Move("abc", _members['d'].Kill);
             Move("ab", () => Terminate('c'));
             (long First, long Second) early = Move("a", () => Terminate('b'));
-            (long First, long Second) late = early;
             foreach (char name in "efg")
             {
                 Move($"a{name}", () => Start(name));
-                late = Move("a", () => Terminate(name));
+                Move("a", () => Terminate(name));
             }
 
-            late.First.ShouldBeLessThanOrEqualTo(early.First);
-            late.Second.ShouldBeLessThanOrEqualTo(early.Second);
+            Await(() => Held('a') is var late && late.First <= early.First && late.Second <= early.Second, $"a holds only {early}");
             SpeedUp('a');
             _members['a'].WaitForExit(s_patience).ShouldBeTrue(Said);
             _members['a'].ExitCode.ShouldBe(0, Said);

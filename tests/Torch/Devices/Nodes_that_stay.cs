@@ -9,7 +9,7 @@ using ParquetSharp;
 
 namespace Gossip.Torch.Tests;
 
-/// <summary>A member of a pool builds its nodes anew for each hand. Those that stay keep their rows, on the host and on their card.</summary>
+/// <summary>A member of a pool builds its nodes anew for each hand. Those that stay keep their rows, also on their card.</summary>
 public sealed class Nodes_that_stay : OnTheStandIn
 {
     private const int Rows = 8200;

@@ -136,8 +136,7 @@ internal sealed record ProcessPlan(
         GossipNodeOptions own = Options with { Nodes = nodes, NodeText = NodeList.Text(nodes), Objectives = objectives, Rows = rows };
         return this with { Options = own, Experiment = OwnParts.OfNodes(Experiment, own) with { Kept = kept } };
 
-        T[]? Given<T>(string name, Func<int, T>? of) =>
-            of is null ? null : [.. nodes.Select(node => kept.Of(name, node, () => of(node)))];
+        T[]? Given<T>(string name, Func<int, T>? of) => of is null ? null : [.. nodes.Select(node => kept.Of(name, node, () => of(node)))];
     }
 
     /// <summary>The options of its hosts, without nodes and listeners.</summary>

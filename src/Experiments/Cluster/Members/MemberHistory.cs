@@ -129,7 +129,7 @@ internal sealed class MemberHistory
     public Verdict CompareTopic(string topic)
     {
         bool hasTrainedCode = Agreement is not null && Found.Own is not null && IdentityParts.CodeOf(_experiment) is not null;
-        // A member of a pool that had all nodes has asked nobody for their sums.
+        // A pool stores only the decisions that are confirmed, so its folder may lack the last ones.
         return Agreement is { State.IsOver: true } || (hasTrainedCode && !_checkpoints.IsOfPool)
             ? _start.Anew($"its set-up had no {topic}")
             : Verdict.Keep;

@@ -22,6 +22,7 @@ using Gossip.Nodes.Rounds;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Programs;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Processes;
@@ -87,8 +88,8 @@ public sealed class NodeSetup
     }
 
     /// <summary>The objectives of its nodes that a program serves.</summary>
-    internal IEnumerable<Objectives.Programs.ProgramObjective> Served =>
-        OwnObjectives.Select(Minibatch.WholeOf).OfType<Objectives.Programs.ProgramObjective>();
+    internal IEnumerable<ProgramObjective> Served =>
+        OwnObjectives.Select(Minibatch.WholeOf).OfType<ProgramObjective>();
 
     private IEnumerable<IObjective> OwnObjectives => Own.Select(node => Composite.SmoothOf(node.Objective)).Concat(Federated?.Federation.Objectives ?? []);
 
@@ -139,7 +140,7 @@ public sealed class NodeSetup
         // what the defaults take from the data of all nodes has to be the same in every process
         if (experiment.Profile.IsOfPeers && experiment.Defaults.Any(usual => usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("graph"), "nothing", "a graph of all processes' nodes, such as complete:4");
         if (experiment.Defaults.Any(usual => options.Sites is null || usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
-        experiment = OnCluster(experiment) with { Auto = experiment.Kept.Of("device", node: null, () => new Objectives.Programs.AutoChoice()) };
+        experiment = OnCluster(experiment) with { Auto = experiment.Kept.Of("device", node: null, () => new AutoChoice()) };
         Refuse(experiment, options.Ledger);
         if (experiment.Problem.Network is not null && options.Sites is not null && NodeCount.Of(experiment) is { } nodes) experiment = MemberTuning.Complete(experiment, nodes, options);
         NodeSetup setup = (build ?? FamilyList.Of(experiment).InCluster)(experiment, ownOf, options);
