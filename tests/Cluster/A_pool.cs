@@ -136,10 +136,12 @@ public sealed class A_pool
     [Theory]
     [InlineData("dadao", 3)]
     [InlineData("dadao", 2)]
-    [InlineData("async-fedavg", 3, SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
+    [LongData("async-fedavg", 3)]
     public Task Takes_the_better_model_of_a_machine_that_has_trained_alone(string method, int nodes) => World.Each(10, async world =>
         {
             PoolJob job = new(world, nodes, method, gradientSeconds: method == "dadao" ? 0.5 : 0.2);
+            if (method != "dadao")
+                job.Changes = ["stop={ rounds: 150, time: 100000 }"];
             world.Connects = (from, to) => (from == "p0") == (to == "p0");
             job.Start(0);
             await world.Until(() => job[0].Time > 0 && job.FractionLeft(job[0]) < 1e-3);
@@ -149,7 +151,7 @@ public sealed class A_pool
 
             world.Connects = (_, _) => true;
 
-            await job[1].Tells("all nodes train again.*p0 came");
+            await job[1].Tells("all nodes train again.*p0(, p.)* came");
             await job[0].Measures();
             job.FractionLeft(job[0]).ShouldBeLessThan(3 * left);
         });

@@ -48,7 +48,7 @@ public sealed class Programs_on_a_cluster : IDisposable
     /// <summary>With one processor, two copies are in a gradient at the same time only if the program has got a spare one.</summary>
     [FullTheory]
     [InlineData("time.sleep(0.1)", 2)]
-    [InlineData(Hashing, 1, SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
+    [LongData(Hashing, 1)]
     public void Get_a_second_copy_for_each_processor_if_they_wait_and_no_child_computes(string work, int copies)
     {
         _lab.Write("model.py", $"""

@@ -101,8 +101,8 @@ internal sealed class ModelHistory(LiveNode node, LiveStages? stages)
             return node.SharesModel && !areAlike ? new SharedModel(means, Rows, census.Current.Contains(node.Id)) : null;
         }
         // A model that has drifted is compared with the one before the loss, which needs the gradients of all nodes.
-        // A stage goes on when a node returns within its time. Any other census with all nodes ends it.
-        bool endsStage = stages?.Stage is { } stage && (census.Current.Count == Epoch.Members.Length || means.Time >= stage.End);
+        // A stage goes on when a single node returns within its time, since the sum of the shares tells that node's exactly.
+        bool endsStage = stages?.Stage is { } stage && (census.Current.Count != Epoch.Members.Length - 1 || means.Time >= stage.End);
         if (!census.HasRows || ((census.HasDrifted || endsStage) && Epoch.Away.IsEmpty))
             return BeginRestart(means, census);
         int era = Lineage.NameOf(Epoch, node.Era);
