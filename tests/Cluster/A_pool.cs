@@ -68,6 +68,23 @@ public sealed class A_pool
         });
 
     [Fact]
+    public Task Takes_a_machine_that_wakes_up_as_a_newcomer() => World.Each(10, async world =>
+        {
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.5);
+            job.Start(0, 1);
+            await job.Trains(0, units: 5);
+            (Process sleeper, Process other) = world.Random.Next(2) == 0 ? (job[0], job[1]) : (job[1], job[0]);
+
+            sleeper.Stop(15);
+
+            await other.Tells($"pool: {other.Name} has nodes 0-3");
+            await other.Tells($"all nodes train again.*{sleeper.Name} came");
+            sleeper.Said.ShouldContain("has gone on without it");
+            sleeper.Said.ShouldNotContain($"pool: {sleeper.Name} has nodes 0-3");
+            await job.ShouldEndAtOptimum();
+        });
+
+    [Fact]
     public Task Goes_on_with_its_last_machine() => World.Each(10, async world =>
         {
             PoolJob job = new(world, nodes: 5);

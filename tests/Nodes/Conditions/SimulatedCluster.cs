@@ -245,7 +245,14 @@ internal sealed class SimulatedCluster : IDisposable
             Clock = new(options.Unit, this);
             _ticker = new(Clock) { Wake = () => Sleep(0) };
             MembershipView alone = cluster.View(process => process == number);
-            Nodes = [.. own.Select(node => new LiveNode(node.Node, node.Objective, alone, this) { Memory = node.Objective as ILiveState, Applied = cluster._players.Applied })];
+            Nodes =
+            [
+                .. own.Select(node => new LiveNode(node.Node, node.Objective, alone, this)
+                {
+                    Memory = node.Objective as ILiveState,
+                    Applied = cluster._players.Applied,
+                }),
+            ];
             Pacer = new(Clock, _ticker, Nodes, options) { AwaitsGradients = cluster._players.IsAccelerated };
             for (int k = 0; k < own.Length; k++)
                 Host(Nodes[k], own[k], checkpoints.ElementAtOrDefault(k));

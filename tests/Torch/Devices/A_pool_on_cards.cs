@@ -17,11 +17,9 @@ public sealed class A_pool_on_cards : OnTheStandIn
     /// <summary>What a card may hold beside rows, such as the vectors of its nodes and of their gradients.</summary>
     private const long Others = BytesOfNode / 3;
 
-    /// <summary>On these rows, adaptive constants do not bear exchanges during the gradients of slow cards, even without a pool.</summary>
     private const string Job = """
         problem: { data: rows.parquet, loss: logistic, l2: 0.01, whiten: true, device: round-robin }
         graph: ring:8
-        nodes: { overlap: false }
         method: { name: dadao, constants: adaptive }
         stop: { time: 1500 }
         """;

@@ -20,7 +20,7 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
     /// <summary>Whether the tables of some nodes are at other processes.</summary>
     public bool IsPart => ByNode.Contains(null);
 
-    /// <summary>Whether the set-up asks the other processes. A lone member of a pool asks too, so that later ones find its answers.</summary>
+    /// <summary>Whether the set-up asks the other processes. A lone member of a pool does so too, for those that come later.</summary>
     public bool AsksSites { get; private init; }
 
     /// <summary>What the sites have told of their features; null where all rows are here, and with privacy.</summary>

@@ -52,7 +52,7 @@ public sealed class LiveHost : ProcessHost
             Applied = Applied(options),
             Screen = NewScreen(),
             SharesModel = definition.SharesModel,
-            WeighsUnits = options.Pool is not null,
+            IsOfPool = options.Pool is not null,
         })];
         Pacer = new(Clock, Clocks, _nodes, options)
         {

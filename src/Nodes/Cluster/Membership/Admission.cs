@@ -25,6 +25,9 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds after which a process that listens, but answers none of a member's questions, is mute at the earliest.</summary>
     private const double LeastMute = 15;
 
+    /// <summary>A pool expels a member that is silent for so many seconds.</summary>
+    private const double Expelled = 5.5;
+
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
 
@@ -33,6 +36,8 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Where somebody listens who owes an answer: since when, and when it was seen last.</summary>
     private readonly ConcurrentDictionary<string, (double Since, double At)> _silent = [];
     private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt, _outsideSince = double.NaN;
+
+    private double _beatAt = double.NaN;
 
     /// <summary>The member that it has asked to let it in.</summary>
     private string? _door;
@@ -58,7 +63,10 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         if (double.IsNaN(_began)) _began = now;
         if (_isOver) return false;
         _isIn |= membership.IsMember;
-        if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
+        bool hasOverslept = IsOfPool && membership is { IsMember: true, Members: > 1 } && now > _beatAt + Expelled;
+        _beatAt = now;
+        if (hasOverslept) Rejoin("this process has stood still for so long that the pool has gone on without it; rejoining");
+        else if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
         else if (!_isIn) Enter(now);
         else if (membership.IsMember) RejoinIfUnanswered(now);
         if (now < _askedAt + (membership.IsMember ? AskAsMemberEvery : AskEvery)) return false;
