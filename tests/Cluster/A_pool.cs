@@ -70,7 +70,7 @@ public sealed class A_pool
     [Fact]
     public Task Takes_a_machine_that_wakes_up_as_a_newcomer() => World.Each(10, async world =>
         {
-            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.5);
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.5) { Changes = ["stop={ time: 200 }"] };
             job.Start(0, 1);
             await job.Trains(0, units: 5);
             (Process sleeper, Process other) = world.Random.Next(2) == 0 ? (job[0], job[1]) : (job[1], job[0]);

@@ -23,7 +23,7 @@ public sealed class A_large_graph : IDisposable
 
     /// <summary>Earlier releases began every run with the exact values. A hypercube's exact χ₁ is 1/(2r) at the rate r of its edges.</summary>
     [FullTheory]
-    [InlineData(false), InlineData(true)]
+    [InlineData(false), LongData(true)]
     public void Is_resumed_with_the_bounds_or_exact_values_that_it_began_with(bool isExact)
     {
         File.WriteAllLines(_folder["nodes.csv"], ["a,c", .. Enumerable.Range(0, 1 << 15).Select(node => $"1,{node % 7}")]);
