@@ -119,10 +119,10 @@ def torchrun(options: argparse.Namespace) -> None:
         print_recoveries("torchrun", options.runs, command, f"{MACHINES} workers train", f"{MACHINES - 1} workers train")
 
 
-def plays(options: argparse.Namespace) -> None:
+def plays(_: argparse.Namespace) -> None:
     command = ["dotnet", "run", "-c", "Release", "--project", str(ROOT / "tests/Cluster"), "--"]
     command += ["-class", "*A_pool_under_losses", "-showLiveOutput"]
-    variables = os.environ | {"GOSSIP_LONG": "1", "GOSSIP_SCHEDULES": str(options.runs)}
+    variables = os.environ | {"GOSSIP_LONG": "1"}
     said = subprocess.run(command, env=variables, check=True, capture_output=True, text=True).stdout
     figures = collections.defaultdict(list)
     for name, figure in re.findall(r"figure: (.*): ([\d.]+)", said):

@@ -14,23 +14,47 @@ public sealed class A_pool_under_losses(ITestOutputHelper output)
 
     /// <summary>The ratio to the quiet run also depends on how many units each run happens to need.</summary>
     [Theory(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
-    [InlineData(8, 1)]
-    [InlineData(16, 2)]
-    public async Task Takes_at_most_twice_as_long_while_some_machines_are_always_away(int machines, int away)
+    [InlineData(8, 1, 1)]
+    [InlineData(8, 1, 2)]
+    [InlineData(16, 2, 1)]
+    public async Task Takes_at_most_twice_as_long_while_some_machines_are_always_away(int machines, int away, int nodesEach)
     {
+        int nodes = machines * nodesEach;
         foreach (ulong seed in World.Seeds(5))
         {
-            double ratio = await Seconds(seed, machines, away) / await Seconds(seed, machines, away: 0);
+            double ratio = await Seconds(seed, nodes, machines, away) / await Seconds(seed, nodes, machines, away: 0);
 
-            output.WriteLine($"figure: time over the quiet time, with {away} of {machines} away: {ratio:0.000}");
+            output.WriteLine($"figure: time over the quiet time, with {away} of {machines} away and {nodes} nodes: {ratio:0.000}");
             ratio.ShouldBeLessThanOrEqualTo(2);
         }
     }
 
-    [Fact(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
+    /// <summary>No deal can do better than this: the machine that runs two nodes takes half as many gradients for each.</summary>
+    [LongFact]
+    public async Task Takes_longer_with_a_machine_fewer_even_if_nothing_changes()
+    {
+        foreach (ulong seed in World.Seeds(5))
+        {
+            double ratio = await Seconds(seed, nodes: 8, machines: 7, away: 0) / await Seconds(seed, nodes: 8, machines: 8, away: 0);
+
+            output.WriteLine($"figure: time of seven machines that all stay, over that of eight: {ratio:0.000}");
+            ratio.ShouldBeInRange(1, 2);
+        }
+    }
+
+    [LongFact]
+    public async Task Ends_while_four_of_32_machines_are_always_away()
+    {
+        double ratio = await Seconds(1, nodes: 32, machines: 32, away: 4) / await Seconds(1, nodes: 32, machines: 32, away: 0);
+
+        output.WriteLine($"figure: time over the quiet time, with 4 of 32 away and 32 nodes: {ratio:0.000}");
+        ratio.ShouldBeLessThan(4);
+    }
+
+    [LongFact]
     public Task Takes_far_more_gradients_when_four_machines_have_joined_four() => World.Each(5, async world =>
         {
-            PoolJob job = Job(world, machines: 8);
+            PoolJob job = Job(world, nodes: 8, machines: 8);
             job.Start(0, 1, 2, 3);
             await job.Trains(0, units: 10);
             double before = await Pace(world, job);
@@ -43,10 +67,10 @@ public sealed class A_pool_under_losses(ITestOutputHelper output)
             ratio.ShouldBeGreaterThan(1.5);
         });
 
-    private static PoolJob Job(World world, int machines)
+    private static PoolJob Job(World world, int nodes, int machines)
     {
         world.HasOneProcessorEach = true;
-        return new(world, machines, hosts: machines, gradientSeconds: GradientSeconds, write: folder => WriteSites(folder, machines));
+        return new(world, nodes, hosts: machines, gradientSeconds: GradientSeconds, write: folder => WriteSites(folder, nodes));
     }
 
     /// <summary>Two classes and 24 correlated columns. The sites differ in their means, scales and coefficients.</summary>
@@ -87,12 +111,12 @@ public sealed class A_pool_under_losses(ITestOutputHelper output)
     }
 
     /// <summary>The seconds from the first gradient to the result.</summary>
-    private async Task<double> Seconds(ulong seed, int machines, int away)
+    private async Task<double> Seconds(ulong seed, int nodes, int machines, int away)
     {
         double seconds = 0;
         await World.With(seed, async world =>
         {
-            PoolJob job = Job(world, machines);
+            PoolJob job = Job(world, nodes, machines);
             job.Start([.. Enumerable.Range(0, machines)]);
             await world.Until(() => job.GradientTimes.Count > 0);
             Random random = world.RandomFor("losses");

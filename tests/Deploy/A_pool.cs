@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace Gossip.Deploy.Tests;
@@ -18,7 +19,7 @@ public sealed class A_pool(TestCluster cluster)
         user.Follow("A pool");
         string[] two = AwaitDeal(user, pods: 2);
         string checkpoints = $"{user.Volume("checkpoints-spot-gossip")}/checkpoints";
-        user.Until(() => Directory.GetFiles(checkpoints, "node-*.checkpoint.previous").Length == Lab.Nodes);
+        user.Until(() => Directory.GetFiles(checkpoints, "node-*.checkpoint").Length == Lab.Nodes);
 
         user.Follow("Scale a pool");
         string[] four = AwaitDeal(user, pods: 4);
@@ -35,8 +36,8 @@ public sealed class A_pool(TestCluster cluster)
         user.End("spot-gossip").ShouldBe("Complete");
         string heir = Pods(user, "Succeeded").ShouldHaveSingleItem();
         four.ShouldNotContain(heir);
-        foreach (int node in Enumerable.Range(0, Lab.Nodes))
-            user.Logs(heir).Single().ShouldContain($"node {node} resumes from its checkpoint");
+        // The heir begins with the model of the checkpoints, which has trained through both changes.
+        FirstGradientNorm(user, heir).ShouldBeLessThan(FirstGradientNorm(user, two[0]) / 4);
 
         user.Follow("The model of a pool");
         user.Unpack();
@@ -82,6 +83,9 @@ public sealed class A_pool(TestCluster cluster)
     /// <summary>Waits until a pod says that all nodes train after the latest deal.</summary>
     private static void AwaitTraining(Operator user, string pod) =>
         user.Until(() => user.Logs(pod).Single().Split($"{pod} has node")[^1].Contains("pool: all nodes train again"));
+
+    private static double FirstGradientNorm(Operator user, string pod) =>
+        double.Parse(Regex.Match(user.Logs(pod).Single(), @"gradient norm (\S+)").Groups[1].Value, CultureInfo.InvariantCulture);
 
     /// <summary>The pods that have nodes in the latest deal of a log.</summary>
     private static string[] Holders(string log)
