@@ -347,6 +347,9 @@ public sealed class A_pool
                     : "dadao";
                 world.CableOf = (_, _) => new(Delay: method == "lbfgs" ? 0.3 : 1e-3);
                 PoolJob job = new(world, random.Next(3, 7), method, hosts: 5, gradientSeconds: 0.3) { IsShared = random.Next(2) == 0 };
+                // The rounds until a loss is noticed count too, so a server gets some to spare.
+                if (method == "async-fedavg")
+                    job.Changes = ["stop={ rounds: 120, time: 100000 }"];
                 job.Start([.. Enumerable.Range(0, random.Next(1, 5))]);
                 List<(double At, double Left)> measured = [];
                 job[0].Measured = () => measured.Add((world.Now, job.FractionLeft(job[0])));
