@@ -30,8 +30,6 @@ internal sealed class ClusterProcess(string kind, string programs) : IDisposable
     private const string UsualPrograms =
         "etcd kube-apiserver kube-controller-manager kube-scheduler kubectl helm ip unshare nsenter openssl python3";
 
-    private const int Attempts = 3;
-
     private readonly Lock _gate = new();
     private Process? _process;
     private string? _answer;
@@ -69,19 +67,10 @@ internal sealed class ClusterProcess(string kind, string programs) : IDisposable
         Directory.Exists(State).ShouldBeFalse();
     }
 
-    /// <summary>Nothing restarts a component of Kubernetes that gives up on a busy computer, so a failed cluster is started anew.</summary>
     private string Answer()
     {
         using Lock.Scope turn = _gate.EnterScope();
-        for (int attempt = 1; _answer is null; attempt++)
-        {
-            string answer = Start();
-            if (attempt == Attempts || !answer.StartsWith("failed", StringComparison.Ordinal))
-                _answer = answer;
-            else
-                Abandon(answer);
-        }
-        return _answer;
+        return _answer ??= Start();
     }
 
     private string Start()
@@ -95,13 +84,5 @@ internal sealed class ClusterProcess(string kind, string programs) : IDisposable
         _process = Process.Start(start)!;
         string? answer = _process.StandardOutput.ReadLineAsync().WaitAsync(Effort.Patience(120)).GetAwaiter().GetResult();
         return string.IsNullOrEmpty(answer) ? "failed without an answer" : answer;
-    }
-
-    private void Abandon(string answer)
-    {
-        Console.Error.WriteLine($"the cluster starts again, since it has {answer}");
-        using Process process = _process!;
-        process.StandardInput.Close();
-        process.WaitForExit();
     }
 }

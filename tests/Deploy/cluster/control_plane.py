@@ -93,7 +93,7 @@ def _write_credentials(state: Path, token: str) -> None:
 
 def launch(state: Path, program: str, **options: str) -> subprocess.Popen[bytes]:
     flags = [f"--{name.replace('_', '-')}={value}" for name, value in options.items()]
-    with open(state / f"{program}.log", "w") as log:
+    with open(state / f"{program}.log", "a") as log:
         return subprocess.Popen([program, *flags], cwd=state, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
 

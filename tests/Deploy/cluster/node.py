@@ -155,7 +155,14 @@ def _start_kubelet(state: Path) -> None:
         "evictionHard": {"memory.available": "100Mi"},
     }
     (state / "kubelet.json").write_text(json.dumps(settings))
-    launch(state, "kubelet", config="kubelet.json", kubeconfig="kubeconfig", node_ip=HOST)
+    in_background(_keep_kubelet, state)
+
+
+def _keep_kubelet(state: Path) -> None:
+    """The kubelet ends if containerd is slow to answer its first call. It relies on being started again, as systemd would do."""
+    while True:
+        launch(state, "kubelet", config="kubelet.json", kubeconfig="kubeconfig", node_ip=HOST).wait()
+        time.sleep(1)
 
 
 def _balance(api: Api, service: Object) -> None:
