@@ -59,7 +59,8 @@ public sealed class A_cluster_of_processes : IDisposable
     [LongFact]
     public void Counts_no_time_while_a_process_is_frozen_and_ends_with_the_optimum_of_all()
     {
-        Running run = _lab.Start("cluster", "lab.yaml", "--processes", "3", "--set", "stop={ time: 300.3 }", "--out", "out");
+        const string Stop = "stop={ time: 300.3, gradients: 1e9 }";
+        Running run = _lab.Start("cluster", "lab.yaml", "--processes", "3", "--set", Stop, "--out", "out");
         _lab.WaitForTime("out", 4, run);
         Running.Signal(run.Child("p1"), Running.Freeze);
         run.Tells("^5 of 8 nodes train on, without 3-5");
@@ -70,6 +71,8 @@ public sealed class A_cluster_of_processes : IDisposable
         _lab.Time("out").ShouldBe(300.3);
         // The files count the work of the absence too.
         _lab.Summary("out")["gradients"]!.GetValue<double>().ShouldBeGreaterThan((Lab.Nodes + 5) * 300);
+        // A goal of gradients makes the run note that work apart.
+        (_lab.Last("out", "gradients") - _lab.Last("out", "gradients_in_absences")).ShouldBe(Lab.Nodes * 300, tolerance: 250);
         _lab.Estimates("out").Count.ShouldBe(Lab.Nodes, run.Said);
         Lab.Distance(_lab.Estimates("out").Values, Lab.All).ShouldBeLessThan(1e-6, run.Said);
     }

@@ -13,7 +13,9 @@ namespace Gossip.Cluster.Tests;
 public sealed class A_simulated_straggler : IDisposable
 {
     private const string Secret = "slow and steady";
-    private const double Units = 100;
+
+    /// <summary>Ticks are random: over so many units, the fast node's gradients per unit vary by 0.03, a third of the tolerance.</summary>
+    private const double Units = 1000;
     private readonly Lab _lab = new();
 
     private static string Problem => $"problem: {{ loss: process, command: [{Python.With("numpy")}, model.py] }}\ngraph: complete:2\n";
@@ -37,20 +39,15 @@ public sealed class A_simulated_straggler : IDisposable
 
         // the unit settles once both nodes have timed some gradients
         await Probes.Until(async () => await Nodes() is [_, { Gradients: > 5 }]);
-        double[] real = [double.NaN, double.NaN];
-        // ticks are random, and a busy machine lengthens the unit for a while
-        for (int attempt = 0; attempt < 8 && !(Math.Abs(real[0] - fast) < 0.1 && Math.Abs(real[1] - slow) < 0.04); attempt++)
+        NodeReport[] from = await Nodes();
+        NodeReport[] to = from;
+        while (to[0].Time < from[0].Time + Units)
         {
-            NodeReport[] from = await Nodes();
-            NodeReport[] to = from;
-            while (to[0].Time < from[0].Time + Units)
-            {
-                await Task.Delay(500, ended);
-                to = await Nodes();
-            }
-            real = [.. from.Zip(to, (first, last) => (last.Gradients - first.Gradients) / (last.Time - first.Time))];
-            TestContext.Current.SendDiagnosticMessage("real {0:F3} and {1:F3}, simulated {2:F3} and {3:F3}", real[0], real[1], fast, slow);
+            await Task.Delay(500, ended);
+            to = await Nodes();
         }
+        double[] real = [.. from.Zip(to, (first, last) => (last.Gradients - first.Gradients) / (last.Time - first.Time))];
+        TestContext.Current.SendDiagnosticMessage("real {0:F3} and {1:F3}, simulated {2:F3} and {3:F3}", real[0], real[1], fast, slow);
 
         real[0].ShouldBe(fast, 0.1);
         real[1].ShouldBe(slow, 0.04);

@@ -11,7 +11,7 @@ namespace Gossip.Cluster.Tests;
 /// </summary>
 public sealed class The_busiest_node_sets_the_pace : IDisposable
 {
-    private const double Gradient = 0.3, RoundTrip = 0.3, B = 2 * RoundTrip / Gradient, Units = 12;
+    private const double Gradient = 0.3, RoundTrip = 0.3, B = 2 * RoundTrip / Gradient, Units = 96;
     private const string Secret = "slow and steady";
     private readonly Lab _lab = new();
 
@@ -50,16 +50,16 @@ public sealed class The_busiest_node_sets_the_pace : IDisposable
 
             // the first units are short, until something is measured
             await Probes.Until(async () => (await visit.Ask(false, ended)).SelectMany(r => r.Nodes).SelectMany(n => n.Edges).Count(e => e.Exchanges > 10 && e.Waiting < 3) == 2);
-            double ratio = double.NaN;
-            // a busy machine adds its own delays for a while
-            for (int attempt = 0; attempt < 8 && !(Math.Abs(ratio - 1) <= 0.1); attempt++)
+            // the unit follows the recent exchanges, which are random, so the mean must be over many units
+            (double from, long began) = (await Time(), Stopwatch.GetTimestamp());
+            double to = from;
+            while (to < from + Units)
             {
-                (double from, long began) = (await Time(), Stopwatch.GetTimestamp());
-                double to = from;
-                while (to < from + Units) to = await Time();
-                ratio = Stopwatch.GetElapsedTime(began).TotalSeconds / ((to - from) * Gradient * (1 + B));
-                TestContext.Current.SendDiagnosticMessage("the time over units x g x (1 + B) is {0:F3}", ratio);
+                await Task.Delay(500, ended);
+                to = await Time();
             }
+            double ratio = Stopwatch.GetElapsedTime(began).TotalSeconds / ((to - from) * Gradient * (1 + B));
+            TestContext.Current.SendDiagnosticMessage("the time over units x g x (1 + B) is {0:F3}", ratio);
             ratio.ShouldBe(1, 0.1);
 
             JsonNode status = JsonNode.Parse(InProcess.Gossip(_lab.Folder, new Dictionary<string, string> { ["GOSSIP_SECRET"] = Secret }, "status", "--seeds", seed, "--json").Out)!;
