@@ -227,6 +227,35 @@ public sealed class After_an_absence
         Regex.Matches(report, @"At [\d.]+ s, ").Select(band => band.Value).Distinct().Count().ShouldBe(1);
     }
 
+    [Theory, InlineData(2), InlineData(0, 1, 2, 3)]
+    public async Task An_absence_keeps_its_band_although_those_who_saw_it_start_again(params int[] together)
+    {
+        using World world = new();
+        string keys = "graph: ring:4\n" + Dadao + "stop: { time: 900 }\ncluster: { min-time-scale: 0.1 }";
+        Fleet fleet = new(world, keys, processes: 4, κ: 1e3, isJob: true);
+        await fleet.Trains();
+        double killed = world.Now - fleet.GradientTimes[0];
+        new Accident(Mishap.Kill, Victim: 2, Seconds: 12).Strike(world, fleet);
+        await world.Run(30);
+
+        int[][] turns = [together, .. Enumerable.Range(0, 4).Except(together).Chunk(1)];
+        foreach (int[] victims in turns)
+        {
+            foreach (int victim in victims)
+                new Accident(Mishap.Kill, victim, Seconds: 2).Strike(world, fleet);
+            await world.Run(15);
+        }
+        await world.ShouldAllEndWell(fleet.All);
+
+        JsonArray bands = JsonNode.Parse(File.ReadAllText(fleet.All[0]["out/summary.json"]))!["interruptions"]!.AsArray();
+        ((string)bands[0]!["words"]!).ShouldMatch("^node 2 away for 1[2-7] s$", bands.ToJsonString());
+        ((double)bands[0]!["from"]!).ShouldBe(killed, tolerance: 2);
+        string[] later = [.. bands.Skip(1).Select(band => (string)band!["words"]!)];
+        if (turns.Length > 1)
+            later.Select(words => words[..6]).ShouldBe(["node 2", "node 0", "node 1", "node 3"], bands.ToJsonString());
+        later.ShouldAllBe(words => Regex.IsMatch(words, @"away for \d s$"));
+    }
+
     [Theory, InlineData(15, 0), InlineData(29, 0, 1, 3)]
     public async Task The_report_of_a_job_counts_each_absence_once_although_processes_start_again(double at, params int[] victims)
     {

@@ -48,9 +48,9 @@ public sealed class What_happened
 
         Update during = See(15, cutOff, Without(Process("a", 0, 1), 2));
         during.Present.State.ShouldBe("running");
-        during.ToJson().ShouldContain("""absences":[{"words":"node 2 away for 5 s","from":10}""");
+        during.ToJson().ShouldContain("""absences":[{"words":"node 2 away for 5 s","from":1,"fromSeconds":10}""");
 
-        See(23, Process("a", 0, 1), Process("b", 2)).Present.Absences.ShouldBe([new("node 2 away for 13 s", 10, 23)]);
+        See(23, Process("a", 0, 1), Process("b", 2)).Present.Absences.ShouldBe([new("node 2 away for 13 s", 1, 1, 10, 23)]);
     }
 
     [Fact]
@@ -67,8 +67,26 @@ public sealed class What_happened
         ]);
         page.Charts!.ShouldAllBe(chart => chart.Across == "seconds");
         page.Charts!.Select(chart => chart.Series[0].Name).ShouldBe(["training loss", "node-weighted training accuracy"]);
-        page.Present.Tiles[0].Name.ShouldBe("training loss");
+        (page.Present.Tiles[0].Name, page.Present.Tiles[0].Label).ShouldBe(("loss", "training loss"));
     }
+
+    [Fact]
+    public void A_process_that_answers_late_is_not_away_while_the_register_counts_its_nodes()
+    {
+        ProcessReport prompt = Process("a", 0, 1) with { Lacking = [] };
+        See(0, prompt, Process("b", 2));
+        See(3, prompt);
+
+        RunStatus late = See(6, prompt).Present;
+
+        late.State.ShouldBe("running");
+        late.Nodes.Select(node => node.State).ShouldBe(["takes part", "takes part", "no answer"]);
+        late.Absences.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void Without_a_measurement_the_points_have_the_columns_of_earlier_releases_first() =>
+        See(0, Process("a", 0, 1)).Columns.ShouldBe(["time", "consensus_distance", "rounds", "updates", "seconds"]);
 
     [Fact]
     public void The_loss_of_a_learner_is_not_that_of_training_rows() => Charts.TitleOf("loss", ["round", "loss"]).ShouldBe("loss");
@@ -91,7 +109,7 @@ public sealed class What_happened
         (after.State, after.Words).ShouldBe(("running", ""));
         after.Pool!.Members.ShouldBe(["a has nodes 0-3"]);
         after.Pool.Changes.ShouldBe(["at time 88, b went, which cost 3.0 s"]);
-        after.Absences.ShouldBe([new("b went: 3.0 s", 20.5, 23.5)]);
+        after.Absences.ShouldBe([new("b went: 3.0 s", 1, 1, 20.5, 23.5)]);
         after.Processes.Select(process => process.Nodes).ShouldBe(["0-3", ""]);
     }
 

@@ -64,6 +64,13 @@ public sealed partial class The_page_in_a_browser : IDisposable
         {
             using HttpClient client = new() { BaseAddress = new(AddressOf(later, [])) };
             Shell.Until(() => State(client) == "stopped", "the folder's page does not say that the run was stopped");
+            using JsonDocument page = JsonDocument.Parse(client.GetStringAsync("/api/state").GetAwaiter().GetResult());
+            page.RootElement.GetProperty("charts")[0].GetProperty("across").GetString().ShouldBe("seconds");
+            int seconds = page.RootElement.GetProperty("columns").GetArrayLength() - 1;
+            double[] at = [.. page.RootElement.GetProperty("points").EnumerateArray().Select(point => point[seconds].GetDouble())];
+            at.ShouldBeInOrder();
+            JsonElement band = page.RootElement.GetProperty("present").GetProperty("absences")[0];
+            band.GetProperty("fromSeconds").GetDouble().ShouldBeInRange(at[1], at[^1]);
         }
         finally
         {

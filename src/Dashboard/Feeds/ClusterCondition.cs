@@ -19,6 +19,9 @@ internal sealed class ClusterCondition
     /// <summary>The processes of the largest part; none while no process is in an epoch.</summary>
     private readonly ProcessReport[] _part;
 
+    /// <summary>The nodes whose processes are late to answer, but which the register still counts. They are not away.</summary>
+    private readonly int[] _unheard;
+
     /// <param name="reports">What the processes have said lately.</param>
     /// <param name="all">The nodes of the run.</param>
     public ClusterCondition(IReadOnlyList<ProcessReport> reports, IEnumerable<int> all)
@@ -29,8 +32,12 @@ internal sealed class ClusterCondition
         _part = parts.MaxBy(part => (part.Sum(r => r.Nodes.Length), part.Max(r => r.Away.Count))) ?? [];
         Excluded = [.. reports.SelectMany(r => r.Excluded)];
         Present = [.. reports.Where(r => r.Epoch != 0 || !HasEpoch).SelectMany(r => r.Nodes).Select(node => node.Node)];
-        Present.ExceptWith(_part.SelectMany(r => r.Away.Keys.Concat(r.Lacking ?? [])));
-        Missing = [.. all.Except(Present).Except(Excluded).Order()];
+        int[] absent = [.. _part.SelectMany(r => r.Away.Keys.Concat(r.Lacking ?? []))];
+        Present.ExceptWith(absent);
+        int[] others = [.. all.Except(Present).Except(Excluded).Order()];
+        IEnumerable<int> heard = reports.SelectMany(r => r.Nodes).Select(node => node.Node);
+        _unheard = _part.Any(r => r.Lacking is not null) ? [.. others.Except(absent).Except(heard)] : [];
+        Missing = [.. others.Except(_unheard)];
     }
 
     public PoolReport? Pool { get; }
@@ -40,7 +47,7 @@ internal sealed class ClusterCondition
     /// <summary>The nodes that take part, or that wait for the start.</summary>
     public HashSet<int> Present { get; }
 
-    /// <summary>The other nodes, except those that are excluded.</summary>
+    /// <summary>The other nodes, except those that are excluded or only late to answer.</summary>
     public int[] Missing { get; }
 
     public HashSet<int> Excluded { get; }
@@ -71,6 +78,7 @@ internal sealed class ClusterCondition
     /// <summary>The state of a node, in a run with some state.</summary>
     public string StateOf(int node, string run) =>
         Present.Contains(node) ? (run == Running ? "takes part" : "waits")
+        : _unheard.Contains(node) ? "no answer"
         : Excluded.Contains(node) ? "excluded"
         : _part.Any(r => r.Lacking?.Contains(node) == true && !r.Away.ContainsKey(node)) ? "gone"
         : "away";

@@ -25,6 +25,9 @@ namespace Gossip.Dashboard.Feeds;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterFeed(DashboardState board, string title, string subtitle = "", bool notes = false)
 {
+    /// <summary>What is known where nobody measures.</summary>
+    private static readonly string[] Unmeasured = ["time", "consensus_distance", "rounds", "updates"];
+
     private readonly Lock _gate = new();
     private readonly Dictionary<Edge, ExchangeRateEstimator> _paces = [];
     private readonly Dictionary<Edge, EdgeReport> _edges = [];
@@ -67,7 +70,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
             }
             if (!_hasBegun || _point is null && sight.Point is not null)
             {
-                board.Begin(sight.Point?.Columns.Names ?? []);
+                board.Begin(sight.Point?.Columns.Names ?? Unmeasured);
                 _recorded = double.NegativeInfinity;
             }
             _hasBegun = true;
@@ -210,7 +213,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
             State = state,
             Words = words,
             Seconds = Timeline.Seconds,
-            Absences = Timeline.Bands,
+            Absences = [.. Timeline.Bands.Select(band => board.BandOf(band.Words, band.From, band.To))],
             Pool = condition.Pool is { } pool ? Lines(pool) : null,
         };
     }
@@ -229,7 +232,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
         {
             if (double.IsFinite(point["relative_squared_distance"])) tiles.Add(new("error", Display.Number(point["relative_squared_distance"]), "to the participants' optimum, relative to the start"));
             foreach (string name in (string[])["loss", "test_accuracy", "regret", .. Column.Asked.Select(column => column.Name)])
-                if (double.IsFinite(point[name])) tiles.Add(new(Charts.TitleOf(name, point.Columns.Names), Display.Number(point[name])));
+                if (double.IsFinite(point[name])) tiles.Add(Charts.TileOf(name, point[name], point.Columns.Names));
         }
         if (double.IsFinite(consensus)) tiles.Add(new("consensus distance", Display.Number(consensus), "the nodes' mean squared distance to their mean"));
         if (server is not null) tiles.Add(new("rounds", Display.Count(server.Rounds), $"of {Display.Count(server.Updates)} updates"));

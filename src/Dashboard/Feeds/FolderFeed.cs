@@ -21,6 +21,8 @@ public sealed class FolderFeed : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _reading;
     private readonly GrowingTable _metrics, _cluster;
+    private readonly Dictionary<double, double> _secondsAt = [];
+    private double _seconds;
     private RatedGraph? _rated;
     private Experiment? _experiment;
     private DateTime _experimentOf;
@@ -64,9 +66,7 @@ public sealed class FolderFeed : IAsyncDisposable
     private void Look()
     {
         ReadExperiment();
-        if (_metrics.Read() is { IsNew: true }) _board.Begin(_metrics.Columns);
-        if (_metrics.News.Count > 0) _board.Add(_metrics.News);
-        _cluster.Read();
+        ReadPoints();
         TellOfCluster();
         Summary? summary = File.Exists(_folder[RunFolder.Summary]) ? Summary.FromJson(DiskFile.ReadText(_folder[RunFolder.Summary])) : null;
         TimeSpan silence = DateTime.UtcNow - File.GetLastWriteTimeUtc(_folder[RunFolder.Metrics]);
@@ -83,11 +83,34 @@ public sealed class FolderFeed : IAsyncDisposable
             State = state,
             Words = words,
             Tiles = Tiles(summary),
+            Absences = [.. summary?.Interruptions?.Select(each => _board.BandOf(each.Words, each.From, each.To)) ?? []],
             ErrorName = "distance² to the optimum",
             ErrorRange = shading.Range,
             Nodes = [.. Enumerable.Range(0, _rated?.Graph.Nodes ?? 0).Select(node => new NodeLine(node, $"{node}", "", true, shading.Of(node), shading.Words(node), "", "", "", ""))],
             Edges = Edges(),
         });
+    }
+
+    /// <summary>A job has its seconds among its measurements, and <c>gossip cluster</c> in its second table.</summary>
+    private void ReadPoints()
+    {
+        _metrics.Read();
+        if (_cluster.Read().IsNew)
+            _secondsAt.Clear();
+        foreach (double[] state in _cluster.News)
+            _secondsAt[state[0]] = state[1];
+        int own = _metrics.Columns.ToList().IndexOf(Columns.ElapsedSeconds);
+        bool hasSeconds = own >= 0 || _experiment!.Runtime.IsReal;
+        if (_metrics.IsNew)
+        {
+            _board.Begin(hasSeconds ? [.. _metrics.Columns, Charts.Seconds] : _metrics.Columns);
+            _seconds = 0;
+        }
+        if (_metrics.News.Count > 0)
+            _board.Add(hasSeconds ? _metrics.News.Select(WithSeconds) : _metrics.News);
+
+        // A row that the second table lacks keeps the seconds of the row before it.
+        double[] WithSeconds(double[] row) => [.. row, _seconds = own >= 0 ? row[own] : _secondsAt.GetValueOrDefault(row[0], _seconds)];
     }
 
     private void ReadExperiment()
@@ -140,11 +163,15 @@ public sealed class FolderFeed : IAsyncDisposable
         {
             if (_metrics.Last(column) is { } value && double.IsFinite(value)) tiles.Add(new(name, Display.Number(value), note));
         }
+        void Score(string column)
+        {
+            if (_metrics.Last(column) is { } value && double.IsFinite(value)) tiles.Add(Charts.TileOf(column, value, _metrics.Columns));
+        }
         Last("relative_squared_distance", "error", "relative to the start");
-        Last("loss", Charts.TitleOf("loss", _metrics.Columns));
+        Score("loss");
         Last("test_accuracy", "test accuracy");
         Last("regret", "regret");
-        foreach (Column column in Column.Asked) Last(column.Name, Charts.TitleOf(column.Name, _metrics.Columns));
+        foreach (Column column in Column.Asked) Score(column.Name);
         Last("consensus_distance", "consensus distance");
         Last("rounds", "rounds");
         Last("round", "rounds");

@@ -1,4 +1,3 @@
-using Gossip.Dashboard.Views;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Drawing;
 using Gossip.Experiments.Processes;
@@ -15,7 +14,7 @@ internal sealed class Timeline
 
     private readonly TimeProvider _clock;
     private readonly TimeAway _away;
-    private readonly AbsenceLog _log = new([], start: 0);
+    private readonly AbsenceLog _log = new([], [], start: 0);
 
     /// <summary>The latest seconds that the run has told, and when; null before it has begun.</summary>
     private (double Seconds, long At)? _told;
@@ -31,7 +30,8 @@ internal sealed class Timeline
     /// <summary>The seconds of the run at the last look. They never fall.</summary>
     public double Seconds { get; private set; }
 
-    public IReadOnlyList<Band> Bands { get; private set; } = [];
+    /// <summary>One without an end lasts until now.</summary>
+    public IReadOnlyList<(string Words, double From, double? To)> Bands { get; private set; } = [];
 
     public void Take(ClusterSnapshot sight, ClusterCondition condition)
     {
@@ -54,12 +54,10 @@ internal sealed class Timeline
         );
         Bands =
         [
-            .. moves.Select(move => new Band(move.Words, move.From, move.To)),
-            .. absences.Select(each => new Band(
-                each.Words,
-                each.From,
-                each.To == Seconds && condition.Missing.Length > 0 ? null : each.To
-            )),
+            .. moves.Select(move => (move.Words, move.From, move.To)),
+            .. absences.Select(each =>
+                (each.Words, each.From, each.To == Seconds && condition.Missing.Length > 0 ? (double?)null : each.To)
+            ),
         ];
     }
 }

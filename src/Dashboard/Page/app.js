@@ -85,8 +85,8 @@ function show() {
   by('resume').disabled = p.state !== 'paused';
   by('stop').disabled = p.state === 'stopping';
 
-  keep(by('tiles'), p.tiles, t => t.name,
-    t => make('div', '', null, make('dt', '', t.name), make('dd'), make('dd', 'note')),
+  keep(by('tiles'), p.tiles, t => t.label,
+    t => make('div', '', null, make('dt', '', t.label), make('dd'), make('dd', 'note')),
     (e, t) => { setText(e.children[1], t.value); setText(e.children[2], t.note); e.children[2].hidden = !t.note; });
 
   by('pool-section').hidden = !p.pool;
@@ -300,16 +300,16 @@ function withoutDips(dots) {
   return kept;
 }
 
-/** Where stages begin. Adaptive constants estimate the excess loss once for each stage. */
+/** Where stages begin. Adaptive constants estimate the excess loss once for each stage, and 1 means that a node has no estimate. */
 function stagesOver(x) {
   const excess = world.columns.indexOf('excess_loss');
   const known = excess < 0 ? [] : world.points.filter(p => p[excess] !== null);
-  return known.filter((p, k) => k > 0 && p[excess] !== known[k - 1][excess]).map(p => p[x]);
+  return known.filter((p, k) => k > 0 && p[excess] < 1 && p[excess] !== known[k - 1][excess]).map(p => p[x]);
 }
 
 function keys(list, { curves }) {
   // a bound that is drawn no further has no present value, and a tile may have a newer one
-  const isShown = k => k.dots.at(-1)[0] === end && !world.present.tiles.some(t => t.name === k.s.name);
+  const isShown = k => k.dots.at(-1)[0] === end && !world.present.tiles.some(t => t.label === k.s.name);
   const end = curves.map(k => k.dots.at(-1)[0]).reduce((a, b) => Math.max(a, b));
   keep(list, curves, k => k.s.column, k => make('li', '', null,
     draw('svg', { class: 'figure', viewBox: '0 0 26 10', 'aria-hidden': 'true' }, draw('path', { class: `curve ${k.s.style}`, d: 'M1 5h24' })), make('span', '', k.s.name), make('b')),
@@ -320,7 +320,7 @@ function plot({ c, curves, stages }) {
   // drawn as large as it is shown, so that its letters are as large as the page's
   const W = Math.max(300, Math.min(760, by('charts').clientWidth || 640)), H = W < 480 ? 260 : 290;
   const xs = curves.flatMap(k => [k.dots[0][0], k.dots.at(-1)[0]]);
-  if (world.present.absences.some(a => a.to == null)) xs.push(world.present.seconds);
+  if (world.present.absences.some(a => a.toSeconds == null)) xs.push(world.present.seconds);
   let [x0, x1] = [Math.min(...xs), Math.max(...xs)];
   if (!(x1 > x0)) x1 = x0 + 1;
   let [y0, y1] = [Infinity, -Infinity];
@@ -366,15 +366,16 @@ function plot({ c, curves, stages }) {
 function bands(X, x0, x1, bottom, isHighAt) {
   const marks = [];
   let free = L;
-  for (const a of world.present.absences.filter(each => (each.to ?? x1) > x0 && each.from <= x1)) {
-    const left = X(Math.max(a.from, x0)), width = Math.max(3, X(Math.min(a.to ?? x1, x1)) - left), title = draw('title', {});
+  for (const a of world.present.absences.filter(each => (each.toSeconds ?? x1) > x0 && each.fromSeconds <= x1)) {
+    const left = X(Math.max(a.fromSeconds, x0)), width = Math.max(3, X(Math.min(a.toSeconds ?? x1, x1)) - left);
+    const title = draw('title', {});
     title.textContent = a.words;
     marks.push(draw('rect', { class: 'away', x: left, y: T, width, height: bottom - T }, title));
     const x = Math.min(Math.max(left + width / 2 + 4, L + 14), X(x1) - 3);
     if (x < free) continue;
     const words = a.words.length > 32 ? `…${a.words.slice(-31)}` : a.words;
     // the words keep to the half that the first curve leaves free
-    const [anchor, y] = isHighAt(a.from) ? ['start', bottom - 12] : ['end', T + 5];
+    const [anchor, y] = isHighAt(a.fromSeconds) ? ['start', bottom - 12] : ['end', T + 5];
     const place = width > 7 * words.length
       ? { 'text-anchor': 'middle', x: left + width / 2, y: anchor === 'end' ? y + 10 : y }
       : { 'text-anchor': anchor, transform: `translate(${x} ${y}) rotate(-90)` };

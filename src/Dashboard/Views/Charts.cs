@@ -1,4 +1,5 @@
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Report;
 
 namespace Gossip.Dashboard.Views;
 
@@ -55,6 +56,9 @@ internal static class Charts
         Series Named(Series series) =>
             IsOfTraining(series.Column, columns) ? series with { Name = TitleOf(series.Column, columns) } : series;
     }
+
+    public static Tile TileOf(string column, double value, IReadOnlyCollection<string> columns) =>
+        new(Column.Of(column).Title, Display.Number(value)) { Label = TitleOf(column, columns) };
 
     /// <summary>The name of a column for people. A score says which rows it is of.</summary>
     public static string TitleOf(string column, IReadOnlyCollection<string> columns) =>

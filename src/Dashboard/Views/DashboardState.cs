@@ -96,6 +96,19 @@ public sealed class DashboardState
         }
     }
 
+    /// <summary>The band of some seconds. Its times are those of the last points before its ends.</summary>
+    internal Band BandOf(string words, double from, double? to)
+    {
+        lock (_gate)
+        {
+            List<string> names = [.. _columns];
+            (int time, int seconds) = (names.IndexOf("time"), names.IndexOf(Charts.Seconds));
+            return new(words, TimeAt(from), to is { } end ? TimeAt(end) : null, from, to);
+
+            double TimeAt(double at) => time < 0 || seconds < 0 ? 0 : _points.FindLast(point => point[seconds] <= at)?[time] ?? 0;
+        }
+    }
+
     /// <summary>What a page that is at <paramref name="at"/> has to be told; a new page is at 0.</summary>
     public Update Read(ref Cursor at)
     {

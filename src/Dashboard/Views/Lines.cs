@@ -5,7 +5,12 @@ namespace Gossip.Dashboard.Views;
 
 /// <summary>A figure with its name.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Tile(string Name, string Value, string Note = "");
+public sealed record Tile(string Name, string Value, string Note = "")
+{
+    /// <summary>What the page shows. Programs find a tile by its name, so that stays as it is.</summary>
+    [JsonInclude]
+    internal string Label { get; init; } = Name;
+}
 
 /// <summary>A node: where it stands, and the shade of its error, q0 to q6, plain or gone.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -14,7 +19,7 @@ public sealed record NodeLine(int Id, string Name, string Process, bool IsThere,
     /// <summary>The share of the time in which it has computed lately; empty where that is not measured.</summary>
     public string Busy { get; init; } = "";
 
-    /// <summary>takes part, waits, away, gone or excluded; empty for a node that is in no process.</summary>
+    /// <summary>takes part, waits, no answer, away, gone or excluded; empty for a node that is in no process.</summary>
     [JsonInclude]
     internal string State { get; set; } = "";
 }
@@ -35,8 +40,8 @@ public sealed record Notice(string At, string Who, string Line);
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Chart(string Title, string Across, string AcrossName, bool IsLog, IReadOnlyList<Series> Series);
 
-/// <summary>A span of seconds that is marked on all charts. One without an end lasts until now.</summary>
-internal sealed record Band(string Words, double From, double? To);
+/// <summary>A span that is marked on all charts, in the run's time and in seconds. One without an end lasts until now.</summary>
+internal sealed record Band(string Words, double From, double? To, double FromSeconds, double? ToSeconds);
 
 /// <summary>Which member of a pool has which nodes, and what each change has cost, a sentence each.</summary>
 internal sealed record PoolLines(IReadOnlyList<string> Members, IReadOnlyList<string> Changes);

@@ -56,8 +56,8 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
     {
         double[] time = Points.Of("time"), excess = Points.Of(Columns.ExcessLoss);
         bool hasSeconds = seconds.Count == Points.Count && seconds.All(double.IsFinite);
-        // Adaptive constants estimate the excess loss once for each stage.
-        int[] stages = [.. Enumerable.Range(0, Points.Count).Skip(1).Where(k => Math.Abs(excess[k] - excess[k - 1]) > 0)];
+        // Adaptive constants estimate the excess loss once for each stage, and 1 means that a node has no estimate.
+        int[] stages = [.. Enumerable.Range(0, Points.Count).Skip(1).Where(k => excess[k] < 1 && Math.Abs(excess[k] - excess[k - 1]) > 0)];
         if (!Panels.Any(IsOverTime)) return this;
         return this with
         {

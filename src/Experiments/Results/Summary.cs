@@ -305,6 +305,10 @@ public sealed record Summary
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Measures { get; init; }
 
+    /// <summary>When the nodes of a cluster were away or moved; absent if they never were.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<Drawing.Interruption>? Interruptions { get; init; }
+
     /// <summary>Keys that are written as null where they have no value, with blanks between them.</summary>
     internal string? KeptKeys { get; init; }
 

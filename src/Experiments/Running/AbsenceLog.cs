@@ -5,10 +5,14 @@ namespace Gossip.Experiments.Running;
 
 /// <summary>Finds when nodes were away, from the growth of their total seconds away. Absences that overlap count as one.</summary>
 /// <param name="earlier">The totals of the nodes before the first look.</param>
+/// <param name="earlierBands">What earlier starts of the run have found.</param>
 /// <param name="start">The seconds of the run before the first look.</param>
-internal sealed class AbsenceLog(IReadOnlyList<double> earlier, double start)
+internal sealed class AbsenceLog(IReadOnlyList<double> earlier, IReadOnlyList<Interruption> earlierBands, double start)
 {
     private const int MostKept = 100;
+
+    /// <summary>A run goes on from its last measurement, so what came after that is not on its curves.</summary>
+    private readonly Interruption[] _before = [.. earlierBands.Where(band => band.From < start).TakeLast(MostKept)];
 
     private readonly List<Absence> _all = [];
     private double[] _totals = [.. earlier];
@@ -20,10 +24,27 @@ internal sealed class AbsenceLog(IReadOnlyList<double> earlier, double start)
     /// <summary>The latest absences, oldest first.</summary>
     public IReadOnlyList<Interruption> Interruptions =>
         [
+            .. _before,
             .. from absence in _all
             let words = $"{NodeList.Named(absence.Nodes)} away for {Math.Ceiling(absence.Seconds):0} s"
             select new Interruption(words, absence.From, absence.To),
         ];
+
+    /// <summary>Joins what several members have seen. Of spans that touch, the longest stays.</summary>
+    public static Interruption[] Merge(IEnumerable<Interruption> seen)
+    {
+        List<Interruption> kept = [];
+        foreach (Interruption each in seen.OrderByDescending(span => span.To - span.From))
+        {
+            if (!kept.Any(other => each.From <= other.To && other.From <= each.To))
+                kept.Add(each);
+        }
+        return [.. kept.OrderBy(span => span.From).TakeLast(MostKept)];
+    }
+
+    /// <summary>Takes totals without looking for an absence, as when others have told of earlier ones.</summary>
+    public void Skip(IReadOnlyList<double> totals) =>
+        _totals = [.. totals.Select((total, node) => Math.Max(total, _totals.ElementAtOrDefault(node)))];
 
     /// <summary>Takes the total of each node, at some seconds of the run. The nodes that are excluded do not count as away.</summary>
     public void Take(IReadOnlyList<double> totals, IEnumerable<int> excluded, double now)
@@ -33,7 +54,7 @@ internal sealed class AbsenceLog(IReadOnlyList<double> earlier, double start)
         if (nodes.Length > 0)
             Add(nodes, nodes.Max(node => grown[node]), now);
         _lasts = nodes.Length > 0;
-        _totals = [.. totals.Select((total, node) => Math.Max(total, _totals.ElementAtOrDefault(node)))];
+        Skip(totals);
         _lookedAt = now;
     }
 

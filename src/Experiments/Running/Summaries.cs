@@ -64,6 +64,7 @@ internal static class Summaries
             Regret = Summary.Known(last["regret"]),
             DynamicRegret = Summary.Known(last["dynamic_regret"]),
             Cluster = run.Cluster,
+            Interruptions = run.Absences.Count + setup.Moves.Count > 0 ? [.. run.Absences, .. setup.Moves] : null,
             Measures = MeasuresOf(setup, last),
         };
         summary = run.Witness.Add(summary, run, stop) with { RateGain = GainOf(setup.Plans) };
@@ -109,7 +110,7 @@ internal static class Summaries
     private static RunFigures Figures(Setup setup, Outcome run, Summary summary)
     {
         RunFigures figures = setup.Description.Figures(run, summary).With(setup.Measures);
-        figures = figures.Timed(run.SecondsOfRows, [.. run.Absences, .. setup.Moves]);
+        figures = figures.Timed(run.SecondsOfRows, summary.Interruptions ?? []);
         if (!Columns.ScoreTrainingRows(run.Last.Columns.Names)) return figures;
         string accuracy = TitleOf(Column.Of("accuracy"), summary).Replace("accuracy", "training accuracy", StringComparison.Ordinal);
         figures = figures.Retitled("accuracy", accuracy).Retitled("r2", "training R²").Retitled("loss", "training loss");

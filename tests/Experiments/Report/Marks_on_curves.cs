@@ -58,7 +58,7 @@ public sealed class Marks_on_curves
     [Fact]
     public void Absences_that_overlap_are_one_band_and_later_ones_another()
     {
-        AbsenceLog log = new(earlier: [30, 0, 0], start: 100);
+        AbsenceLog log = new(earlier: [30, 0, 0], earlierBands: [], start: 100);
 
         log.Take([30, 0, 0], excluded: [], now: 101);
         log.Take([30, 2, 0], excluded: [], now: 105);
@@ -72,7 +72,7 @@ public sealed class Marks_on_curves
     [Fact]
     public void A_pause_whose_seconds_do_not_count_is_named_in_full_and_covers_no_training()
     {
-        AbsenceLog log = new(earlier: [0], start: 7);
+        AbsenceLog log = new(earlier: [0], earlierBands: [], start: 7);
         log.Take([600], excluded: [], now: 8);
         log.Interruptions.ShouldBe([new Interruption("node 0 away for 600 s", 7, 8)]);
     }

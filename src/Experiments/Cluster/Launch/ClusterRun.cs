@@ -41,7 +41,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     /// <summary>Of the snapshot that has ended the run; null where something else has.</summary>
     private (Measurement Reading, RunCounters Counts, double Seconds)? _ending;
     private (string Members, bool AwaitsOthers) _told = ("", false);
-    private string _why = "";
+    private string _why = "", _toldPause = "";
     private Measurement? _reading;
     private (Row Point, double Speed)? _shown;
     private Shortfall _shortfall = Shortfall.None;
@@ -87,7 +87,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             foreach (Row row in earlier)
                 _secondsOfPoints.Add(Math.Max(known.GetValueOrDefault(row.Time), _secondsOfPoints.LastOrDefault()));
             _earlierSeconds = _secondsOfPoints.LastOrDefault();
-            _log = new(absences.Earlier, _earlierSeconds);
+            _log = new(absences.Earlier, absences.EarlierBands, _earlierSeconds);
             using ClusterFile states = _states = new(folder[RunFolder.Cluster], continues: _isResumed = earlier.Count > 0);
             _points.AddRange(earlier);
             if (earlier.Count > 0) _counters.Continue(earlier[^1]);
@@ -316,6 +316,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
         _reading = now;
         Tell(now);
+        TellPause(now);
         TimeAbsences(now, lost);
         _hasPaused |= _isPaused = now.State.Paused.Length > 0;
         // snapshots wait to be fetched, and each question takes time from the nodes
@@ -332,8 +333,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         IEnumerable<int> missing = _policy.HasSuspicion || supervisor.FirstEnd is null ? now.Away.Concat(lost) : Absent();
         _timeAway.TakeFromOutside(present: now.Members.Except(lost), missing);
         double[] totals = _timeAway.Seconds(setup.Nodes);
-        _absences.Keep(totals);
         _log.Take(totals, _excluded, _earlierSeconds + Seconds);
+        _absences.Keep(totals, _log.Interruptions);
     }
 
     private ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => _clock.InRunTime(Snapshots.Select(answer, null)))];
@@ -405,6 +406,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (client.Platform.GetElapsedTime(_movedAt) < patience) return null;
         string paused = reports.Select(r => r.Paused).Concat(reports.Select(r => r.Trouble)).FirstOrDefault(p => p.Length > 0) ?? (reports.Length == 0 ? "no process answers" : "the run has not started");
         return $"no progress for {patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
+    }
+
+    /// <summary>Nodes that have been said to train on may pause later.</summary>
+    private void TellPause(Measurement reading)
+    {
+        string pause = _told.AwaitsOthers && _policy.Mode == AbsenceMode.TrainOn ? reading.State.Paused : "";
+        if (pause != _toldPause && pause.StartsWith("paused: ", StringComparison.Ordinal))
+            launch.Told(pause);
+        _toldPause = pause;
     }
 
     private void Tell(Measurement reading)

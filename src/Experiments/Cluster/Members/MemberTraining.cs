@@ -74,7 +74,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             };
             _seconds = double.IsNaN(last[Columns.ElapsedSeconds]) ? 0 : last[Columns.ElapsedSeconds];
         }
-        _log = new(_absences.Earlier, _seconds);
+        _log = new(_absences.Earlier, _absences.EarlierBands, _seconds);
         _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -239,7 +239,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <param name="maxima">1 unless all are new, then the seconds of the ended absences, and then those in the files.</param>
     private void RecallAbsences(double[] maxima)
     {
+        _log.Take(Host.TimeAway.Certain(_model.Nodes), _state?.Report?.Excluded ?? [], _seconds);
         Host.TimeAway.Recall(maxima[0] > 0 ? maxima[1..^_model.Nodes] : maxima[^_model.Nodes..]);
+        _log.Skip(Host.TimeAway.Certain(_model.Nodes));
         TimeSpan second = TimeSpan.FromSeconds(1);
         if (_site.Ends)
             _keeper ??= Wall.CreateTimer(_ => _absences.Keep(Host.TimeAway.Certain(_model.Nodes)), null, second, second);
@@ -270,7 +272,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             _clock.Continue(pulse.Reading.Clock, pulse.Reading);
         _state.Pulse = pulse;
         _state.Report = report;
-        _log.Take(Host.TimeAway.Certain(_model.Nodes), report.Excluded, _seconds);
+        double[] away = Host.TimeAway.Certain(_model.Nodes);
+        _log.Take(away, report.Excluded, _seconds);
+        _absences.Keep(away, _log.Interruptions);
         if (pulse is { IsSettled: true, IsStarting: false } && report.Away.Count == 0)
             _site.Pool?.Advance(_state.Round, Time, pulse.Unit, _seconds);
     }
@@ -429,7 +433,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             Privacy = [.. spent.OrderBy(node => node.Node)],
             Underweighted = slow,
             Away = RealTimeNotes.OfAbsences(away, report.Excluded, quorum.NameOf),
-            Absences = seen.MaxBy(all => (all.Length, all.Sum(each => each.To - each.From))) ?? [],
+            Absences = AbsenceLog.Merge(seen.SelectMany(all => all)),
             Model = reading.Measured.Model,
             Confusion = reading.Measured.Confusion,
             MeasuringBytes = (long)_counts.SumBytes,
