@@ -1,4 +1,4 @@
-"""Measures what accidents cost four real processes on a ring: python benchmarks/accidents.py [--earlier PATH] [--runs 3] [FIGURE ...]
+"""Measures what accidents cost four real processes on a ring: python benchmarks/accidents.py [--constants tuned] [--runs 3] [FIGURE ...]
 
 stalls  the longest time without any gradient after kill -9, after a freeze, and when a gradient hangs
 job     a job's time to 1e-8 if a process is lost after every 20 s and stays away for 20 s, over its quiet time
@@ -6,7 +6,7 @@ pairs   the same with two nodes in each process
 pauses  the time of a job with stop.time if a process stands still for 4 s in every 20, over its quiet time
 quiet   the nodes that are set aside in ten minutes without an accident, beside two busy loops
 
-With --earlier, the gossip of another release is measured too. It needs numpy, Linux, and an idle machine.
+With --earlier PATH, the gossip of another release is measured too. It needs numpy, Linux, and an idle machine.
 """
 
 import argparse
@@ -62,13 +62,15 @@ class Parabola:
 class Ring:
     """Four processes of `gossip node`, each with so many nodes."""
 
+    constants = "auto"
+
     def __init__(self, gossip: str, folder: Path, kappa: float, stop: dict[str, float] | None, each: int) -> None:
         self.gossip, self.folder, self.each, self.ports = gossip, folder, each, free_ports(NODES)
         self.is_job = stop is not None
         experiment = {
             "problem": {"loss": "process", "command": [sys.executable, str(Path(__file__).resolve()), "--serve", str(kappa)]},
             "graph": f"ring:{NODES * each}",
-            "method": {"name": "dadao", "constants": "tuned"},
+            "method": {"name": "dadao", "constants": self.constants},
             "stop": stop or TO_OPTIMUM,
         }
         (folder / "run.yaml").write_text(json.dumps(experiment))
@@ -206,7 +208,9 @@ FIGURES = {"stalls": stalls, "job": job, "pairs": pairs, "pauses": pauses, "quie
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--serve", type=float, help=argparse.SUPPRESS)
+    parser.add_argument("--constants", default=Ring.constants, help="those of DADAO")
     arguments = parse_figures(parser, list(FIGURES), runs=3)
+    Ring.constants = arguments.constants
     if arguments.serve is not None:
         import gossip
 
