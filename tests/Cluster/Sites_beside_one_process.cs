@@ -136,7 +136,7 @@ public class Sites_beside_one_process
         JsonArray matrix = summary["confusion_matrix"]!.AsArray();
         double[][] counts = [.. matrix.Select(row => row!.AsArray().GetValues<double>().ToArray())];
         double pooled = counts.Select((row, label) => row[label]).Sum() / counts.Sum(row => row.Sum());
-        headline.ShouldContain(FormattableString.Invariant($", accuracy {pooled:0.#####}"));
+        headline.ShouldContain(FormattableString.Invariant($", training accuracy {pooled:0.#####}"));
     }
 
     private static void Compare(SiteFolders sites, string kind)

@@ -88,6 +88,58 @@ public sealed class What_happened
     public void Without_a_measurement_the_points_have_the_columns_of_earlier_releases_first() =>
         See(0, Process("a", 0, 1)).Columns.ShouldBe(["time", "consensus_distance", "rounds", "updates", "seconds"]);
 
+    [Theory]
+    [InlineData("6176e78f/stored/federated-cluster", "seconds")]
+    [InlineData("c2a6ad55/stored/sites-dadao/bern", "time")]
+    [InlineData("c2a6ad55/stored/sites-newton/bern", "time")]
+    public async Task A_stored_folder_is_drawn_against_seconds_only_if_it_has_them(string folder, string across)
+    {
+        await using FolderFeed feed = new(Repository.PathOf($"tests/data/releases/{folder}"), _board);
+        Cursor start = default;
+        Update page = _board.Read(ref start);
+
+        page.Charts![0].Across.ShouldBe(across);
+        int column = page.Columns!.ToList().IndexOf(across);
+        page.Points[^1][column].ShouldBeGreaterThan(page.Points[0][column]);
+    }
+
+    [Fact]
+    public void A_late_answer_does_not_lengthen_the_next_absence()
+    {
+        ProcessReport a = Process("a", 0, 1) with { Lacking = [] };
+        ProcessReport alone = Without(a, 2);
+        See(0, a, Process("b", 2));
+        See(1, alone);
+        See(5, a, Process("b", 2));
+        See(8, a);
+        See(10, alone);
+
+        See(12, alone).Present.Absences.Select(band => band.Words).ShouldBe(["node 2 away for 4 s", "node 2 away for 2 s"]);
+    }
+
+    [Fact]
+    public void A_job_that_has_started_again_shows_the_time_the_counts_and_the_seconds_of_its_measurements()
+    {
+        Dictionary<string, double> measured = Cells(("time", 242), ("gradients", 900), ("elapsed_seconds", 30));
+
+        RunStatus status = See(0, Process("a", 0) with { Time = 524, Measured = measured }).Present;
+
+        status.Tiles.Where(tile => tile.Name is "time" or "gradients").Select(tile => tile.Value).ShouldBe(["242", "900"]);
+        status.Seconds.ShouldBe(30);
+    }
+
+    [Fact]
+    public void A_member_that_has_slept_draws_no_band_for_what_it_has_not_heard()
+    {
+        PoolReport pool = new([new("a", [0]), new("b", [1])], [], Seconds: 20, HasResult: false);
+        ProcessReport[] all = [Process("a", 0) with { Pool = pool }, Process("b", 1) with { Pool = pool }];
+        See(0, all);
+        See(15);
+        See(16);
+
+        See(17, all).Present.Absences.ShouldBeEmpty();
+    }
+
     [Fact]
     public void The_loss_of_a_learner_is_not_that_of_training_rows() => Charts.TitleOf("loss", ["round", "loss"]).ShouldBe("loss");
 
@@ -101,7 +153,7 @@ public sealed class What_happened
 
         PoolReport moving = before with { Members = [new("a", [0, 1, 2, 3])], Seconds = 21 };
         RunStatus during = See(1, Process("a") with { Epoch = 0, Pool = moving }).Present;
-        (during.State, during.Words).ShouldBe(("waiting", "the pool is moving nodes 0-3"));
+        (during.State, during.Words).ShouldBe(("waiting", "the pool is moving nodes"));
 
         PoolChange change = new(Time: 88, "b went", Seconds: 3) { Until = 23.5 };
         PoolReport moved = moving with { Changes = [change], Seconds = 24 };
@@ -137,7 +189,7 @@ public sealed class What_happened
     private Update See(long seconds, params ProcessReport[] reports)
     {
         _clock.Seconds = seconds;
-        IReadOnlyDictionary<string, double>? cells = reports[0].Measured;
+        IReadOnlyDictionary<string, double>? cells = reports.FirstOrDefault()?.Measured;
         _feed.Take(new(reports) { Point = cells is null ? null : new(new(cells.Keys), [.. cells.Values]) });
         Cursor start = default;
         return _board.Read(ref start);

@@ -67,7 +67,7 @@ internal sealed class ClusterCondition
         if (Pool is { Members.Count: > 0 } && _reports.Max(r => r.AllNodes) - Pool.Members.Sum(m => m.Nodes.Count) is > 0 and var lack)
             return ("waiting", $"the pool needs a machine with room for {lack} more {(lack == 1 ? "node" : "nodes")}");
         if (Pool is not null && hasBegun && (Missing.Length > 0 || !HasEpoch))
-            return ("waiting", $"the pool is moving {(Missing.Length > 0 ? nodes : "nodes")}");
+            return ("waiting", "the pool is moving nodes");
         if (paused.Length > 0)
             return ("waiting", paused.StartsWith(Pause, StringComparison.Ordinal) ? paused[Pause.Length..] : paused);
         if (!HasEpoch)

@@ -236,17 +236,23 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
         }
         if (double.IsFinite(consensus)) tiles.Add(new("consensus distance", Display.Number(consensus), "the nodes' mean squared distance to their mean"));
         if (server is not null) tiles.Add(new("rounds", Display.Count(server.Rounds), $"of {Display.Count(server.Updates)} updates"));
-        tiles.Add(new("time", Display.Number(reports.Select(r => r.Time).DefaultIfEmpty(double.NaN).Max()), "1 is one expected gradient per node"));
+        // The clocks of members go on during an absence, so only their measurements have the run's own time and counts.
+        Row? agreed = MemberRecord.RowOf(MemberRecord.Latest(reports));
+        double time = agreed?.Time ?? reports.Select(r => r.Time).DefaultIfEmpty(double.NaN).Max();
+        tiles.Add(new("time", Display.Number(time), "1 is one expected gradient per node"));
         int all = Numbers().Count(), there = Numbers().Count(_members.Contains);
         tiles.Add(new("nodes", there == all ? $"{all}" : $"{there} of {all}", $"in {Counted(reports.Count, "process", "processes")}"));
         if (reports.Count == 0) return tiles;
-        tiles.Add(new("unit of time", $"{Display.Number(reports.Max(r => r.Unit) * 1e3)} ms", reports.All(r => r.Margin == 1) ? "as measured" : $"{Display.Number(reports.Min(r => r.Margin))} times the recommended unit"));
+        double[] margins = [.. reports.Select(r => r.Margin).Where(margin => !double.IsNaN(margin))];
+        string pace = margins.All(margin => margin == 1) ? "as measured" : $"{Display.Number(margins.Min())} times the recommended unit";
+        tiles.Add(new("unit of time", $"{Display.Number(reports.Max(r => r.Unit) * 1e3)} ms", pace));
         tiles.Add(Total("gradients", reports.Sum(r => r.Nodes.Sum(n => n.Gradients))));
         if (_edges.Count > 0) tiles.Add(Total("exchanges", reports.Sum(r => r.Nodes.Sum(n => n.Exchanges)) / 2));
         return tiles;
 
         // The counts of the nodes fall when some are away or start again.
-        Tile Total(string name, long ofNodes) => new(name, Display.Count(Math.Max(ofNodes, _point?.Count(name) ?? 0)));
+        Tile Total(string name, long ofNodes) =>
+            new(name, Display.Count(agreed?[name] >= 0 ? agreed.Count(name) : Math.Max(ofNodes, _point?.Count(name) ?? 0)));
     }
 
     private static string Counted(int count, string one, string many) => $"{count} {(count == 1 ? one : many)}";

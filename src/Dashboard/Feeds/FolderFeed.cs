@@ -23,6 +23,7 @@ public sealed class FolderFeed : IAsyncDisposable
     private readonly GrowingTable _metrics, _cluster;
     private readonly Dictionary<double, double> _secondsAt = [];
     private double _seconds;
+    private bool _hasSeconds;
     private RatedGraph? _rated;
     private Experiment? _experiment;
     private DateTime _experimentOf;
@@ -91,7 +92,7 @@ public sealed class FolderFeed : IAsyncDisposable
         });
     }
 
-    /// <summary>A job has its seconds among its measurements, and <c>gossip cluster</c> in its second table.</summary>
+    /// <summary>A job has seconds among its measurements, and <c>gossip cluster</c> in its second table. Other runs have none.</summary>
     private void ReadPoints()
     {
         _metrics.Read();
@@ -100,14 +101,14 @@ public sealed class FolderFeed : IAsyncDisposable
         foreach (double[] state in _cluster.News)
             _secondsAt[state[0]] = state[1];
         int own = _metrics.Columns.ToList().IndexOf(Columns.ElapsedSeconds);
-        bool hasSeconds = own >= 0 || _experiment!.Runtime.IsReal;
         if (_metrics.IsNew)
         {
-            _board.Begin(hasSeconds ? [.. _metrics.Columns, Charts.Seconds] : _metrics.Columns);
+            _hasSeconds = own >= 0 || File.Exists(_folder[RunFolder.Cluster]);
+            _board.Begin(_hasSeconds ? [.. _metrics.Columns, Charts.Seconds] : _metrics.Columns);
             _seconds = 0;
         }
         if (_metrics.News.Count > 0)
-            _board.Add(hasSeconds ? _metrics.News.Select(WithSeconds) : _metrics.News);
+            _board.Add(_hasSeconds ? _metrics.News.Select(WithSeconds) : _metrics.News);
 
         // A row that the second table lacks keeps the seconds of the row before it.
         double[] WithSeconds(double[] row) => [.. row, _seconds = own >= 0 ? row[own] : _secondsAt.GetValueOrDefault(row[0], _seconds)];

@@ -1,5 +1,6 @@
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Drawing;
+using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Churn;
@@ -9,15 +10,15 @@ namespace Gossip.Dashboard.Feeds;
 /// <summary>The seconds of a cluster's run, and the bands that mark its absences and moves on the curves.</summary>
 internal sealed class Timeline
 {
-    /// <summary>The seconds by which the page may see an absence sooner or later than the pool.</summary>
-    private const double Slack = 1;
-
     private readonly TimeProvider _clock;
     private readonly TimeAway _away;
     private readonly AbsenceLog _log = new([], [], start: 0);
 
     /// <summary>The latest seconds that the run has told, and when; null before it has begun.</summary>
     private (double Seconds, long At)? _told;
+
+    /// <summary>The most nodes that have been seen. One that is late to answer is neither present nor missing.</summary>
+    private int _nodes;
 
     public Timeline(TimeProvider clock)
     {
@@ -40,24 +41,24 @@ internal sealed class Timeline
             _told = (counted, _clock.GetTimestamp());
         else if (_told is null && condition.HasEpoch)
             _told = (sight.Reports.Max(report => report.Seconds), _clock.GetTimestamp());
-        if (_told is not var (seconds, at))
+        // A job that has started again goes on from the seconds of its last measurement.
+        if (_told is not null && sight.Point?[Columns.ElapsedSeconds] is { } measured && measured > Now())
+            _told = (measured, _clock.GetTimestamp());
+        if (_told is null)
             return;
-        Seconds = Math.Max(Seconds, sight.Seconds ?? seconds + _clock.GetElapsedTime(at).TotalSeconds);
+        Seconds = Math.Max(Seconds, sight.Seconds ?? Now());
         _away.TakeFromOutside(condition.HasEpoch ? condition.Present : [], condition.Missing);
-        int nodes = condition.Present.Concat(condition.Missing).DefaultIfEmpty().Max() + 1;
-        _log.Take(_away.Seconds(nodes), Enumerable.Range(0, nodes).Where(condition.Excluded.Contains), Seconds);
+        _nodes = Math.Max(_nodes, condition.Present.Concat(condition.Missing).DefaultIfEmpty().Max() + 1);
+        _log.Take(_away.Seconds(_nodes), condition.Excluded, Seconds);
 
         // A pool names each absence by its change, once that is over.
-        Interruption[] moves = [.. condition.Pool?.Changes.Select(PoolWords.Move) ?? []];
-        IEnumerable<Interruption> absences = _log.Interruptions.Where(absence =>
-            !moves.Any(move => absence.From <= move.To + Slack && move.From <= absence.To + Slack)
-        );
-        Bands =
-        [
-            .. moves.Select(move => (move.Words, move.From, move.To)),
-            .. absences.Select(each =>
-                (each.Words, each.From, each.To == Seconds && condition.Missing.Length > 0 ? (double?)null : each.To)
-            ),
-        ];
+        IEnumerable<Interruption> ended = condition.Pool?.Changes.Select(PoolWords.Move) ?? _log.Interruptions;
+        Interruption? lasting = condition.Missing.Length > 0 ? _log.Interruptions.LastOrDefault(each => each.To == Seconds) : null;
+        List<(string, double, double?)> bands = [.. ended.Where(each => each != lasting).Select(each => (each.Words, each.From, each.To))];
+        if (lasting is not null)
+            bands.Add((lasting.Words, lasting.From, null));
+        Bands = bands;
     }
+
+    private double Now() => _told!.Value.Seconds + _clock.GetElapsedTime(_told.Value.At).TotalSeconds;
 }

@@ -263,7 +263,7 @@ function shown(value) {
 
 /** Round values that divide a range into some four parts. */
 function steps(least, most) {
-  const rough = (most - least) / 4 || 1, power = 10 ** Math.floor(Math.log10(rough));
+  const rough = (most - least) / 7.5 || 1, power = 10 ** Math.floor(Math.log10(rough));
   const step = [1, 2, 5, 10].map(m => m * power).find(s => s >= rough);
   const ticks = [];
   for (let v = Math.ceil(least / step) * step; v <= most + step * 1e-9; v += step) ticks.push(Number(v.toPrecision(12)));
@@ -282,7 +282,7 @@ function chart() {
     if (curves.length > 0) wanted.push({ c, curves, stages: stagesOver(x) });
   }
   by('charts-section').hidden = wanted.length === 0;
-  by('band-key').hidden = world.present.absences.length === 0;
+  by('band-key').hidden = !world.present.absences.some(a => wanted.some(w => (a.toSeconds ?? Infinity) > w.curves[0].dots[0][0]));
   by('stage-key').hidden = !wanted.some(w => w.stages.length > 0);
   keep(by('charts'), wanted, w => w.c.title,
     w => make('figure', '', null, make('figcaption', '', w.c.title), make('ul', 'keys'), make('div')),
@@ -329,7 +329,8 @@ function plot({ c, curves, stages }) {
   const measured = curves.filter(k => k.s.column !== 'bound').flatMap(k => k.dots.map(d => c.isLog ? Math.log10(d[1]) : d[1]));
   if (c.isLog && measured.length > 0) [y0, y1] = [Math.max(y0, measured.reduce((a, b) => Math.min(a, b)) - 1), Math.min(y1, measured.reduce((a, b) => Math.max(a, b)) + 3)];
   if (c.isLog) [y0, y1] = [Math.floor(y0), Math.ceil(y1)];
-  if (!(y1 > y0)) [y0, y1] = c.isLog ? [y0 - 1, y1 + 1] : [y0 - (Math.abs(y0) || 1) * 0.1, y1 + (Math.abs(y1) || 1) * 0.1];
+  // a change by rounding alone is drawn as none
+  if (!(y1 - y0 > 1e-9 * Math.abs(y1))) [y0, y1] = c.isLog ? [y0 - 1, y1 + 1] : [y0 - (Math.abs(y0) || 1) * 0.1, y1 + (Math.abs(y1) || 1) * 0.1];
   const X = x => L + (W - L - R) * (x - x0) / (x1 - x0);
   const Y = v => T + (H - T - B) * (1 - (v - y0) / (y1 - y0));
 
@@ -437,5 +438,10 @@ addEventListener('resize', () => { if (world.present) chart(); });
 
 const events = new EventSource('/api/events');
 events.addEventListener('open', () => { by('offline').hidden = true; });
-events.addEventListener('error', () => { by('offline').hidden = world.present?.isLast === true; });
+events.addEventListener('error', () => {
+  by('offline').hidden = world.present?.isLast === true;
+  if (!['running', 'waiting', 'paused'].includes(world.present?.state)) return;
+  Object.assign(world.present, { state: 'lost', words: 'this page’s server does not answer', takesOrders: false, takesRates: false });
+  show();
+});
 events.addEventListener('message', event => take(JSON.parse(event.data)));

@@ -38,7 +38,15 @@ public sealed class DashboardState
 
     /// <summary>Says how the run has ended, before its page closes.</summary>
     internal void End(string state, string words) =>
-        Change(() => _present = _present with { State = state, Words = words, TakesOrders = false, TakesRates = false, IsLast = true });
+        Change(() => _present = _present with
+        {
+            State = state,
+            Words = words,
+            TakesOrders = false,
+            TakesRates = false,
+            IsLast = true,
+            Nodes = [.. _present.Nodes.Select(node => node.IsThere ? node with { State = "" } : node)],
+        });
 
     /// <inheritdoc cref="End(string, string)"/>
     internal void End(Experiments.Running.Summary summary) => End(RunStatus.StateAfter(summary), summary.Outcome);

@@ -19,7 +19,7 @@ public sealed record NodeLine(int Id, string Name, string Process, bool IsThere,
     /// <summary>The share of the time in which it has computed lately; empty where that is not measured.</summary>
     public string Busy { get; init; } = "";
 
-    /// <summary>takes part, waits, no answer, away, gone or excluded; empty for a node that is in no process.</summary>
+    /// <summary>takes part, waits, no answer, away, gone or excluded; empty outside a process, and after the run.</summary>
     [JsonInclude]
     internal string State { get; set; } = "";
 }

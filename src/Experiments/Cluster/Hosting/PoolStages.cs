@@ -154,7 +154,11 @@ internal sealed class PoolStages : IDisposable
     private async Task StandBy(Task changed)
     {
         bool isSpare = _seat.Hand.Life > 0;
-        _observer.Progress(_host!.Options.Member!.Standing = isSpare ? "waiting as a spare" : "looking for the pool");
+        string standing =
+            isSpare ? "waiting as a spare"
+            : _seat.Deal.Hands.IsEmpty ? "looking for the pool"
+            : "waiting for the pool's next move";
+        _observer.Progress(_host!.Options.Member!.Standing = standing);
         if (isSpare)
         {
             _seat.Amend(claim => claim with { Held = [] });

@@ -119,7 +119,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (end is not null)
         {
             _reading = end;
-            if (end.Point.Time > _points[^1].Time) Add(end.Point, _ending?.Seconds ?? seconds);
+            if (end.Point.Time > _points[^1].Time) Add(end, _ending?.Counts ?? _counters, _ending?.Seconds ?? seconds);
         }
         if (reason == StopReason.Time) _shortfall = ShortfallOf(living);
         string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"{setup.Words.Node} {node}")];
@@ -211,6 +211,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private Measurement? Accounted(Measurement? reading, RunCounters counts) =>
         reading is null ? null : reading with { Point = Accounted(reading.Point, counts) };
 
+    private void Add(Measurement due, RunCounters counts, double seconds)
+    {
+        Add(due.Point, seconds);
+        _states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, _secondsOfPoints[^1], counts);
+    }
+
     private void Add(Row point, double seconds)
     {
         _secondsOfPoints.Add(Math.Max(_earlierSeconds + seconds, _secondsOfPoints.LastOrDefault()));
@@ -270,8 +276,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         (Measurement due, RunCounters counts) = (reading.Due, reading.Counts);
         Show(Present(_measured.Reports), due, reading.Seconds, isDue: true);
-        Add(due.Point, reading.Seconds);
-        _states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, _secondsOfPoints[^1], counts);
+        Add(due, counts, reading.Seconds);
         if (verdict is not null && counts != _counters) _ending = (due, counts, reading.Seconds);
         return Task.FromResult(verdict);
     }

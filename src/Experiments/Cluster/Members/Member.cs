@@ -217,7 +217,7 @@ internal sealed class Member : IMember, IDisposable
             if (trainsOn)
                 hosted.Run.Resume();
             else if (ends)
-                hosted.Run.Pause($"paused: {standing}");
+                hosted.Run.Pause(quorum.IsComplete ? MemberWords.Starting : $"paused: {standing}");
             if (!ends)
                 return;
         }

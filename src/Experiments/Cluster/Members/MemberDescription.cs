@@ -39,6 +39,8 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
         Row shown = Summaries.PooledAccuracy(summary) is { } pooled ? last.With("accuracy", pooled) : last;
         string missed = Experiment.Stop.Missed(last, goal => Summaries.TitleOf(goal, summary));
         string[] measures = MemberWords.Named(shown, "loss", "accuracy", "test_accuracy", "epsilon");
+        if (model.Learner is null)
+            measures = [.. measures.Select(text => text.StartsWith("accuracy", StringComparison.Ordinal) ? $"training {text}" : text)];
         string with = measures.Length == 0 ? "" : $" with {string.Join(", ", measures)}";
         string ending = run.Reason switch
         {
