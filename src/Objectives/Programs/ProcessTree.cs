@@ -1,4 +1,5 @@
 using System.Globalization;
+using Gossip.Core;
 
 namespace Gossip.Objectives.Programs;
 
@@ -30,7 +31,7 @@ internal static class ProcessTree
             return null;
         try
         {
-            string line = File.ReadAllText(Path.Combine(folder, "stat"));
+            string line = DiskFile.ReadText(Path.Combine(folder, "stat"));
             string[] fields = line[(line.LastIndexOf(')') + 2)..].Split(' ');
             return new(id, Number(fields[Parent]), fields.Skip(FirstTime).Take(Times).Sum(Number));
         }
