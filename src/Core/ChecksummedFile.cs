@@ -13,6 +13,7 @@ public static class ChecksummedFile
     public static void Write(string path, string previous, Action<BinaryWriter> write)
     {
         string unfinished = path + ".tmp";
+        FolderFence.RequireHeld(path);
         try
         {
             WriteWhole(unfinished, write);
@@ -23,6 +24,7 @@ public static class ChecksummedFile
             DiskFile.Delete(unfinished);
             throw;
         }
+        FolderFence.RequireHeld(path);
         if (File.Exists(path)) DiskFile.Move(path, previous, overwrite: true);
         DiskFile.Move(unfinished, path, overwrite: true);
     }

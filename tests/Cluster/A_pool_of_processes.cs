@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 
 namespace Gossip.Cluster.Tests;
@@ -60,6 +61,33 @@ public sealed class A_pool_of_processes : IDisposable
         Running third = _lab.Start(command);
         third.Code().ShouldBe(2, third.Said);
         third.Said.ShouldContain("another process writes to this folder");
+    }
+
+    [Fact]
+    public void A_job_that_wakes_leaves_the_files_of_its_successor_as_they_are()
+    {
+        string[] command = ["node", "lab.yaml", "--nodes", "0-7", "--out", "out", "--set", "stop={ time: 600 }"];
+        Running first = _lab.Start(command);
+        first.Tells("^lab: time");
+        first.Signal(Running.Freeze);
+        Running second = _lab.Start(command);
+        second.Code().ShouldBe(0, second.Said);
+        string[] before = Contents();
+
+        first.Signal(Running.Thaw);
+
+        first.Code().ShouldBe(1, first.Said);
+        first.Said.ShouldContain("another process has taken its folder over");
+        Contents().ShouldBe(before);
+
+        string[] Contents() =>
+            [
+                .. Directory
+                    .GetFiles(_lab["out"], "*", SearchOption.AllDirectories)
+                    .Where(file => Path.GetExtension(file) != ".tmp")
+                    .Order()
+                    .Select(file => $"{file} {Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))}"),
+            ];
     }
 
     private Running Start(string name) =>

@@ -26,7 +26,10 @@ internal sealed class ProcessFiles : IDisposable
                 checkpoints = MemberCheckpoints.OfPool(Hold(new Scratch()).Folder);
             Checkpoints = checkpoints;
             if (checkpoints is not null)
+            {
                 _held = Hold(checkpoints.Lock(s_endPatience, stop));
+                Hold(new FolderFence(checkpoints.Folder, () => IsLost));
+            }
             if (plan.Options.Events is { } events)
             {
                 Hold(FolderLock.Take(Path.GetDirectoryName(Path.GetFullPath(events))!, Path.GetFileName(events), stop: stop));

@@ -218,18 +218,17 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
     {
         using CancellationTokenSource either = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task<ProcessEnd> working = work(either.Token);
-        while (
-            await Task.WhenAny(working, Task.Delay(TimeSpan.FromSeconds(1), Platform.Of(Plan.Options.TimeProvider), CancellationToken.None))
-            != working
-        )
-        {
-            if (!files.IsLost && _held?.IsLost != true)
-                continue;
-            await either.CancelAsync();
-            await working;
-            throw new RunFailedException($"{Name}: another process has taken its folder over, while this one was stopped");
-        }
-        return await working;
+        TimeProvider clock = Platform.Of(Plan.Options.TimeProvider);
+        while (!working.IsCompleted && !IsLost())
+            await Task.WhenAny(working, Task.Delay(TimeSpan.FromSeconds(1), clock, CancellationToken.None));
+        if (!IsLost())
+            return await working;
+        await either.CancelAsync();
+        // However the work ends now, the loss is the cause.
+        await ((Task)working).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        throw new RunFailedException($"{Name}: another process has taken its folder over, while this one was stopped");
+
+        bool IsLost() => files.IsLost || _held?.IsLost == true;
     }
 
     private Func<Task<ProcessEnd>> StagesOf(ProcessFiles files, ProcessObserver observer, CancellationToken stop)
