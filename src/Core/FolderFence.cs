@@ -19,11 +19,13 @@ internal sealed class FolderFence : IDisposable
         s_folders[this] = Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
     }
 
+    /// <summary>A program may host several members with one folder, which it has lost only if all of them have.</summary>
     /// <exception cref="IOException">The file's folder has passed to another process.</exception>
     public static void RequireHeld(string file)
     {
         string? folder = Path.GetDirectoryName(Path.GetFullPath(file));
-        if (s_folders.Any(fence => fence.Value == folder && fence.Key._isLost()))
+        FolderFence[] fences = [.. s_folders.Where(entry => entry.Value == folder).Select(entry => entry.Key)];
+        if (fences.Length > 0 && fences.All(fence => fence._isLost()))
             throw new IOException("another process has taken the folder over");
     }
 
