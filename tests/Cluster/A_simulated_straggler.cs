@@ -16,6 +16,9 @@ public sealed class A_simulated_straggler : IDisposable
 
     /// <summary>Ticks are random: over so many units, the fast node's gradients per unit vary by 0.03, a third of the tolerance.</summary>
     private const double Units = 1000;
+
+    /// <summary>On a cluster, it has the spans that <c>timed-gradients</c> simulates; DADAO has its own. With a fixed step, it never rests.</summary>
+    private const string Method = "method: { name: a2cid2, step-size: 0.1 }";
     private readonly Lab _lab = new();
 
     private static string Problem => $"problem: {{ loss: process, command: [{Python.With("numpy")}, model.py] }}\ngraph: complete:2\n";
@@ -29,7 +32,7 @@ public sealed class A_simulated_straggler : IDisposable
         CancellationToken ended = TestContext.Current.CancellationToken;
         (double fast, double slow) = Simulated();
         WriteModel(0.15);
-        _lab.Write("real.yaml", $"{Problem}stop: {{ time: 1000000 }}");
+        _lab.Write("real.yaml", $"{Problem}{Method}\nstop: {{ time: 1000000 }}");
         string seed = JsonNode.Parse(Node("0").Prints("^{"))!["address"]!.GetValue<string>();
         Node("1", "--seeds", seed).Tells("2 of 2 nodes");
         PeerAddress[] seeds = [PeerAddress.Parse(seed, "seed")];
@@ -108,9 +111,10 @@ public sealed class A_simulated_straggler : IDisposable
     private (double Fast, double Slow) Simulated()
     {
         const double Time = 20_000;
-        const string Text = """
+        const string Text = $$"""
             problem: { loss: least-squares, data: shards/node-00.csv, l2: 1 }
             graph: complete:2
+            {{Method}}
             nodes: { timed-gradients: true, speed: [1, 0.2] }
             """;
         using GossipSetup setup = GossipSetup.Of(Experiment.Parse(Text, _lab["simulated.yaml"]));
