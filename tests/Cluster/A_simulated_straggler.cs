@@ -17,7 +17,7 @@ public sealed class A_simulated_straggler : IDisposable
     /// <summary>Ticks are random: over so many units, the fast node's gradients per unit vary by 0.03, a third of the tolerance.</summary>
     private const double Units = 1000;
 
-    /// <summary>On a cluster, it has the spans that <c>timed-gradients</c> simulates; DADAO has its own. With a fixed step, it never rests.</summary>
+    /// <summary>Unlike DADAO, it has the spans on a cluster that <c>timed-gradients</c> simulates, and never comes to rest.</summary>
     private const string Method = "method: { name: a2cid2, step-size: 0.1 }";
     private readonly Lab _lab = new();
 
