@@ -49,7 +49,7 @@ public sealed partial class Files_without_an_edition : IDisposable
     private static IEnumerable<string> KeysOf(JsonNode? node, string section) =>
         node is JsonObject keys ? keys.SelectMany(key => KeysOf(key.Value, $"{section}{key.Key}.").Prepend(section + key.Key)) : [];
 
-    [GeneratedRegex("^(cluster|finished|live|nodes|program|service|sites|launched)")]
+    [GeneratedRegex("^(cluster|finished|live|nodes|program|service|sites|launched|pool)")]
     private static partial Regex OfOtherCommands();
 
     [GeneratedRegex(@"^reading:.*$", RegexOptions.Multiline)]

@@ -51,6 +51,7 @@ public sealed class Programs_of_the_third_release : IDisposable
     [InlineData("a166255a")]
     [InlineData("37bdf7cc")]
     [InlineData("80d3d3d8")]
+    [InlineData("fc84f406")]
     public void Commands_keep_their_options(string release)
     {
         string flags = Repository.Data("releases", release, "programs", "flags.txt");

@@ -140,7 +140,4 @@ public sealed class Runs_of_the_eighth_release() : StoredRelease(Commit, port: 2
         ShouldHaveContinued($"stored/{run}/0", Processes.WaitForAll(0), setAside: "checkpoints/earlier");
         Enumerable.Range(0, 3).Select(process => Copy.Read($"stored/{run}/{process}/model.json")).Distinct().ShouldHaveSingleItem();
     }
-
-    private double LossOverTheLeast(string run, string folder) =>
-        Number($"{folder}/summary.json", "loss") / Number($"stored/{run}.optimum.json", "loss");
 }

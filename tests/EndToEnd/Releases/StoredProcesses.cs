@@ -39,6 +39,10 @@ internal sealed class StoredProcesses(Shell shell, int port) : IDisposable
         Start(["node", $"files/{run}.yaml", "--nodes", nodes, .. address, .. options]);
     }
 
+    /// <summary>Starts one of three machines of a pool, which find each other through their folder.</summary>
+    public void StartMember(string run, int machine, params string[] options) =>
+        Start(["node", $"files/{run}.yaml", "--nodes", "any", "--name", $"m{machine}", "--port", $"{NodePort + machine}", .. options]);
+
     /// <summary>Runs the release's client against a node, and returns the file with its answers.</summary>
     public string RunClient(string[] arguments, int node)
     {

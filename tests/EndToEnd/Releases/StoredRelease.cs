@@ -86,6 +86,9 @@ public abstract class StoredRelease : IDisposable
         string[] SecondMeasurement(string root) => File.ReadAllLines(Path.Combine(root, folder, "metrics.csv"))[2].Split(',')[..3];
     }
 
+    protected double LossOverTheLeast(string run, string folder) =>
+        Number($"{folder}/summary.json", "loss") / Number($"stored/{run}.optimum.json", "loss");
+
     protected double Number(string file, string key) => JsonNode.Parse(Copy.Read(file))![key]!.GetValue<double>();
 
     /// <summary>Returns the command's output.</summary>

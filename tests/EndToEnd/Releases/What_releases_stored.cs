@@ -18,9 +18,10 @@ public sealed class What_releases_stored : IDisposable
     public static TheoryData<string, string> FinishedRuns =>
         Runs(name =>
             !name.Contains('-')
-                && name is not ("live" or "cluster" or "launched" or "sweep" or "service" or "finished" or "program" or "stalled")
+                && name is not ("live" or "cluster" or "launched" or "sweep" or "service" or "finished" or "program" or "stalled" or "pool")
             || name is "online-squares" or "private-clients" or "newton-poisson" or "sparse-lbfgs"
             || name is "intercept-server" or "intercept-learner" or "no-constants" or "d-sgd" or "whitened-server"
+            || name is "whitened-fit" or "held-out"
         );
 
     public static TheoryData<string, string> InterruptedRuns =>
