@@ -1,8 +1,8 @@
 # syntax=docker/dockerfile:1
 # The images of Gossip for amd64 and arm64, from the repository's root:
-#   docker build -f deploy/Dockerfile -t gossip:0.7.0 .
-#   docker build -f deploy/Dockerfile -t gossip:0.7.0-python --target python .
-#   docker build -f deploy/Dockerfile -t gossip:0.7.0-cuda --build-arg TORCH=cuda .
+#   docker build -f deploy/Dockerfile -t gossip:0.8.0 .
+#   docker build -f deploy/Dockerfile -t gossip:0.8.0-python --target python .
+#   docker build -f deploy/Dockerfile -t gossip:0.8.0-cuda --build-arg TORCH=cuda .
 # TORCH: none (small; no neural networks), or for amd64 cpu (0.5 GB more) or cuda.
 # .NET is named by digest: what is built today is built tomorrow. The runtime stands in src/Cli/Gossip.Cli.csproj too.
 ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0.403-noble@sha256:de4fe90a98845d75910b9769662465c84de1a934665c431279d1382b2bddc02b
