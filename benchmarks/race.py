@@ -3,6 +3,7 @@
 All fit the logistic regression of the breast-cancer table, with l2 = 0.01, to a relative squared distance of 1e-8. Each node is a process.
 The race `probe` fits 20 classes on correlated embeddings instead, with real gradients. All sides whiten the columns
 alike, and their times include that: DADAO's by the seconds that the opponents take for it.
+Nesterov's method runs with the bound on L, and with measured steps: L follows the last secant, and the momentum restarts uphill.
 A dear gradient is the same function on all sides, which sleeps until its duration is over: so two cores can stand for many machines.
 A cheap one is Gossip's kernel or numpy, and gloo's time leaves numpy out. It needs numpy, pandas, SciPy, PyTorch and Linux.
 """
@@ -209,10 +210,16 @@ def rank_of_gloo(race: Race, rank: int, folder: str, opponent: str) -> None:
     if opponent == "L-BFGS":
         u = minimize(oracle, u, jac=True, method="L-BFGS-B", callback=end_at_goal, options={"ftol": 0, "gtol": 0}).x
         assert error_of(race, turned(u, s)) < GOAL
-    q = np.sqrt(mu / smoothness)
+    measures = opponent == "Nesterov with measured steps"
+    last: tuple[Vector, Vector] | None = None
     while error_of(race, turned(u, s)) >= GOAL:
-        u, before = y - oracle(y)[1] / smoothness, u
-        y = u + (1 - q) / (1 + q) * (u - before)
+        gradient = oracle(y)[1]
+        if measures and last is not None:
+            dy, dg = y - last[0], gradient - last[1]
+            smoothness = max(1.1 * float(dg @ dg / (dg @ dy)), smoothness / 3)
+        last, q = (y, gradient), np.sqrt(mu / smoothness)
+        u, before = y - gradient / smoothness, u
+        y = u if measures and gradient @ (u - before) > 0 else u + (1 - q) / (1 + q) * (u - before)
     seconds = time.perf_counter() - began - (0 if race.seconds or race.is_probe else computing)
     print(json.dumps({"seconds": seconds, "steps": rounds, "whitening": whitening}))
     dist.destroy_process_group()
@@ -260,7 +267,7 @@ def run_dadao(name: str, folder: str, gossip: str) -> dict[str, float]:
 def report(name: str, runs: int, gossip: str) -> None:
     """The sides take turns, and each figure is a median."""
     ours = []
-    others: dict[str, list[dict[str, float]]] = {"Nesterov": [], "L-BFGS": []}
+    others: dict[str, list[dict[str, float]]] = {"Nesterov": [], "Nesterov with measured steps": [], "L-BFGS": []}
     for _ in range(runs):
         with tempfile.TemporaryDirectory() as folder:
             ours.append(run_dadao(name, folder, gossip))

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The online service with its defaults, beside Vowpal Wabbit with its defaults.
+"""The online service with its defaults, beside Vowpal Wabbit with its defaults, and with a step that does not fall.
 
 The table is a CSV file with a header and two classes, such as Adult of the UCI Machine Learning Repository. Both programs get its raw
 columns and an intercept. CPU seconds are those of the server's processes, without their start. It reads /proc, and so needs Linux.
@@ -157,11 +157,12 @@ def compare_losses(name: str, rows: list[Row], gossip: str, vw: list[str]) -> No
         service.learn(bodies(rows))
         ours = service.progressive_loss()
         Path(service.folder, "rows.vw").write_bytes(vw_lines(rows))
-        said = subprocess.run(
-            [*vw, "--loss_function", "logistic", "--data", "rows.vw"], cwd=service.folder, capture_output=True, check=True
-        )
-    theirs = float(re.findall(rb"average loss = (\S+)", said.stdout + said.stderr)[0])
-    print(f"progressive loss, {name}: {ours:.4f} against {theirs:.4f}, {ours / theirs:.2f} times", flush=True)
+        for options in ("", "--power_t 0"):
+            command = [*vw, "--loss_function", "logistic", "--data", "rows.vw", *options.split()]
+            said = subprocess.run(command, cwd=service.folder, capture_output=True, check=True)
+            theirs = float(re.findall(rb"average loss = (\S+)", said.stdout + said.stderr)[0])
+            comparison = f"{ours:.4f} against {theirs:.4f} with {options or 'the defaults'}"
+            print(f"progressive loss, {name}: {comparison}, {ours / theirs:.2f} times", flush=True)
 
 
 def vw_seconds(vw: list[str], file: Path) -> float:
