@@ -8,6 +8,10 @@ internal static class ExitCode
     public const int Done = 0;
     public const int Failed = 1;
     public const int BadInput = 2;
+
+    /// <summary>No member of a pool can train. Only <see cref="PoolRetries"/> gives it, where a scheduler asks for that.</summary>
+    public const int PoolFailed = 3;
+
     public const int Interrupted = 130;
 
     /// <summary>The code of a run that has ended, wherever it ran.</summary>

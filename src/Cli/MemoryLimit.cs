@@ -125,7 +125,7 @@ internal sealed class MemoryLimit : IDisposable
     private static bool EndIfExhausted(Exception error)
     {
         if (error is OutOfMemoryException && TryTellCure())
-            Environment.Exit(ExitCode.BadInput);
+            Environment.Exit(PoolRetries.FinalCode(ExitCode.BadInput));
         return false;
     }
 

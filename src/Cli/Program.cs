@@ -5,6 +5,7 @@ LiveOutput.Unfiltered = TextWriter.Synchronized(new Outlet(UnicodeConsole.Error,
 Console.SetError(new VisibleText(LiveOutput.Unfiltered));
 Console.SetOut(new VisibleText(new Outlet(UnicodeConsole.Out, error => lost ??= error.Message)));
 int code = App.Run(args);
+if (args is ["node", ..]) code = PoolRetries.FinalCode(code);
 if (lost is null) return code;
 Console.Error.WriteLine($"error: cannot write to standard output: {lost}");
 return code == ExitCode.Done ? ExitCode.Failed : code;

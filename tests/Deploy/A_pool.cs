@@ -8,6 +8,7 @@ public sealed class A_pool(TestCluster cluster)
 {
     private const string Training = "-l app.kubernetes.io/name=gossip";
     private const string Upgrade = "helm upgrade spot deploy/helm/gossip --reuse-values";
+    private const string Replace = $"kubectl delete job spot-gossip --cascade=foreground; {Upgrade}";
 
     [LongFact]
     public void Grows_shrinks_loses_its_last_pod_and_gives_the_coefficients_of_NumPy()
@@ -69,6 +70,66 @@ public sealed class A_pool(TestCluster cluster)
         user.Run("kubectl wait job/spot-gossip --for=condition=SuccessCriteriaMet --timeout=1h");
         user.End("spot-gossip").ShouldBe("Complete");
         Pods(user, "Pending").ShouldBeEmpty();
+    }
+
+    [FullFact]
+    public void Keeps_its_healthy_pod_and_succeeds_however_the_other_one_fails()
+    {
+        using Operator user = new(cluster.Idle, "bad-machine");
+        user.Run("helm install spot deploy/helm/gossip --set mode=pool,image.repository=registry.example/gossip,replicas=2,job.retries=0");
+        user.Run("kubectl wait job/spot-gossip --for=jsonpath='{.status.ready}'=2 --timeout=1h");
+        string healthy = Pods(user, "Running")[0];
+
+        // Bad input, and then a segmentation fault. The second pod comes after 10 s.
+        foreach ((int earlier, int code) in ((int[])[2, 139]).Index())
+        {
+            user.Until(() => Pods(user, "Running").Length == 2);
+            string state = $$"""{"name": "gossip", "state": {"terminated": {"exitCode": {{code}} } } }""";
+            string status = $$"""{"status": {"phase": "Failed", "containerStatuses": [{{state}}] } }""";
+            user.Run($"kubectl patch pod {Pods(user, "Running")[1]} --subresource=status -p '{status}'");
+            user.Until(() => Pods(user, "Failed").Length == earlier + 1);
+        }
+        user.Run("kubectl wait job/spot-gossip --for=jsonpath='{.status.ready}'=1 --timeout=1h");
+        Pods(user, "Running").ShouldBe([healthy]);
+
+        user.Run($$"""kubectl patch pod {{healthy}} --subresource=status -p '{"status": {"phase": "Succeeded"} }'""");
+        user.End("spot-gossip").ShouldBe("Complete");
+    }
+
+    [LongFact]
+    public void Trains_beside_a_pod_that_keeps_failing_and_fails_once_all_pods_do()
+    {
+        using Operator user = new(cluster.Real, "bad-pod");
+        user.Claim("patients", []);
+        string data = user.Volume("patients");
+        // Each pod mounts the folder of its index, and that of pod 1 is empty. The run needs 30 s.
+        user.Run($"mkdir -m 755 {data}/0 {data}/1; install --mode 644 shards/* {data}/0");
+        user.Files.Write("my.yaml", A_job.Experiment("{ time: 300 }", unit: 0.1));
+        user.Files.Write(
+            "values.yaml",
+            """
+            extraVolumes: [{ name: own, persistentVolumeClaim: { claimName: patients, readOnly: true } }]
+            extraVolumeMounts: [{ name: own, mountPath: /data, subPathExpr: $(JOB_COMPLETION_INDEX) }]
+            """
+        );
+        user.Run(
+            "helm install spot deploy/helm/gossip --set mode=pool,image.repository=registry.example/gossip,replicas=2,job.retries=1"
+                + " -f values.yaml --set-file experiment=my.yaml"
+        );
+
+        user.End("spot-gossip").ShouldBe("Complete");
+        user.Logs("spot-gossip-0").ShouldHaveSingleItem();
+        user.Logs("spot-gossip-1").Count(log => log.Contains("error: /data")).ShouldBeGreaterThan(1);
+        user.Follow("The model of a pool");
+        user.Unpack();
+        A_job.ShouldBeFitOfNumPy(user, "shards", l2: 4, tolerance: 1e-6);
+
+        user.Run($"rm {data}/0/*; {Replace}");
+        user.End("spot-gossip").ShouldBe("Failed");
+        user.Run("kubectl get job spot-gossip -o jsonpath='{.status.conditions[0].reason}'").ShouldBe("PodFailurePolicy");
+        // No pod has had a third try.
+        int.Parse(Failures(user), CultureInfo.InvariantCulture).ShouldBeInRange(2, 4);
+        user.Logs("spot-gossip-").ShouldContain(log => log.Contains("error: /data") && log.EndsWith("so the pool cannot train"));
     }
 
     /// <summary>Waits until so many pods run, and each has told a deal among just these. Returns their names.</summary>

@@ -166,6 +166,28 @@ public sealed class A_process_in_a_container : IDisposable
     }
 
     [FullFact]
+    public void Gives_its_pool_up_only_after_its_retries_and_where_no_other_member_listens()
+    {
+        Running healthy = _lab.Start("node", "lab.yaml", "--nodes", "any", "--checkpoint", "kept");
+        string seed = JsonNode.Parse(healthy.Prints("endpoint"))!["endpoint"]!.GetValue<string>();
+        ShouldEndWith(2, StartWithoutFile(earlierFailures: 5));
+
+        healthy.Signal(Running.Kill);
+        healthy.Code();
+        healthy.Said.ShouldNotContain("warning");
+        ShouldEndWith(2, StartWithoutFile(earlierFailures: 0));
+        Running last = StartWithoutFile(earlierFailures: 1);
+        ShouldEndWith(3, last).ShouldEndWith("so the pool cannot train");
+        last.Said.ShouldContain("error: missing.yaml");
+
+        Running StartWithoutFile(int earlierFailures) =>
+            _lab.Start(
+                Variables(("GOSSIP_SEEDS", seed), ("GOSSIP_RETRIES", "1"), ("GOSSIP_FAILURES", $"{earlierFailures}")),
+                ["node", "missing.yaml", "--nodes", "any"]
+            );
+    }
+
+    [FullFact]
     public void Listens_on_both_IP_families()
     {
         Assert.SkipUnless(Socket.OSSupportsIPv6, "this machine has no ::1");

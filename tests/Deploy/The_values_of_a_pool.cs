@@ -49,7 +49,7 @@ public sealed class The_values_of_a_pool
     }
 
     [Theory]
-    [InlineData("mode=pool,job.retries=2", "1.31.0", 2, true)]
+    [InlineData("mode=job,job.retries=2", "1.31.0", 2, true)]
     [InlineData("mode=job,job=null", "1.29.0-gke.1", 6, true)]
     [InlineData("mode=job", "1.28.0", 6, false)]
     public void Count_failures_together_and_delays_apart_where_Kubernetes_can(string values, string version, int retries, bool isApart)
@@ -57,6 +57,16 @@ public sealed class The_values_of_a_pool
         V1JobSpec job = Objects(values, version).OfType<V1Job>().Single().Spec;
         job.BackoffLimit.ShouldBe(retries);
         job.BackoffLimitPerIndex.ShouldBe(isApart ? int.MaxValue : null);
+    }
+
+    /// <summary>Kubernetes cannot change the pods of a Job, but an upgrade may give a running pool more retries.</summary>
+    [Fact]
+    public void Keep_the_retries_out_of_the_Job()
+    {
+        const string Values = "mode=pool,auth.existingSecret=s";
+        string usual = Render(Values);
+        Render($"{Values},job.retries=2").Replace("retries: \"2\"", "retries: \"6\"").ShouldBe(usual);
+        usual.ShouldContain("retries: \"6\"");
     }
 
     [Fact]

@@ -13,6 +13,7 @@ job:
   # Seconds after which the job fails; 0: never. They count anew after a suspension.
   deadline: 0
   # How often pods may crash, be killed or be deleted before the job fails. Evictions do not count, and bad input fails it at once.
+  # A pool counts for each pod apart, also bad input. A further error of that pod fails the pool only if no other pod answers.
   retries: 6
   # Labels and annotations of the Job itself. With the label kueue.x-k8s.io/queue-name, Kueue starts all its pods together.
   labels: {}

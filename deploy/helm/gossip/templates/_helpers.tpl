@@ -23,6 +23,11 @@
 {{- int (.Values.pool).mostNodes -}}
 {{- end -}}
 
+{{/* How often the pods of a job may fail together, or each pod of a pool by itself. */}}
+{{- define "gossip.retries" -}}
+{{- int (dig "retries" 6 (.Values.job | default dict)) -}}
+{{- end -}}
+
 {{/* The queue of a job that Kueue admits, else nothing. */}}
 {{- define "gossip.queue" -}}
 {{- if include "gossip.isJob" . }}{{ get ((.Values.job).labels | default dict) "kueue.x-k8s.io/queue-name" }}{{ end -}}

@@ -228,6 +228,9 @@ volumeMounts:
 - { name: GOSSIP_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
 - { name: GOSSIP_HOST, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
 - { name: GOSSIP_PORT, value: "{{ .Values.ports.control }}" }
+- name: GOSSIP_FAILURES
+  valueFrom: { fieldRef: { fieldPath: "metadata.annotations['batch.kubernetes.io/job-index-failure-count']" } }
+- { name: GOSSIP_RETRIES, valueFrom: { configMapKeyRef: { name: {{ include "gossip.name" . }}-retries, key: retries } } }
 {{- end -}}
 
 {{- define "gossip.volumes" -}}

@@ -49,7 +49,7 @@ spec:
   {{- end }}
   parallelism: {{ $pods }}
   {{- if $hasOwnDelays }}
-  # Without this field, each lost pod doubles one delay for all. Its value is never reached: backoffLimit counts the failures.
+  # Without this field, each lost pod doubles one delay for all. Its value is never reached.
   backoffLimitPerIndex: 2147483647
   {{- end }}
   {{- end }}
@@ -60,15 +60,26 @@ spec:
   {{- with $settings.deadline }}
   activeDeadlineSeconds: {{ int . }}
   {{- end }}
-  backoffLimit: {{ int (dig "retries" 6 $settings) }}
+  {{- if include "gossip.isPool" $ }}
+  # One bad machine would reach any limit in the end, also one on failed indexes.
+  backoffLimit: 2147483647
+  {{- else }}
+  backoffLimit: {{ include "gossip.retries" $ }}
+  {{- end }}
   podFailurePolicy:
     rules:
       # evicted, preempted, or lost with its machine
       - action: Ignore
         onPodConditions: [{ type: DisruptionTarget, status: "True" }]
+      {{- if include "gossip.isPool" $ }}
+      # the pod has used up its retries, and no other pod answers it
+      - action: FailJob
+        onExitCodes: { containerName: gossip, operator: In, values: [3] }
+      {{- else }}
       # bad input: another try would end alike
       - action: FailJob
         onExitCodes: { operator: In, values: [2] }
+      {{- end }}
       # Every other end counts, also one by a signal: a probe that fails sends the same signal as a deletion, and may fail each time.
   template: {{- $template | nindent 4 }}
 {{- end }}
