@@ -36,7 +36,9 @@ internal static class ResultFiles
     {
         string mark = Path.Combine(folder, RunFolder.Job);
         string? owner = File.Exists(mark) ? DiskFile.ReadText(mark) : null;
-        return !File.Exists(Path.Combine(folder, Outdated)) && owner != "" && (Job is null || owner is null || owner == Job);
+        // Behind a slash, a pool's label names its Kubernetes Job, which the pod that exports cannot know.
+        bool hasLabel = Job is null || owner is null || owner == Job || owner.StartsWith($"{Job}/", StringComparison.Ordinal);
+        return !File.Exists(Path.Combine(folder, Outdated)) && owner != "" && hasLabel;
     }
 
     /// <exception cref="RunFailedException">The folder has no model, or that of another job.</exception>

@@ -132,6 +132,28 @@ public sealed class A_pool(TestCluster cluster)
         user.Logs("spot-gossip-").ShouldContain(log => log.Contains("error: /data") && log.EndsWith("so the pool cannot train"));
     }
 
+    [LongFact]
+    public void Trains_anew_in_a_new_Job_whose_values_are_the_same_and_whose_data_are_not()
+    {
+        using Operator user = new(cluster.Real, "new-rows");
+        user.Claim("patients", Directory.GetFiles(user.Files["shards"]), "ReadOnlyMany");
+        user.Files.Write("my.yaml", A_job.Experiment("{ time: 300 }", unit: 0.02));
+        user.Follow("A pool");
+        user.End("spot-gossip").ShouldBe("Complete");
+        ShouldHaveTheLabelOfItsJob();
+
+        user.Run($"echo 1,0,0,7 | tee -a shards/node-05.csv {user.Volume("patients")}/node-05.csv; {Replace}");
+        user.Follow("The model of a pool");
+
+        user.Unpack();
+        A_job.ShouldBeFitOfNumPy(user, "shards", l2: 4, tolerance: 1e-6);
+        ShouldHaveTheLabelOfItsJob();
+
+        void ShouldHaveTheLabelOfItsJob() =>
+            File.ReadAllText($"{user.Volume("checkpoints-spot-gossip")}/out/.gossip-job")
+                .ShouldEndWith(user.Run("kubectl get job spot-gossip -o jsonpath='/{.metadata.uid}'"));
+    }
+
     /// <summary>Waits until so many pods run, and each has told a deal among just these. Returns their names.</summary>
     private static string[] AwaitDeal(Operator user, int pods)
     {

@@ -155,11 +155,13 @@ public sealed class A_process_in_a_container : IDisposable
         Directory.GetDirectories(_lab["copy"]).ShouldBeEmpty();
     }
 
-    [FullFact]
-    public void Offers_a_result_only_to_the_job_that_has_written_it()
+    [FullTheory]
+    [InlineData("one", "0-7")]
+    [InlineData("one/first", "any")]
+    public void Offers_a_result_only_to_the_job_that_has_written_it(string label, string nodes)
     {
         _lab.Write("job.yaml", Standardised);
-        ShouldEndWith(0, _lab.Start(Variables(("GOSSIP_JOB", "one")), "node", "job.yaml", "--nodes", "0-7", "--out", "out"));
+        ShouldEndWith(0, _lab.Start(Variables(("GOSSIP_JOB", label)), "node", "job.yaml", "--nodes", nodes, "--out", "out"));
         string[] export = ["export", "--results", "out", "--out", "copy"];
         ShouldEndWith(1, _lab.Start(Variables(("GOSSIP_JOB", "two")), export)).ShouldContain("is that of an earlier job");
         _lab.Start(Variables(("GOSSIP_JOB", "one")), export).Code().ShouldBe(0);

@@ -138,9 +138,9 @@ securityContext:
 {{- end -}}
 
 {{/* The results pod hands out only what a job with these values has written or confirmed. */}}
-{{- define "gossip.jobEnv" -}}
+{{- define "gossip.jobLabel" -}}
 {{- $inputs := pick .Values "data" "site" "extraArgs" "extraEnv" "extraVolumes" "extraVolumeMounts" "initContainers" -}}
-- { name: GOSSIP_JOB, value: {{ list (include "gossip.experiment" .) (include "gossip.image" .) $inputs | toJson | sha256sum | trunc 16 | quote }} }
+{{- list (include "gossip.experiment" .) (include "gossip.image" .) $inputs | toJson | sha256sum | trunc 16 -}}
 {{- end -}}
 
 {{- define "gossip.httpEnv" -}}

@@ -191,8 +191,12 @@ volumeMounts:
 - { name: GOSSIP_PORT, value: "{{ .Values.ports.control }}" }
 {{- end }}
 {{- end }}
-{{- if and (include "gossip.isJob" .) (not .Values.command) }}
-{{ include "gossip.jobEnv" . }}
+{{- if include "gossip.isPool" . }}
+# Only a new Job may train anew in the pool's folders, and its values stay the same if only the data have changed.
+- { name: JOB_UID, valueFrom: { fieldRef: { fieldPath: "metadata.labels['batch.kubernetes.io/controller-uid']" } } }
+- { name: GOSSIP_JOB, value: "{{ include "gossip.jobLabel" . }}/$(JOB_UID)" }
+{{- else if and (include "gossip.isJob" .) (not .Values.command) }}
+- { name: GOSSIP_JOB, value: "{{ include "gossip.jobLabel" . }}" }
 {{- end }}
 - { name: GOSSIP_CHECKPOINT, value: /var/lib/gossip }
 {{- if (.Values.resources.limits).memory }}

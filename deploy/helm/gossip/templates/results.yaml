@@ -42,7 +42,7 @@ spec:
             - { name: GOSSIP_RESULTS, value: /out }
             {{- /* A script's model is the file that it saves. */}}
             {{- if not .Values.command }}
-            {{- include "gossip.jobEnv" . | nindent 12 }}
+            - { name: GOSSIP_JOB, value: "{{ include "gossip.jobLabel" . }}" }
             {{- include "gossip.accessEnv" . | nindent 12 }}
             {{- end }}
             {{- include "gossip.httpEnv" . | nindent 12 }}
