@@ -96,6 +96,18 @@ public sealed class A_pool(TestCluster cluster)
         user.End("spot-gossip").ShouldBe("Complete");
     }
 
+    /// <summary>The tests' class of storage cannot enlarge a claim.</summary>
+    [FullFact]
+    public void Keeps_its_claim_when_the_model_grows()
+    {
+        using Operator user = new(cluster.Idle, "larger-model");
+        user.Run("helm install spot deploy/helm/gossip --set mode=pool,image.repository=registry.example/gossip,replicas=1");
+
+        user.Run($"{Replace} --set model.parameters=16777216");
+
+        user.Run("kubectl get pvc checkpoints-spot-gossip -o jsonpath='{.spec.resources.requests.storage}'").ShouldBe("1Gi");
+    }
+
     [LongFact]
     public void Trains_beside_a_pod_that_keeps_failing_and_fails_once_all_pods_do()
     {

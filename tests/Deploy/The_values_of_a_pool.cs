@@ -48,6 +48,15 @@ public sealed class The_values_of_a_pool
         job.Spec.Template.Spec.Containers.Single().Resources.Requests["memory"].ToInt64().ShouldBe((256L + nodes * 45 * 4) << 20);
     }
 
+    /// <summary>Four snapshots of the example's eight nodes have 4 × 8 × 16 bytes for each of 2²⁴ parameters, which is 8Gi.</summary>
+    [Theory]
+    [InlineData("mode=pool", "1Gi")]
+    [InlineData("mode=pool,model.parameters=16777216,pool.mostNodes=2", "9Gi")]
+    [InlineData("mode=pool,model.parameters=16777216,checkpoints.size=2Gi", "2Gi")]
+    [InlineData("mode=job,model.parameters=16777216", "1Gi")]
+    public void Give_the_claim_room_for_the_snapshots(string values, string size) =>
+        Objects(values).OfType<V1PersistentVolumeClaim>().Single().Spec.Resources.Requests["storage"].ToString().ShouldBe(size);
+
     [Theory]
     [InlineData("mode=job,job.retries=2", "1.31.0", 2, true)]
     [InlineData("mode=job,job=null", "1.29.0-gke.1", 6, true)]

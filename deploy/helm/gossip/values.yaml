@@ -100,7 +100,8 @@ site:
 checkpoints:
   # false: on the pod's own disk, which goes with the pod.
   persistent: true
-  size: 1Gi
+  # auto: 1Gi. The new claim of a pool also gets room for its snapshots, by model.parameters.
+  size: auto
   # Empty: the cluster's default class.
   storageClass: ""
   # Without ReadWriteMany, all pods of a job that share a claim run on one machine.
@@ -119,7 +120,7 @@ gpu:
   device: ""
 
 model:
-  # The numbers in one model, such as 11000000 for ResNet-18. Memory that is `auto` grows with them.
+  # The numbers in one model, such as 11000000 for ResNet-18. Memory that is `auto` grows with them, and so does a pool's claim.
   parameters: 0
 
 resources:

@@ -158,7 +158,7 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{/* All values that decide the claims of a StatefulSet, which cannot change. */}}
 {{- define "gossip.claims" -}}
 {{- with .Values.checkpoints -}}
-{{- if .persistent }}{{ .size }} {{ include "gossip.accessModes" $ }} {{ .storageClass | default "default" }}{{ else }}none{{ end -}}
+{{- if .persistent }}{{ include "gossip.claimSize" $ }} {{ include "gossip.accessModes" $ }} {{ .storageClass | default "default" }}{{ else }}none{{ end -}}
 {{- end -}}
 {{- if .Values.data.claimPerPod }}, data{{ end -}}
 {{- end -}}
@@ -170,7 +170,7 @@ storageClassName: {{ . }}
 {{- end }}
 resources:
   requests:
-    storage: {{ .Values.checkpoints.size }}
+    storage: {{ include "gossip.claimSize" . }}
 {{- end -}}
 
 {{/* The pods that may talk to each other, as a selector. */}}

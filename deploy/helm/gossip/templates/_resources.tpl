@@ -1,4 +1,11 @@
-{{/* The processors and the memory of pods. */}}
+{{/* The processors, the memory and the storage of pods. */}}
+
+{{/* The experiment's nodes or clients; 1 where their number cannot be told from here. */}}
+{{- define "gossip.allNodes" -}}
+{{- $clients := (include "gossip.experiment" . | fromYaml).clients | default 0 -}}
+{{- if kindIs "map" $clients }}{{ $clients = $clients.count | default 0 }}{{ end -}}
+{{- max 1 (include "gossip.nodes" .) $clients -}}
+{{- end -}}
 
 {{/*
 The MiB that a pod needs for copies of the model. For each node, the host holds about 45 models in float32, or 20 where the node's
@@ -20,9 +27,7 @@ state is on a GPU.
 {{- $isOnGpu := and $isKnown (not $needsHost) (gt (int .Values.gpu.count) 0) (has $method (list "dadao" "a2cid2" "ad-psgd")) -}}
 {{- $nodes := 1 -}}
 {{- if and $hasExperiment (not .Values.command) (not (include "gossip.isService" .)) -}}
-{{- $clients := $experiment.clients | default 0 -}}
-{{- if kindIs "map" $clients }}{{ $clients = $clients.count | default 0 }}{{ end -}}
-{{- $all := max 1 (include "gossip.nodes" .) $clients -}}
+{{- $all := int64 (include "gossip.allNodes" .) -}}
 {{- $nodes = divf $all (include "gossip.pods" .) | ceil -}}
 {{- /* The pods of a pool stay as they are when their number changes, and the last one may have to hold all nodes. */ -}}
 {{- if include "gossip.isPool" . -}}
@@ -31,6 +36,21 @@ state is on a GPU.
 {{- end -}}
 {{- end -}}
 {{- divf (mulf ((.Values.model).parameters | default 0) 4 (ternary 20 45 $isOnGpu) $nodes) 1048576 | ceil | int64 -}}
+{{- end -}}
+
+{{/*
+The size of a claim for checkpoints. A pool keeps about three snapshots of all nodes, and gets room for four. A node's checkpoint has
+up to two vectors in float64. A claim that exists keeps its size, since its class may not be able to change it.
+*/}}
+{{- define "gossip.claimSize" -}}
+{{- if ne .Values.checkpoints.size "auto" }}{{ .Values.checkpoints.size }}
+{{- else if include "gossip.isPool" . -}}
+{{- $snapshot := mulf ((.Values.model).parameters | default 0) 16 (include "gossip.allNodes" .) -}}
+{{- $needed := printf "%dGi" (add 1 (divf (mulf 4 $snapshot) 1073741824 | ceil | int64)) -}}
+{{- $claim := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "checkpoints-%s" (include "gossip.name" .)) -}}
+{{- dig "spec" "resources" "requests" "storage" $needed $claim -}}
+{{- else }}1Gi
+{{- end -}}
 {{- end -}}
 
 {{/* A quantity of so many MiB. */}}
