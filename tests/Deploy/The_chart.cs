@@ -129,6 +129,8 @@ public sealed class The_chart
     [InlineData("gpu.count=1,image.tag=0.8.0,resources.limits.memory=1Gi", "gossip:0.8.0", "1Gi")]
     [InlineData("image.tag=20261226", "gossip:20261226", "1Gi")]
     [InlineData("command={python,train.py}", "gossip:0.8.0-python", "4Gi")]
+    [InlineData("gpu.count=1,experiment=problem:\n  loss: process\n  command:\n  - python3\n  - model.py", "gossip:0.8.0-python", "8Gi")]
+    [InlineData("gpu.count=1,experiment=problem:\n  loss: process\n  command:\n  - /data/model", "gossip:0.8.0-cuda", "8Gi")]
     public void Chooses_image_and_memory_for_the_work(string values, string image, string memory)
     {
         V1Container container = Chart.Manifests("--set", values).Container;

@@ -54,7 +54,7 @@ image:
   repository: gossip
   # Empty: the chart's appVersion.
   version: ""
-  # The whole tag. Empty: the version, with "-python" behind it for a command, or else "-cuda" where pods have a GPU.
+  # The whole tag. Empty: the version, with "-python" behind it for a command or a loss in Python, or else "-cuda" where pods have a GPU.
   tag: ""
   # "sha256:..." of the image that was pushed: pods run exactly that one, whatever the tag points at later.
   digest: ""

@@ -93,9 +93,15 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- if kindIs "float64" . }}{{ int64 . }}{{ else }}{{ . | default "" }}{{ end -}}
 {{- end -}}
 
+{{/* "true" where pods run a command, or where the experiment's loss is a program that starts with python or python3; else nothing. */}}
+{{- define "gossip.needsPython" -}}
+{{- $problem := (include "gossip.experiment" . | fromYaml).problem | toJson -}}
+{{- if or .Values.command (regexMatch `"command":\[?"python3?[" ]` $problem) }}true{{ end -}}
+{{- end -}}
+
 {{- define "gossip.image" -}}
 {{- $version := include "gossip.text" .Values.image.version | default .Chart.AppVersion -}}
-{{- $suffix := ternary "-python" (ternary "-cuda" "" (gt (int .Values.gpu.count) 0)) (not (empty .Values.command)) -}}
+{{- $suffix := ternary "-python" (ternary "-cuda" "" (gt (int .Values.gpu.count) 0)) (eq (include "gossip.needsPython" .) "true") -}}
 {{- $tag := include "gossip.text" .Values.image.tag | default (print $version $suffix) -}}
 {{- printf "%s:%s%s" .Values.image.repository $tag (ternary (printf "@%s" .Values.image.digest) "" (ne .Values.image.digest "")) -}}
 {{- end -}}
