@@ -172,6 +172,19 @@ public sealed class The_chart
         Dns("--set-json", """networkPolicy.dns=[{"ipBlock":{"cidr":"169.254.20.10/32"}}]""").IpBlock.Cidr.ShouldBe("169.254.20.10/32");
     }
 
+    [Fact]
+    public void Lets_the_sidecar_of_a_bucket_out_unless_the_user_has_rules_for_it()
+    {
+        string[] bucket = ["--set-string", "podAnnotations.gke-gcsfuse/volumes=true"];
+        V1NetworkPolicySpec open = Chart.Manifests(bucket).Only<V1NetworkPolicy>().Spec;
+        open.PolicyTypes.ShouldBe(["Ingress"]);
+        open.Egress.ShouldBeNull();
+        open.Ingress.Count.ShouldBe(2);
+
+        Manifests own = Chart.Manifests([.. bucket, "--set-json", """networkPolicy.extraEgress=[{"ports":[{"port":443}]}]"""]);
+        own.Only<V1NetworkPolicy>().Spec.PolicyTypes.ShouldBe(["Ingress", "Egress"]);
+    }
+
     /// <summary>Both ways to build the image stand on the same base, and a digest says which.</summary>
     [Fact]
     public void Runs_images_that_a_digest_names()

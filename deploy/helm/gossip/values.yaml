@@ -180,7 +180,8 @@ networkPolicy:
   # Whom pods may ask for names, as peers of a NetworkPolicy. Empty: the cluster's DNS (k8s-app: kube-dns in kube-system).
   # With a DNS cache on each machine: [{ipBlock: {cidr: 169.254.20.10/32}}].
   dns: []
-  # Egress rules beside pods of this release and DNS, such as to a tracing collector.
+  # Egress rules beside pods of this release and DNS, such as to a tracing collector. [{}] allows all.
+  # Where this is empty and podAnnotations has gke-gcsfuse/volumes: "true", the policy limits only ingress, so that the bucket can be mounted.
   extraEgress: []
 
 serviceAccount:

@@ -1,5 +1,8 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $sites := (.Values.site).peers | default (list (dict "ipBlock" (dict "cidr" "0.0.0.0/0")) (dict "ipBlock" (dict "cidr" "::/0"))) }}
+{{- /* The sidecar of gcsfuse shares the pod's network, and must reach its bucket at addresses that the chart cannot know. */}}
+{{- $hasBucket := eq (toString (get (.Values.podAnnotations | default dict) "gke-gcsfuse/volumes")) "true" }}
+{{- $limitsEgress := or (not $hasBucket) .Values.networkPolicy.extraEgress }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -7,7 +10,7 @@ metadata:
   labels: {{- include "gossip.labels" . | nindent 4 }}
 spec:
   podSelector: {{- include "gossip.members" . | nindent 4 }}
-  policyTypes: [Ingress, Egress]
+  policyTypes: [Ingress{{ if $limitsEgress }}, Egress{{ end }}]
   ingress:
     - from:
         - podSelector: {{- include "gossip.members" . | nindent 12 }}
@@ -26,6 +29,7 @@ spec:
       ports:
         - { port: control, protocol: TCP }
     {{- end }}
+  {{- if $limitsEgress }}
   egress:
     - to:
         - podSelector: {{- include "gossip.members" . | nindent 12 }}
@@ -55,4 +59,5 @@ spec:
     {{- with .Values.networkPolicy.extraEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+  {{- end }}
 {{- end }}
