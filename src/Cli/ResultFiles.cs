@@ -1,6 +1,7 @@
 using System.Formats.Tar;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 
@@ -25,10 +26,11 @@ internal static class ResultFiles
     public static void Offer(string folder)
     {
         DiskFile.Delete(Path.Combine(folder, Outdated));
-        if (Job is { } job)
-            AtomicFile.Write(Path.Combine(folder, RunFolder.Job), job);
-        else
-            DiskFile.Delete(Path.Combine(folder, RunFolder.Job));
+        string mark = Path.Combine(folder, RunFolder.Job);
+        if (Job is null)
+            DiskFile.Delete(mark);
+        else if (!File.Exists(mark) || DiskFile.ReadText(mark) != Job)
+            AtomicFile.Write(mark, Job);
     }
 
     /// <summary>Whether nothing says that a folder's result is that of another job.</summary>
@@ -45,7 +47,7 @@ internal static class ResultFiles
     public static void Require(string folder)
     {
         string[] files = Of(folder);
-        if (files.Length == 0)
+        if (files.Length == 0 && !IsOfRun(folder))
             throw new RunFailedException($"{folder} has no files yet");
         if (!IsOfThisJob(folder))
             throw new RunFailedException(
@@ -96,6 +98,7 @@ internal static class ResultFiles
     private static bool IsOfRun(string folder) =>
         (File.Exists(Path.Combine(folder, RunFolder.Experiment)) && File.Exists(Path.Combine(folder, RunFolder.Summary)))
         || RunFiles.IsOwn(new(folder), RunFolder.Experiment)
+        || PoolFolders.IsOfPool(folder)
         || RunFiles.IsOwn(new(Path.Combine(folder, UnfinishedRun.Earlier)), RunFolder.Experiment);
 
     private static bool IsOfResult(string file) =>

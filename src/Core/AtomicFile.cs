@@ -6,6 +6,9 @@ namespace Gossip.Core;
 /// <summary>Files that are either there as a whole or not at all.</summary>
 public static class AtomicFile
 {
+    /// <summary>ENOSYS and EOPNOTSUPP of Linux.</summary>
+    private const int NotImplemented = 38, NotSupported = 95;
+
     private static readonly AsyncLocal<ConcurrentDictionary<string, string>?> s_beside = new();
 
     /// <summary>Writes UTF-8 text beside the path and moves it there; a reader never sees half of it.</summary>
@@ -37,7 +40,7 @@ public static class AtomicFile
     }
 
     /// <summary>A hidden name beside a file that no other writer takes. Processes in containers often have the same number.</summary>
-    internal static string UnfinishedOf(string path) =>
+    private static string UnfinishedOf(string path) =>
         Path.Combine(Path.GetDirectoryName(path)!, $".{Path.GetFileName(path)}.{Guid.NewGuid().ToString()[..8]}.tmp");
 
     /// <summary>
@@ -59,6 +62,13 @@ public static class AtomicFile
         catch (IOException error) when (DiskFile.IsHeld(error) && s_beside.Value is { } beside)
         {
             DiskFile.Move(unfinished, beside.GetOrAdd(path, FreeNameBeside), overwrite: true);
+        }
+        catch (IOException error) when (OperatingSystem.IsLinux() && error.HResult is NotImplemented or NotSupported)
+        {
+            // A mounted bucket cannot rename, but it shows a file only when that is whole.
+            DiskFile.Delete(path);
+            using FileStream from = DiskFile.OpenRead(unfinished), to = DiskFile.Open(path, FileMode.Create, FileAccess.Write);
+            from.CopyTo(to);
         }
     }
 

@@ -29,39 +29,6 @@ public static class ChecksummedFile
         DiskFile.Move(unfinished, path, overwrite: true);
     }
 
-    /// <summary>
-    /// Writes a file that other machines write and read too, in one step and without a lock. <paramref name="isWanted"/> is asked before
-    /// the work and again before that step, since a machine may be stopped in between.
-    /// </summary>
-    internal static void Replace(string path, Func<bool> isWanted, Action<BinaryWriter> write)
-    {
-        if (!isWanted()) return;
-        string unfinished = AtomicFile.UnfinishedOf(path);
-        try
-        {
-            WriteWhole(unfinished, write);
-            if (isWanted()) DiskFile.Move(unfinished, path, overwrite: true);
-        }
-        finally
-        {
-            DiskFile.Delete(unfinished);
-        }
-    }
-
-    /// <summary>Reads a little of a file without checking it; the fallback where it is missing, cut short, or being replaced.</summary>
-    internal static T Peek<T>(string path, Func<BinaryReader, T> read, T fallback)
-    {
-        try
-        {
-            using BinaryReader? from = File.Exists(path) ? Open(path) : null;
-            return from is null ? fallback : read(from);
-        }
-        catch (Exception error) when (error is IOException or FormatException)
-        {
-            return fallback;
-        }
-    }
-
     /// <summary>The first of some files that is there and whole, or null.</summary>
     public static string? Newest(params ReadOnlySpan<string> paths)
     {

@@ -21,6 +21,23 @@ internal static class SharedDigest
         "another mu, L, step size or stop, or other rows",
     ];
 
+    /// <summary>What follows the settings in the digest of a pool.</summary>
+    private static readonly byte[] s_ofPool = Hash("pool")[..4];
+
+    /// <summary>
+    /// The digest of a pool's members, who all read the same inputs, and so compare them before they have built anything.
+    /// </summary>
+    /// <param name="study">The digest of the settings and of the graph.</param>
+    /// <param name="files">The hashes of the input files.</param>
+    /// <param name="others">The settings of the data, and the hashes of scripts.</param>
+    /// <param name="end">When the run ends, and what it measures.</param>
+    public static byte[] OfPool(byte[] study, string files, string others, string end) =>
+        [.. study[..PartBytes], .. s_ofPool, .. Hash(files), .. Hash($"{Convert.ToHexString(study)} {others}"), .. Hash(end)[..4]];
+
+    /// <summary>Whether a digest in hexadecimal digits is that of a pool.</summary>
+    public static bool IsOfPool(string digest) =>
+        digest.Length == 2 * Length && digest.AsSpan(2 * PartBytes).StartsWith(Convert.ToHexStringLower(s_ofPool));
+
     /// <summary>The digest of members that only ask each other whether their stored result still holds.</summary>
     public static byte[] OfFinished(string settings) => Of(settings, "finished");
 
@@ -41,7 +58,13 @@ internal static class SharedDigest
 
     /// <summary>What a member with another digest has, in words. Both digests are in hexadecimal digits.</summary>
     public static string Difference(string own, string other) =>
-        s_differences[Math.Min(own.AsSpan().CommonPrefixLength(other) / (2 * PartBytes), s_differences.Length - 1)];
+        (own.AsSpan().CommonPrefixLength(other) / 2) switch
+        {
+            var same when same < PartBytes || !IsOfPool(own) => s_differences[Math.Min(same / PartBytes, s_differences.Length - 1)],
+            < 4 + 2 * PartBytes => "other rows, or another input file",
+            < 4 + 3 * PartBytes => "another graph, another script, or other settings of its data",
+            _ => "another 'stop', other measures or another reading",
+        };
 
     private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text))[..PartBytes];
 }

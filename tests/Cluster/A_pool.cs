@@ -174,7 +174,7 @@ public sealed class A_pool
         });
 
     [Fact]
-    public Task Hands_its_stored_result_to_a_late_machine_and_trains_anew_on_other_keys() => World.With(1, async world =>
+    public Task Hands_its_stored_result_to_a_late_machine() => World.With(1, async world =>
         {
             PoolJob job = new(world, nodes: 4, gradientSeconds: 0.02) { IsShared = true };
             job.Start(0, 1);
@@ -187,12 +187,6 @@ public sealed class A_pool
             await job.ShouldEndAtOptimum();
             (File.GetLastWriteTimeUtc(summary), job.GradientTimes.Count).ShouldBe((written, gradients));
             Directory.GetDirectories(job.Result!, "earlier*", SearchOption.AllDirectories).ShouldBeEmpty();
-
-            job.Changes = ["problem.l2=1"];
-            job.Start(0, 3);
-
-            await job.ShouldEndAtOptimum();
-            File.Exists(Path.Combine(job.Result!, "earlier", "model.json")).ShouldBeTrue();
         });
 
     [Fact]
@@ -256,10 +250,11 @@ public sealed class A_pool
             );
             await world.ShouldAllEndWell(Start("p0", last: 3), Start("p1", last: 3));
 
-            Process[] second = [Start("p2", last: 7), Start("p3", last: 7)];
+            Process[] second = [Start("p2", last: 7), Start("p3", last: 3)];
 
-            await world.ShouldAllEndWell(second);
-            second.Where(process => process.Time is not null).Select(process => process.Model[0]).First().ShouldBe(2.5, tolerance: 1e-4);
+            (await world.Codes(second)).ShouldBe([2, 0]);
+            second[0].Said.ShouldContain("the code gives other answers, expected those of the pool's run (node 3)");
+            second[1].Said.ShouldContain("this is a stored result");
 
             Process Start(string name, double last) =>
                 world.Start(
@@ -303,21 +298,6 @@ public sealed class A_pool
         });
 
     [Fact]
-    public Task Deletes_what_a_killed_member_has_left_of_a_checkpoint() => World.With(1, async world =>
-        {
-            PoolJob job = new(world, nodes: 3) { IsShared = true };
-            string folder = Directory.CreateDirectory(Path.Combine(world.Folder, "shared", "checkpoints")).FullName;
-            string[] files = [.. "01".Select(node => Path.Combine(folder, $".node-{node}.checkpoint.0a1b2c3d.tmp"))];
-            Array.ForEach(files, file => File.WriteAllText(file, ""));
-            File.SetLastWriteTimeUtc(files[0], DateTime.UtcNow.AddHours(-1));
-
-            job.Start(0);
-
-            await job[0].Tells("pool: p0 has");
-            files.Select(File.Exists).ShouldBe([false, true]);
-        });
-
-    [Fact]
     public Task Refuses_a_member_with_fixed_nodes() => World.With(1, async world =>
         {
             PoolJob job = new(world, nodes: 4, gradientSeconds: 1);
@@ -330,74 +310,4 @@ public sealed class A_pool
             job[1].Said.ShouldContain("give all of them --nodes any, or none");
             await job.ShouldEndAtOptimum();
         });
-
-    /// <summary>
-    /// Kills, notices, freezes, cuts, newcomers and lost disks. The machine that keeps its disk never sees its model set back.
-    /// </summary>
-    [Fact]
-    public async Task Ends_at_the_optimum_of_all_rows_whatever_happens()
-    {
-        foreach (ulong seed in World.Seeds(Drawn_accidents.Count))
-            await World.With(seed, async world =>
-            {
-                Random random = world.RandomFor("schedule");
-                string method =
-                    seed % 20 == 0 ? "async-fedavg"
-                    : seed % 4 == 0 ? "lbfgs"
-                    : "dadao";
-                world.CableOf = (_, _) => new(Delay: method == "lbfgs" ? 0.3 : 1e-3);
-                PoolJob job = new(world, random.Next(3, 7), method, hosts: 5, gradientSeconds: 0.3) { IsShared = random.Next(2) == 0 };
-                // The rounds until a loss is noticed count too, so a server gets some to spare.
-                if (method == "async-fedavg")
-                    job.Changes = ["stop={ rounds: 120, time: 100000 }"];
-                job.Start([.. Enumerable.Range(0, random.Next(1, 5))]);
-                List<(double At, double Left)> measured = [];
-                job[0].Measured = () => measured.Add((world.Now, job.FractionLeft(job[0])));
-                for (int count = random.Next(2, 7); count > 0; count--)
-                {
-                    await world.Run(12 * random.NextDouble());
-                    if (job.Result is null)
-                        Strike(world, job, random);
-                }
-
-                for (double began = world.Now; job.Running.Length > 0; await world.Run(1))
-                    (world.Now - began).ShouldBeLessThan(1500, "the job has no end");
-
-                job.All.ShouldAllBe(process => process == null || process.Code == 0 || process.Code == 130 || process.Code == 137);
-                job[0].Code.ShouldBe(0);
-                foreach (Process done in job.All.OfType<Process>().Where(process => process.Code == 0))
-                    job.ShouldHaveOptimum(job.OutOf(done), tolerated: method == "dadao" ? 1e-7 : 1e-4);
-                // A stage may overshoot before it is undone, so several measurements count on each side.
-                foreach (double dealt in world.TimesOf(" p0: pool: p"))
-                {
-                    double before = measured.Where(each => each.At < dealt).TakeLast(3).Select(each => each.Left).DefaultIfEmpty(1).Max();
-                    double after = measured.Where(each => each.At > dealt).Take(3).Select(each => each.Left).DefaultIfEmpty(0).Min();
-                    after.ShouldBeLessThan(30 * before + 1e-7, $"the deal at {dealt} s has set the model back");
-                }
-            });
-    }
-
-    /// <summary>Machine 0 may be stopped or cut off, but it lives, and keeps its disk.</summary>
-    private static void Strike(World world, PoolJob job, Random random)
-    {
-        int host = random.Next(job.All.Length);
-        double seconds = 2 + 25 * random.NextDouble();
-        if (job.All[host] is not { Code: null } victim)
-        {
-            if (job.All[host] is { } dead && random.Next(2) == 0)
-                Directory.Delete(dead[""], recursive: true);
-            job.Start(host);
-            return;
-        }
-        Mishap[] kinds =
-            host == 0
-                ? [Mishap.Freeze, Mishap.Isolate]
-                : [Mishap.Kill, Mishap.Kill, Mishap.Term, Mishap.Freeze, Mishap.Isolate, Mishap.Cut, Mishap.Mute];
-        Mishap kind = random.GetItems(kinds, 1)[0];
-        new Accident(kind, 0, kind is Mishap.Kill or Mishap.Term ? double.PositiveInfinity : seconds).Strike(
-            world,
-            [victim, job[0]],
-            hang: () => { }
-        );
-    }
 }

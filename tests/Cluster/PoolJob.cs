@@ -15,6 +15,7 @@ internal sealed class PoolJob
     private readonly string _path;
     private readonly string _text;
     private readonly string _seeds;
+    private (string[]? Of, double L2) _penalty;
 
     /// <param name="world">The world.</param>
     /// <param name="nodes">The number of nodes, each with a file of its own.</param>
@@ -76,21 +77,31 @@ internal sealed class PoolJob
 
     public void Start(params int[] hosts) => Start(own => own, hosts);
 
-    public void Start(Func<GossipNodeOptions, GossipNodeOptions> change, params int[] hosts)
+    public void Start(Func<GossipNodeOptions, GossipNodeOptions> change, params int[] hosts) => Start(change, hasName: true, hosts);
+
+    public void Start(Func<GossipNodeOptions, GossipNodeOptions> change, bool hasName, params int[] hosts)
     {
         foreach (int host in hosts)
-        {
-            All[host]?.Kill();
-            GossipNodeOptions options = new()
-            {
-                Name = $"p{host}",
-                AnyNodes = true,
-                Seeds = _seeds,
-                Folder = IsShared ? Path.Combine(_world.Folder, "shared") : "out",
-            };
-            All[host] = _world.Start(Experiment.Parse(_text, _path, Changes), change(options));
-        }
+            Start(host, Changes, change, hasName);
     }
+
+    /// <summary>Starts a machine whose inputs are not those of the pool.</summary>
+    public void StartStale(Stale how, int host, Func<GossipNodeOptions, GossipNodeOptions>? change = null)
+    {
+        string old = Directory.CreateDirectory(Path.Combine(_world.Folder, "old-rows")).FullName;
+        foreach (string file in Directory.GetFiles(Path.Combine(_world.Folder, "rows")))
+            File.WriteAllLines(Path.Combine(old, Path.GetFileName(file)), File.ReadLines(file).Take(20));
+        string other = how switch
+        {
+            Stale.Rows => "problem.data=old-rows",
+            Stale.Penalty => "problem.l2=1",
+            _ => "stop.time=3",
+        };
+        Start(host, [.. Changes, other], change ?? (own => own), hasName: true);
+    }
+
+    /// <summary>The most seconds between two gradients of any nodes.</summary>
+    public double LongestPause() => GradientTimes.Zip(GradientTimes.Skip(1).Append(_world.Now), (one, next) => next - one).Max();
 
     /// <summary>Lets time pass until the run's time has advanced by so many units, as one machine measures it.</summary>
     public async Task Trains(int host, double units)
@@ -120,10 +131,37 @@ internal sealed class PoolJob
     /// <summary>The excess loss of a model in the units of the data, as a fraction of that of the model 0.</summary>
     public double FractionLeft(double[] model)
     {
-        double l2 = Experiment.Parse(_text, _path, Changes).Problem.L2 ?? 0;
+        if (_penalty.Of != Changes)
+            _penalty = (Changes, Experiment.Parse(_text, _path, Changes).Problem.L2 ?? 0);
+        double l2 = _penalty.L2;
         return _rows.FractionLeft(model, _rows.Sites, [.. _rows.Deviations().Select(deviation => l2 * deviation * deviation)]);
     }
 
     /// <summary>The same of the model that a machine has measured last.</summary>
     public double FractionLeft(Process process) => FractionLeft(process.Coefficients);
+
+    private void Start(int host, string[] changes, Func<GossipNodeOptions, GossipNodeOptions> change, bool hasName)
+    {
+        All[host]?.Kill();
+        GossipNodeOptions options = new()
+        {
+            Name = $"p{host}",
+            AnyNodes = true,
+            Seeds = _seeds,
+            Folder = IsShared ? Path.Combine(_world.Folder, "shared") : "out",
+        };
+        All[host] = _world.Start(Experiment.Parse(_text, _path, changes), change(options), hasName);
+    }
+}
+
+/// <summary>What a machine has that the others of its pool have not.</summary>
+public enum Stale
+{
+    /// <summary>Only the first rows of each file.</summary>
+    Rows,
+
+    Penalty,
+
+    /// <summary>An earlier stop.</summary>
+    Stop,
 }

@@ -62,21 +62,7 @@ public sealed class A_folder_in_use : IDisposable
         using FolderLock first = FolderLock.Take(_temp["out"], null, Results.LockKind.Lease, stop: stop);
 
         Refused(() => FolderLock.Take(_temp["out"], null, Results.LockKind.Lease, stop: stop));
-        Refused(() => FolderLock.Take(_temp["out"], null, Results.LockKind.Shared, stop: stop));
         first.IsLost.ShouldBeFalse();
-    }
-
-    [Fact]
-    public void Is_shared_by_the_members_of_a_pool_and_by_nobody_else()
-    {
-        CancellationToken stop = TestContext.Current.CancellationToken;
-        using (FolderLock.Take(_temp["out"], null, Results.LockKind.Shared, stop: stop))
-        {
-            FolderLock.Take(_temp["out"], null, Results.LockKind.Shared, stop: stop).Dispose();
-            Refused(() => FolderLock.Take(_temp["out"], stop: stop));
-        }
-
-        Directory.Exists(_temp["out"]).ShouldBeFalse();
     }
 
     [Fact]

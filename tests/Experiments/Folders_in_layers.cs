@@ -83,6 +83,7 @@ public partial class Folders_in_layers
             "Families/Online",
             "Cluster/Node",
             "Cluster/Members",
+            "Cluster/Pools",
             "Cluster/Monitoring",
             "Cluster/Launch",
             "Cluster/Hosting",

@@ -56,6 +56,7 @@ internal static class NodeCommand
             Name = NodeOptions.Name.Of(parsed) ?? (layout is null ? null : NodeOptions.ReplicaName(parsed, layout)),
             NodeText = NodeOptions.Nodes.Of(parsed) ?? "",
             AnyNodes = isOfPool,
+            Job = ProcessSettings.ValueOf("job"),
             MostNodes = NodeOptions.MostNodesOf(parsed),
             Layout = layout,
             AfterWait = ProcessSettings.IsOn("needs-all") ? AfterWait.Fail : AfterWait.GiveUp,

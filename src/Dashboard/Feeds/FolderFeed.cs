@@ -20,7 +20,8 @@ public sealed class FolderFeed : IAsyncDisposable
     private readonly RunFolder _folder;
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _reading;
-    private readonly GrowingTable _metrics, _cluster;
+    private readonly GrowingTable _cluster;
+    private GrowingTable _metrics;
     private readonly Dictionary<double, double> _secondsAt = [];
     private double _seconds;
     private bool _hasSeconds;
@@ -70,10 +71,10 @@ public sealed class FolderFeed : IAsyncDisposable
         ReadPoints();
         TellOfCluster();
         Summary? summary = File.Exists(_folder[RunFolder.Summary]) ? Summary.FromJson(DiskFile.ReadText(_folder[RunFolder.Summary])) : null;
-        TimeSpan silence = DateTime.UtcNow - File.GetLastWriteTimeUtc(_folder[RunFolder.Metrics]);
+        TimeSpan silence = DateTime.UtcNow - File.GetLastWriteTimeUtc(_metrics.Path);
         if (summary is not null && summary.Outcome != _outcome) _board.Note("", _outcome = summary.Outcome);
         (string state, string words) = summary is not null ? (RunStatus.StateAfter(summary), summary.Outcome)
-            : !File.Exists(_folder[RunFolder.Metrics]) ? ("waiting", "no measurements yet")
+            : !File.Exists(_metrics.Path) ? ("waiting", "no measurements yet")
             : silence > Silent ? ("lost", $"no output for {(int)silence.TotalMinutes} minutes and no {RunFolder.Summary}: the run has not started, or was interrupted or killed")
             : ("running", "writing results");
         Shading shading = new(Enumerable.Range(0, summary?.NodeErrors?.Count ?? 0), node => summary!.NodeErrors![node]);
@@ -95,6 +96,9 @@ public sealed class FolderFeed : IAsyncDisposable
     /// <summary>A job has seconds among its measurements, and <c>gossip cluster</c> in its second table. Other runs have none.</summary>
     private void ReadPoints()
     {
+        // An unfinished pool writes a new file each time.
+        if (Experiments.Results.PoolMetrics.LatestIn(_folder) is var latest && latest != _metrics.Path)
+            _metrics = new(latest);
         _metrics.Read();
         if (_cluster.Read().IsNew)
             _secondsAt.Clear();

@@ -11,6 +11,8 @@ internal sealed class GrowingTable(string path)
     private string[] _columns = [], _last = [];
     private long _at;
 
+    public string Path => path;
+
     /// <summary>The present names of its columns; none before the first line is there.</summary>
     public IReadOnlyList<string> Columns => _columns;
 

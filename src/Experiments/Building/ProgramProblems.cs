@@ -5,6 +5,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Measures;
 using Gossip.Objectives.Programs;
 
@@ -83,7 +84,7 @@ internal static partial class ProgramProblems
         };
         IReadOnlyList<string>? devices = all is null ? null : experiment.OnlyMeasures ? [DeviceChoice.Cpu] : LocalRank.Share(all);
         setup.Begin($"starting {Name(settings)}");
-        ObjectiveProgram program = new(new()
+        ProgramOptions options = new()
         {
             Command = settings.Command is [] ? throw InputException.At(place, "nothing", "a program, followed by its arguments") : settings.Command,
             Folder = setup.Sites is { IsInvited: true } ? Directory.GetCurrentDirectory() : experiment.Folder,
@@ -99,11 +100,25 @@ internal static partial class ProgramProblems
             Patience = TimeSpan.FromSeconds(settings.Timeout),
             Log = setup.Log,
             Place = place,
-        }, asked);
+        };
+        ObjectiveProgram program = experiment.Kept.IsNone ? new(options, asked) : Kept(experiment.Kept, options, asked);
         string? taken = program.MeasureNames.FirstOrDefault(name => !Word().IsMatch(name) || (Column.IsKnown(name) && !s_shared.Contains(name)));
         if (taken is null) return program;
         program.Dispose();
         throw InputException.At(place, $"a measure called '{taken}'", Word().IsMatch(taken) ? $"another name, such as own_{taken}: every run has a column {taken}" : "letters, digits and underscores");
+    }
+
+    /// <summary>A member of a pool keeps its program from one set of nodes to the next, as long as that has room for them.</summary>
+    private static ObjectiveProgram Kept(KeptParts kept, ProgramOptions options, IReadOnlyList<int> nodes)
+    {
+        const string Part = "program";
+        if (kept.Has(Part, node: null) && !Running().CanServe(nodes, options.Devices.Count, kept.Most))
+            kept.GiveUp(Part);
+        ObjectiveProgram program = Running();
+        program.Serve(nodes);
+        return program;
+
+        ObjectiveProgram Running() => kept.Of(Part, node: null, () => new ObjectiveProgram(options, nodes), started => [started]);
     }
 
     private static (double Mu, double L) Constants(Experiment experiment, IReadOnlyList<IObjective> objectives)

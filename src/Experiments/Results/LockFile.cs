@@ -12,9 +12,6 @@ internal enum LockKind
     /// By one process of a job, for as long as it gives signs of life. A file server keeps the locks of a machine that has vanished.
     /// </summary>
     Lease,
-
-    /// <summary>By all members of a pool at once, which keeps other runs out.</summary>
-    Shared,
 }
 
 /// <summary>The hidden file behind a lock on a folder. The holder of a lease writes to it every second.</summary>
@@ -33,19 +30,12 @@ internal sealed class LockFile : IDisposable
     private readonly string _path;
     private readonly LockKind _kind;
     private readonly FileStream _file;
-
-    /// <summary>Takes the signs of life. On NFS and SMB, .NET takes no shared lock through a handle that can write.</summary>
-    private readonly FileStream _signs;
     private readonly Lock _gate = new();
     private DateTime _beatAt = DateTime.UtcNow;
     private bool _isLost;
     private bool _isDisposed;
 
-    private LockFile(string path, LockKind kind, FileStream file)
-    {
-        (_path, _kind, _file) = (path, kind, file);
-        _signs = file.CanWrite ? file : new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite, 1);
-    }
+    private LockFile(string path, LockKind kind, FileStream file) => (_path, _kind, _file) = (path, kind, file);
 
     /// <summary>Whether the lease has passed to another process.</summary>
     public bool IsLost
@@ -61,7 +51,7 @@ internal sealed class LockFile : IDisposable
     /// <summary>Null while another process holds the file.</summary>
     public static LockFile? TryOpen(string path, LockKind kind)
     {
-        if (Open(path, kind) is not { } file)
+        if (Open(path) is not { } file)
             return null;
         LockFile held = new(path, kind, file);
         if (kind == LockKind.Plain)
@@ -87,21 +77,16 @@ internal sealed class LockFile : IDisposable
             if (IsLost)
                 s_lost.Add(_file);
             else
-                Array.ForEach([_signs, _file], file => file.Dispose());
+                _file.Dispose();
             _isDisposed = true;
         }
-        // Whoever is the last to leave can take the file alone, which deletes it.
-        if (_kind == LockKind.Shared && File.Exists(_path))
-            Open(_path, LockKind.Plain)?.Dispose();
     }
 
-    private static FileStream? Open(string path, LockKind kind)
+    private static FileStream? Open(string path)
     {
         try
         {
-            return kind == LockKind.Shared
-                ? new(path, FileMode.OpenOrCreate, FileAccess.Read, FileShare.ReadWrite, 1)
-                : new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1, FileOptions.DeleteOnClose);
+            return new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1, FileOptions.DeleteOnClose);
         }
         catch (IOException error) when (DiskFile.IsHeld(error))
         {
@@ -135,7 +120,7 @@ internal sealed class LockFile : IDisposable
             bool wasSilent = DateTime.UtcNow - _beatAt > s_silence - s_beat;
             _beatAt = DateTime.UtcNow;
             FileInfo file = new(_path);
-            _isLost = _kind == LockKind.Lease && (own is null || !file.Exists ? wasSilent : file.LastWriteTimeUtc != own);
+            _isLost = own is null || !file.Exists ? wasSilent : file.LastWriteTimeUtc != own;
         }
     }
 
@@ -144,8 +129,8 @@ internal sealed class LockFile : IDisposable
     {
         try
         {
-            RandomAccess.Write(_signs.SafeFileHandle, "\n"u8, 0);
-            return File.GetLastWriteTimeUtc(_signs.SafeFileHandle);
+            RandomAccess.Write(_file.SafeFileHandle, "\n"u8, 0);
+            return File.GetLastWriteTimeUtc(_file.SafeFileHandle);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

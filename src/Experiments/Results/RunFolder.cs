@@ -113,6 +113,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The folder.</summary>
     public string Path { get; } = System.IO.Path.GetFullPath(path);
 
+    /// <summary>Where its files will be read, and what their paths refer to. A pool writes them elsewhere first.</summary>
+    internal string Home { get => field ?? Path; init; }
+
     /// <summary>The files that the run has written here.</summary>
     internal WrittenFiles Written => field ??= new(Path);
 
@@ -231,7 +234,8 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     internal void WriteModel(TrainedModel model) => WriteModelFile(ModelFile.TreeOf(model));
 
     /// <summary>The same folder, whose model.json passes through <paramref name="complete"/> before it is written. Null from there withholds the file.</summary>
-    internal RunFolder Completing(Func<JsonNode, JsonNode?> complete) => new(Path, stop) { Completions = [.. Completions, complete] };
+    internal RunFolder Completing(Func<JsonNode, JsonNode?> complete) =>
+        new(Path, stop) { Home = Home, Completions = [.. Completions, complete] };
 
     /// <summary>The same folder, whose model.json says whose data the model lacks: a model is shared without its folder.</summary>
     internal RunFolder Lacking(IReadOnlyList<string> sites) => sites.Count == 0 ? this : Completing(model =>

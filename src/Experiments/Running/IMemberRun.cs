@@ -55,8 +55,11 @@ internal interface IMemberContext
     /// <summary>The process's place in its pool; null outside one.</summary>
     PoolSeat? Pool { get; }
 
-    /// <summary>Where a pool keeps its progress, since it writes to its output folder only at its end; null outside a pool.</summary>
-    Results.ProgressFile? PoolProgress { get; }
+    /// <summary>Where a member of a pool keeps its progress, under the names of <see cref="PoolParts"/>; null keeps none.</summary>
+    Nodes.Cluster.Node.PoolState? Kept { get; }
+
+    /// <summary>The output folder of a pool, which has no <see cref="Folder"/>; null for none.</summary>
+    IPoolOutput? PoolOutput { get; }
 
     /// <summary>The member's file with some ending in its folder of checkpoints; null without such a folder.</summary>
     string? CheckpointFile(string ending);
@@ -72,6 +75,16 @@ internal interface IMemberContext
 
     /// <summary>Shows a measurement to the program that hosts the member, with the d numbers of its model or with none.</summary>
     void Show(Measures.Row row, double[] model);
+}
+
+/// <summary>What the output folder of a pool hears while the pool trains.</summary>
+internal interface IPoolOutput
+{
+    /// <summary>The member trains, so the folder can be taken over.</summary>
+    void Begin(Setup setup);
+
+    /// <summary>The measurements up to some time, as the lines of a table.</summary>
+    void Show(double time, Func<IEnumerable<string>> lines);
 }
 
 /// <summary>A result as members send and store it: its facts as one line of JSON, then the bytes of its model.</summary>

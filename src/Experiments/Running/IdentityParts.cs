@@ -48,7 +48,7 @@ internal static class IdentityParts
             yield break;
         // A probe of a program's own optimizer could change that optimizer's state.
         if (problem is null || setup.Experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer })
-            yield return new(PartKind.Code, key, ObjectiveProbe.Unknown);
+            yield return new(PartKind.Code, key, ObjectiveProbe.Unknown, IdentityPart.Unprobed);
         if (setup.FirstGradient.Length > 0)
             yield return new(PartKind.Code, key, ObjectiveProbe.FingerprintOf(setup.FirstGradient), "its first round");
         foreach ((int k, IObjective f) in (problem?.Objectives ?? []).Index())
@@ -58,7 +58,7 @@ internal static class IdentityParts
     /// <summary>What the user's code answers at the model of a finished run.</summary>
     public static IEnumerable<IdentityPart> AtResult(string key, Problem problem, IReadOnlyList<int> own, double[] model) =>
         problem.Objectives.Zip(own, (f, node) =>
-            new IdentityPart(PartKind.Code, key, ObjectiveProbe.FingerprintAt(f, model), $"node {node}, at the result")
+            new IdentityPart(PartKind.Code, key, ObjectiveProbe.FingerprintAt(f, model), $"node {node}{IdentityPart.AtResult}")
         );
 
     /// <summary>The settings of a scope that differ from their defaults, as text. A key that a release adds leaves the text as it is.</summary>

@@ -31,6 +31,10 @@ internal sealed record RunIdentity(IReadOnlyList<IdentityPart> Parts, IReadOnlyL
         IdentityPart[] parts = Counted(() =>
             new IdentityPart((PartKind)from.ReadByte(), from.ReadString(), from.ReadString(), from.ReadString(), from.ReadBoolean())
         );
+        // Earlier releases gave such a part the name of its key, which the setting has too.
+        parts = Array.ConvertAll(parts, part =>
+            part is { Kind: PartKind.Code, Item: "" } ? part with { Item = IdentityPart.Unprobed } : part
+        );
         return new(parts, Counted(from.ReadInt32) is [_, ..] nodes ? nodes : null);
 
         T[] Counted<T>(Func<T> read) => [.. Enumerable.Range(0, from.ReadInt32()).Select(_ => read())];
@@ -59,9 +63,12 @@ internal sealed record RunIdentity(IReadOnlyList<IdentityPart> Parts, IReadOnlyL
     /// <summary>The parts that differ at all. A finished run keeps its result only without any, and an unfinished one goes on with some.</summary>
     public IEnumerable<Difference> ChangesFrom(RunIdentity stored) => Differences(stored, TightTolerance);
 
-    /// <summary>The same with the nodes of another process of the run, and the parts that only that one knows.</summary>
-    public RunIdentity WithNodesOf(RunIdentity other) =>
-        new([.. Parts.UnionBy(other.Parts.Where(part => part.IsOfNode), part => part.Name)], [.. Nodes!.Union(other.Nodes ?? []).Order()]);
+    /// <summary>The same without what the user's code answers at the result.</summary>
+    public RunIdentity BeforeResult() =>
+        this with
+        {
+            Parts = [.. Parts.Where(part => !part.Item.EndsWith(IdentityPart.AtResult, StringComparison.Ordinal))],
+        };
 
     public bool HasNodesOf(RunIdentity other) => Nodes is null || other.Nodes is null || Nodes.SequenceEqual(other.Nodes);
 
@@ -123,6 +130,10 @@ internal enum PartKind
 /// <param name="IsDefault">Whether a setting has its default.</param>
 internal sealed record IdentityPart(PartKind Kind, string Key, string Value, string Item = "", bool IsDefault = false)
 {
+    /// <summary>The item of code that is not probed, and the end of the items of its answers at a result.</summary>
+    public const string Unprobed = "its answers",
+        AtResult = ", at the result";
+
     public string Name => Item.Length == 0 ? Key : $"{Key} ({Item})";
 
     /// <summary>Whether only a process that has some node knows it.</summary>
@@ -140,8 +151,8 @@ internal sealed record Difference(IdentityPart? Now, IdentityPart? Then)
         && Part.Key.Split('.') is ["stop", var limit]
         && (Now is null || (Then is not null && IsBeyond(limit, Number(Now), Number(Then))));
 
-    /// <summary>The refusal to continue an unfinished run.</summary>
-    public InputException Refusal(string folder, string cure)
+    /// <summary>The refusal to continue a run.</summary>
+    public InputException Refusal(string folder, string cure, string run = "the interrupted run")
     {
         string item = Part.Item.Length == 0 ? "" : $" ({Part.Item})";
         (string found, string expected) = Part.Kind switch
@@ -152,7 +163,7 @@ internal sealed record Difference(IdentityPart? Now, IdentityPart? Then)
             _ when Then is null => ("a file more", "the files of"),
             _ => ("different contents", "the contents of"),
         };
-        return InputException.At($"{folder}: {Part.Key}", found, $"{expected} the interrupted run{item}; {cure}");
+        return InputException.At($"{folder}: {Part.Key}", found, $"{expected} {run}{item}; {cure}");
     }
 
     private static bool IsBeyond(string limit, double now, double then) =>

@@ -29,7 +29,7 @@ internal static class RunOutput
             MakeRoom(folder, options, keepsResult: setup.Study is not null, keepsNodes);
         ListFiles(setup, folder, isNew);
         string stamp = setup.Study is { } study ? RunFiles.Stamp(study) : "";
-        string resolved = setup.Experiment.ResolvedFor(folder.Path) + setup.Experiment.Source.Derived.Text();
+        string resolved = Resolved(setup, folder);
         if (isNew || !isStored || !File.Exists(folder[RunFolder.Experiment]))
             folder.Write(RunFolder.Experiment, text => text.Write(stamp + resolved));
         (setup.Folder, setup.Notice) = (folder, options.Notice);
@@ -41,6 +41,10 @@ internal static class RunOutput
         foreach ((int k, Plan plan) in setup.Plans.Index())
             folder.Put(RunFolder.PlanOf(k, setup.Plans.Count), path => PlanFile.Write(path, plan));
     }
+
+    /// <summary>The experiment as the folder of its run has it.</summary>
+    public static string Resolved(Setup setup, RunFolder folder) =>
+        setup.Experiment.ResolvedFor(folder.Home) + setup.Experiment.Source.Derived.Text();
 
     /// <summary>Refuses a folder in which the run would replace one of its inputs, or another file of the user, or one that is held open.</summary>
     public static void Check(Experiment experiment, RunFolder folder, bool isNew, bool atSite)
@@ -73,7 +77,7 @@ internal static class RunOutput
             options.Notice?.Invoke(worse);
         PrivacyFacts? privacy = run.Privacy ?? PrivacyFacts.Of(setup, stop);
         run.Witness.Leave(privacy is null ? folder : ModelStamp.Of(setup.Experiment, privacy, setup.KeyFromRows, run.Reason).On(folder));
-        Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, privacy, stop), folder);
+        Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Home, privacy, stop), folder);
         OneProcess? alone = setup.Study is null ? OneProcess.After(setup, summary, options) : null;
         string? price = Price.Of(setup, summary, options);
         if (alone is null && price is null)

@@ -13,7 +13,8 @@ internal sealed class GradientActor(TimeProvider wall) : UntypedActor
         long began = wall.GetTimestamp();
         try
         {
-            work.Run();
+            using (work.Watch?.Invoke())
+                work.Run();
         }
         catch (Exception cause)
         {
@@ -34,6 +35,9 @@ internal sealed record Work(WorkKind Kind, int Node, Action Run)
 
     /// <summary>How many gradients it takes, one after another.</summary>
     public int Gradients { get; init; } = 1;
+
+    /// <summary>Called when the worker begins. The result is disposed of when it has ended.</summary>
+    public Func<IDisposable>? Watch { get; init; }
 }
 
 /// <summary>What people call some work, and the node that it is for.</summary>
@@ -42,6 +46,12 @@ internal sealed record WorkKind(string Name, string Owner)
     public static WorkKind Gradient { get; } = new("gradient", "node");
 
     public static WorkKind LocalRound { get; } = new("local round", "client");
+
+    /// <summary>Whether its duration depends on caches and networks, so that only other processes tell what is usual.</summary>
+    public bool Varies { get; init; }
+
+    /// <summary>The work of a process for all its nodes, such as a measurement.</summary>
+    public static WorkKind OfProcess(string name) => new(name, "process");
 }
 
 /// <summary>A node's <see cref="Work"/> is done, after so many seconds.</summary>

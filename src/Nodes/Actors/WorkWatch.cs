@@ -2,28 +2,112 @@ using System.Collections.Concurrent;
 
 namespace Gossip.Nodes.Actors;
 
-/// <summary>Knows since when the gradient actors of a process have been at their present work. Work that waits for its turn does not count.</summary>
+/// <summary>
+/// Knows since when a process has been at each of its present tasks, and how long tasks of each kind usually take. Work that waits for
+/// its turn does not count. For several threads.
+/// </summary>
 internal sealed class WorkWatch(TimeProvider wall)
 {
-    private readonly ConcurrentDictionary<int, (Work Work, long Began)> _byNode = [];
+    private readonly ConcurrentDictionary<Watched, long> _began = [];
+    private readonly Dictionary<WorkKind, Durations> _ended = [];
 
-    /// <summary>The plan of an actor whose work is watched. Light work cannot block.</summary>
+    /// <summary>The plan of an actor whose work is watched.</summary>
     public ActorPlan Around(ActorPlan plan) =>
-        plan.HasLightWork ? plan : plan with { Behave = compute => plan.Behave(work => compute(work with { Run = () => Run(work) })) };
+        plan with
+        {
+            Behave = compute => plan.Behave(work => compute(work with { Watch = () => Begin(work.Kind, work.Gradients, work.Node) })),
+        };
 
-    /// <summary>The work that has taken more than so many seconds for each of its gradients, a sentence each.</summary>
+    /// <summary>Watches a task of some size, such as its number of gradients or of nodes, until the result is disposed of.</summary>
+    public Watched Begin(WorkKind kind, int size = 1, int? node = null)
+    {
+        Watched task = new(this, kind, size, node);
+        task.Resume();
+        return task;
+    }
+
+    /// <summary>The work of nodes that has taken more than so many seconds for each of its gradients, a sentence each.</summary>
     public IEnumerable<string> Overdue(double timeout) =>
-        from each in _byNode.Values
-        let seconds = wall.GetElapsedTime(each.Began).TotalSeconds
-        where seconds > timeout * each.Work.Gradients
+        from each in _began
+        let task = each.Key
+        let seconds = wall.GetElapsedTime(each.Value).TotalSeconds
+        where task.Node is not null && seconds > timeout * task.Size
         select FormattableString.Invariant(
-            $"a {each.Work.Kind.Name} of {each.Work.Kind.Owner} {each.Work.Node} has run for {seconds:0} s, beyond problem.timeout"
+            $"a {task.Kind.Name} of {task.Kind.Owner} {task.Node} has run for {seconds:0} s, beyond problem.timeout"
         );
 
-    private void Run(Work work)
+    /// <summary>The oldest task under way of each kind and size.</summary>
+    public Underway[] Running() =>
+        [
+            .. from each in _began
+            group each.Value by (each.Key.Kind, each.Key.Size) into alike
+            select new Underway(alike.Key.Kind, alike.Key.Size, wall.GetElapsedTime(alike.Min()).TotalSeconds),
+        ];
+
+    /// <summary>The seconds that a task of size 1 usually takes at most, by the name of its kind.</summary>
+    public Dictionary<string, double> Usual()
     {
-        _byNode[work.Node] = (work, wall.GetTimestamp());
-        work.Run();
-        _byNode.TryRemove(work.Node, out _);
+        lock (_ended)
+            return _ended.ToDictionary(
+                kind => kind.Key.Name,
+                kind => kind.Key.Varies ? 2 * kind.Value.Longest : kind.Value.Twice ?? kind.Value.Longest
+            );
+    }
+
+    private void End(Watched task)
+    {
+        if (!_began.TryRemove(task, out long began))
+            return;
+        long now = wall.GetTimestamp();
+        double seconds = wall.GetElapsedTime(began, now).TotalSeconds / task.Size;
+        lock (_ended)
+        {
+            if (!_ended.TryGetValue(task.Kind, out Durations before))
+                _ended[task.Kind] = new(seconds, now, Twice: null);
+            else
+                _ended[task.Kind] = before.After(seconds, began, now);
+        }
+    }
+
+    /// <summary>A task that is watched.</summary>
+    public sealed class Watched(WorkWatch watch, WorkKind kind, int size, int? node) : IDisposable
+    {
+        private volatile bool _isOver;
+
+        public WorkKind Kind => kind;
+
+        public int Size => size;
+
+        public int? Node => node;
+
+        /// <summary>It waits for other processes, which is no fault of this one.</summary>
+        public void Pause() => watch.End(this);
+
+        public void Resume()
+        {
+            if (!_isOver)
+                watch._began[this] = watch.Now;
+        }
+
+        public void Dispose()
+        {
+            _isOver = true;
+            Pause();
+        }
+    }
+
+    private long Now => wall.GetTimestamp();
+
+    /// <summary>A duration counts as usual once it has happened on two occasions, so that one accident is not taken for a habit.</summary>
+    private readonly record struct Durations(double Longest, long LongestEnded, double? Twice)
+    {
+        public Durations After(double seconds, long began, long ended)
+        {
+            double? twice = began >= LongestEnded ? Math.Max(Twice ?? 0, Math.Min(seconds, Longest)) : Twice;
+            return seconds > Longest ? new(seconds, ended, twice) : this with { Twice = twice };
+        }
     }
 }
+
+/// <summary>A task of some size that has run for so many seconds.</summary>
+internal sealed record Underway(WorkKind Kind, int Size, double Seconds);

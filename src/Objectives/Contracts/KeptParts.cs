@@ -9,12 +9,14 @@ internal sealed class KeptParts
     private readonly Lock _gate = new();
     private readonly Dictionary<(string Name, int? Node), Part> _parts = [];
     private HashSet<int> _nodes = [];
-    private string? _inputs;
 
     /// <summary>Keeps nothing, as outside a pool.</summary>
     public static KeptParts None { get; } = new();
 
     public bool IsNone => this == None;
+
+    /// <summary>The most nodes that the member can hold.</summary>
+    public int Most { get; set; } = int.MaxValue;
 
     /// <summary>The part that was made under a name before, or else a new one. Parts of other members' nodes are not kept.</summary>
     /// <param name="name">Tells the part from others of the same node.</param>
@@ -45,16 +47,11 @@ internal sealed class KeptParts
     {
         lock (_gate)
             _nodes = [.. nodes];
-        GiveUp(node => !Stays(node));
+        GiveUp(key => !Stays(key.Node));
     }
 
-    /// <summary>Frees all parts if they were made of other inputs.</summary>
-    /// <param name="inputs">The hashes of the run's files.</param>
-    public void RequireInputs(string inputs)
-    {
-        if (Interlocked.Exchange(ref _inputs, inputs) is { } earlier && earlier != inputs)
-            Clear();
-    }
+    /// <summary>Frees one part of the whole run.</summary>
+    public void GiveUp(string name) => GiveUp(key => key == (name, null));
 
     /// <summary>Frees all parts.</summary>
     public void Clear() => GiveUp(_ => true);
@@ -71,12 +68,12 @@ internal sealed class KeptParts
 
     private bool Stays(int? node) => node is null || _nodes.Contains(node.Value);
 
-    private void GiveUp(Func<int?, bool> goes)
+    private void GiveUp(Func<(string Name, int? Node), bool> goes)
     {
         List<IFreesRows> rows = [];
         lock (_gate)
         {
-            foreach ((string Name, int? Node) key in _parts.Keys.Where(key => goes(key.Node)).ToList())
+            foreach ((string Name, int? Node) key in _parts.Keys.Where(goes).ToList())
             {
                 rows.AddRange(_parts[key].Rows);
                 _parts.Remove(key);

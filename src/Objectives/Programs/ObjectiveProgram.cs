@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Objectives.Programs;
@@ -9,7 +10,7 @@ namespace Gossip.Objectives.Programs;
 /// A program that serves the objectives of nodes. It runs in several copies, so that as many threads can ask at once; copies answer alike,
 /// and any of them serves any node.
 /// </summary>
-public sealed class ObjectiveProgram : IDisposable
+public sealed class ObjectiveProgram : IDisposable, IFreesRows
 {
     /// <summary>The system counts a process's time in steps of 10 ms, which a shorter wait does not stand out from.</summary>
     private const double ShortestWait = 0.03;
@@ -18,6 +19,9 @@ public sealed class ObjectiveProgram : IDisposable
     private readonly List<ProgramCopy> _copies = [];
     private readonly Stack<ProgramCopy> _idle;
     private readonly ProgramDescription _said;
+
+    /// <summary>The nodes that all copies have loaded, where the program outlasts its nodes.</summary>
+    private readonly Dictionary<int, ProgramDescription> _loaded = [];
     private bool _isDisposed;
 
     /// <summary>Starts it for some nodes. Whatever does not work then is an <see cref="InputException"/>.</summary>
@@ -27,7 +31,7 @@ public sealed class ObjectiveProgram : IDisposable
         try
         {
             foreach (string device in options.Devices) _copies.Add(new(options, device));
-            ProgramDescription[] said = [.. nodes.Select(Describe)];
+            ProgramDescription[] said = [.. nodes.Select(node => Describe(_copies[0], node))];
             _said = said[0];
             Together = options.KeepsState ? 1 : Math.Clamp(_said.Together, 1, (nodes.Count + options.Shares - 1) / options.Shares);
             _copies.ForEach(copy => Open(copy, nodes[0]));
@@ -52,7 +56,7 @@ public sealed class ObjectiveProgram : IDisposable
     }
 
     /// <summary>The objectives of the nodes asked for.</summary>
-    public IReadOnlyList<IObjective> Objectives { get; }
+    public IReadOnlyList<IObjective> Objectives { get; private set; }
 
     /// <summary>The point that all nodes start from, of length d.</summary>
     public double[] Start { get; }
@@ -89,6 +93,39 @@ public sealed class ObjectiveProgram : IDisposable
             foreach (ProgramCopy copy in _idle) copy.Dispose();
             Monitor.PulseAll(_idle);
         }
+    }
+
+    void IFreesRows.FreeRows() => Dispose();
+
+    /// <summary>Whether it serves a member of a pool, who ends it when it no longer needs it.</summary>
+    internal bool IsKept => _loaded.Count > 0;
+
+    /// <summary>Whether it can serve other nodes with so many copies. It frees no node, so all that it has had must fit.</summary>
+    internal bool CanServe(IReadOnlyList<int> nodes, int copies, int most) =>
+        IsRunning && _copies.Count >= copies && _loaded.Keys.Union(nodes).Count() <= most;
+
+    /// <summary>Goes on with other nodes. Each copy loads the new ones now, so that none does so in the middle of the training.</summary>
+    internal void Serve(IReadOnlyList<int> nodes)
+    {
+        int[] added = [.. nodes.Except(_loaded.Keys)];
+        ProgramLoan[] loans = added is [] ? [] : [.. _copies.Select(_ => Borrow())];
+        try
+        {
+            Task<ProgramDescription[]>[] loading = Array.ConvertAll(loans, loan => Task.Factory.StartNew(
+                () => Array.ConvertAll(added, node => Describe(loan.Copy, node)),
+                default, TaskCreationOptions.LongRunning, TaskScheduler.Default));
+            ProgramDescription[][] answers = Task.WhenAll(loading).GetAwaiter().GetResult();
+            foreach ((int node, ProgramDescription said) in added.Zip(answers.FirstOrDefault() ?? []))
+            {
+                _loaded[node] = (said.Dimension, said.State) == (_said.Dimension, _said.State) ? said
+                    : throw _copies[0].Failure($" has a model of another size at node {node}; all nodes need the same model");
+            }
+        }
+        finally
+        {
+            Array.ForEach(loans, loan => loan.Dispose());
+        }
+        Objectives = [.. nodes.Select(node => new ProgramObjective(this, node, _loaded[node]))];
     }
 
     /// <summary>Whether all copies can still answer.</summary>
@@ -136,9 +173,8 @@ public sealed class ObjectiveProgram : IDisposable
         }
     }
 
-    private ProgramDescription Describe(int node)
+    private ProgramDescription Describe(ProgramCopy copy, int node)
     {
-        ProgramCopy copy = _copies[0];
         copy.Ask(new(Operation.Describe, node), _options.KeepsState ? ProgramDescription.WithState : "");
         ProgramDescription said = ProgramDescription.Parse(copy.Text) ?? throw copy.Failure($" described itself by '{copy.Text}', which has no dimension, or other parameters");
         return said.Protocol == ProgramOptions.Protocol ? said : throw copy.Failure($" speaks protocol {said.Protocol}, and this gossip {ProgramOptions.Protocol}; take the gossip.py that came with it");

@@ -140,7 +140,10 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
         if (said.Saves) program.Ask(new(Operation.Save, node), folder, x);
     }
 
-    public void Dispose() => program.Dispose();
+    public void Dispose()
+    {
+        if (!program.IsKept) program.Dispose();
+    }
 
     private double Probe(Request request, ReadOnlySpan<double> x, Span<double> y)
     {

@@ -173,13 +173,19 @@ internal sealed class Life : ICluster
         private void Compute(Work work)
         {
             (double now, double seconds) = (_life.World.Now, _life.World.WorkSeconds(work.Node) / Math.Min(1, work.Speed));
+            seconds = Math.Max(seconds, _life.World.HangsUntil.GetValueOrDefault(_life.Machine.Name) - now);
             ref double freeAt = ref _life.World.HasOneProcessorEach ? ref _life.Machine.FreeAt : ref _freeAt[work.Node % _freeAt.Length];
             freeAt = Math.Max(now, freeAt) + seconds;
             _work.RemoveAll(earlier => earlier.Ends < now);
             _work.Add((freeAt - seconds, freeAt));
             // The clock of a real gradient runs while it shares the processor.
             double took = _life.World.HasOneProcessorEach ? freeAt - now : seconds;
-            InTurn(freeAt - now, () => Tell(GradientActor.Do(work with { Speed = 1 }, _life.Machine) with { Seconds = took }, null));
+            // The work itself is done at its end, in no time. So whoever watches longer work is told when it begins.
+            bool isLong = seconds > 1 && work.Watch is not null;
+            if (isLong)
+                InTurn(freeAt - seconds - now, () => _life.Machine.After(seconds, work.Watch!().Dispose));
+            Work done = work with { Speed = 1, Watch = isLong ? null : work.Watch };
+            InTurn(freeAt - now, () => Tell(GradientActor.Do(done, _life.Machine) with { Seconds = took }, null));
         }
     }
 }

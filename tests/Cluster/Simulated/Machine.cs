@@ -44,6 +44,8 @@ internal sealed class Machine(World world, string name) : Platform
 
     public override IPort Open(TransportOptions options) => new Port(this, options);
 
+    public override SharedFolder FolderAt(string path) => world.Storage.Mount(name, path);
+
     public override IDisposable Drive(Ticker ticker)
     {
         Alarm? alarm = null;

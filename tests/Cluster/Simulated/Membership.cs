@@ -16,7 +16,7 @@ internal sealed class Membership(World world)
 {
     private const double Period = 0.3;
 
-    /// <summary>The seconds of silence after which a member is unreachable.</summary>
+    /// <summary>The seconds of silence after which a member of a job is unreachable.</summary>
     public const double Silence = 4.5;
 
     private readonly Dictionary<Life, Standing> _lives = [];
@@ -118,7 +118,9 @@ internal sealed class Membership(World world)
             if (Hears(life, other) || !_lives[life].HeardAt.ContainsKey(other))
                 _lives[life].HeardAt[other] = world.Now;
         }
-        Life[] unreachable = [.. roll.Keys.Where(other => side.Any(life => world.Now > _lives[life].HeardAt[other] + Silence))];
+        double silence =
+            Silence + ClusterConfig.SilenceOf(MemberRoles.IsOfPool(MemberOf(side[0], MemberStatus.Up))) - ClusterConfig.SilenceOf(false);
+        Life[] unreachable = [.. roll.Keys.Where(other => side.Any(life => world.Now > _lives[life].HeardAt[other] + silence))];
         foreach (Standing standing in side.Select(life => _lives[life]).Where(standing => !standing.Unreachable.SequenceEqual(unreachable)))
             (standing.Unreachable, standing.StableSince) = (unreachable, world.Now);
         return unreachable;

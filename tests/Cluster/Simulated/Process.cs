@@ -188,6 +188,15 @@ internal sealed class Process
 
     private sealed class Observer(Process process) : ProcessObserver(process.Say)
     {
+        private double _loading = process._world.LoadSeconds.GetValueOrDefault(process.Name);
+
+        public override T Show<T>(Func<Action<string>, T> work)
+        {
+            if (Interlocked.Exchange(ref _loading, 0) is > 0 and var seconds)
+                process._machine.Wait(Task.Delay(TimeSpan.FromSeconds(seconds), process._machine));
+            return base.Show(work);
+        }
+
         /// <summary>These lines are too many for the world's story.</summary>
         public override void Progress(string line) => process._said.Add(line);
 

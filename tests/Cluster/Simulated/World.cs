@@ -24,6 +24,7 @@ internal sealed class World : IDisposable
     public World(ulong seed = 1)
     {
         (_seed, Random, Membership) = (seed, new((int)seed), new(this));
+        Storage = new(this);
         Membership.Gossip();
     }
 
@@ -33,6 +34,8 @@ internal sealed class World : IDisposable
     public Agenda Agenda { get; } = new();
 
     public Membership Membership { get; }
+
+    public Storage Storage { get; }
 
     public ConcurrentDictionary<PeerAddress, Port> Ports { get; } = [];
 
@@ -52,6 +55,12 @@ internal sealed class World : IDisposable
 
     /// <summary>The seconds of a node's next gradient or local round.</summary>
     public Func<int, double> WorkSeconds { get; set; } = _ => 1e-3;
+
+    /// <summary>The seconds that each process at a host takes for building its first nodes.</summary>
+    public Dictionary<string, double> LoadSeconds { get; } = [];
+
+    /// <summary>The second until which the gradients of each host hang.</summary>
+    public Dictionary<string, double> HangsUntil { get; } = [];
 
     /// <summary>Whether the nodes of a process take turns on one processor. Else each has its own.</summary>
     public bool HasOneProcessorEach { get; set; }
@@ -115,7 +124,8 @@ internal sealed class World : IDisposable
     public string NameAt(PeerAddress address) => _hosts.Find(host => AddressOf(host).Host == address.Host) ?? address.Host;
 
     /// <summary>Starts a process as <c>gossip node</c> does, at the host of its name. Without seeds, it asks the first host.</summary>
-    public Process Start(Experiment experiment, GossipNodeOptions options) => new(this, options, own => new(experiment, own));
+    public Process Start(Experiment experiment, GossipNodeOptions options, bool hasName = true) =>
+        new(this, options, own => new(experiment, hasName ? own : own with { Name = null }));
 
     /// <summary>Starts a site as <c>gossip join</c> does.</summary>
     public Process Join(string invitation, GossipNodeOptions options) => new(this, options, own => GossipNode.Invited(invitation, own));

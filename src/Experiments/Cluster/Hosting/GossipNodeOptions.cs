@@ -192,6 +192,9 @@ public sealed record GossipNodeOptions
     /// <summary>What follows when the wait for a missing process is over.</summary>
     internal AfterWait AfterWait { get; init; }
 
+    /// <summary>What tells the scheduler's job that has started the process from other jobs; null for nothing.</summary>
+    internal string? Job { get; init; }
+
     /// <summary>Changes to the experiment of an invitation.</summary>
     internal IReadOnlyList<Change> Changes { get; init; } = [];
 

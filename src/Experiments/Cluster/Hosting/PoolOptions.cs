@@ -11,7 +11,7 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// <summary>Checks the options of a member of a pool, and has their defaults.</summary>
 internal static class PoolOptions
 {
-    /// <summary>The options with a name, and with the empty parts of a member that has no nodes yet.</summary>
+    /// <summary>The options with the empty parts of a member that has no nodes yet.</summary>
     /// <exception cref="InputException">An option does not suit a pool, or needs one.</exception>
     public static GossipNodeOptions Checked(GossipNodeOptions options)
     {
@@ -23,15 +23,19 @@ internal static class PoolOptions
             throw InputException.At(options.Place(setting), $"this option beside {Any(options)}", cure);
         if (options.MostNodes < 1)
             throw InputException.At(options.Place("most-nodes"), $"'{options.MostNodes}'", "a whole number ≥ 1");
-        // Several processes of one machine differ in their ports. One that takes any port is a new member at each start.
-        string suffix = options.Port > 0 ? $"{options.Port}" : Guid.NewGuid().ToString()[..4];
-        return options with
-        {
-            Name = options.Name ?? $"{options.PublicHost ?? Environment.MachineName}-{suffix}",
-            Objectives = options.ObjectiveOf is null ? null : [],
-            Rows = options.RowsOf is null ? null : [],
-        };
+        return options with { Objectives = options.ObjectiveOf is null ? null : [], Rows = options.RowsOf is null ? null : [] };
     }
+
+    /// <summary>
+    /// The name of a member that was given none. Machines from one image differ in their addresses, and processes of one machine in their
+    /// ports. One that takes any port is a new member at each start.
+    /// </summary>
+    public static string UsualName(MemberAddress address) =>
+        $"{MachineOf(address)}-{(address.Port > 0 ? $"{address.Port}" : Guid.NewGuid().ToString()[..4])}";
+
+    /// <summary>What tells the machine of a member from others, at each of its starts.</summary>
+    public static string MachineOf(MemberAddress address) =>
+        address.PublicHost ?? (address.Host == "127.0.0.1" ? Environment.MachineName : $"{Environment.MachineName}-{address.Host}");
 
     /// <summary>The experiment with the number of its nodes, which a pool deals out before it builds them.</summary>
     /// <exception cref="InputException">The nodes of the experiment cannot be dealt out.</exception>

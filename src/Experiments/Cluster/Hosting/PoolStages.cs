@@ -1,10 +1,11 @@
+using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Experiments.Building;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Results;
-using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Wire;
@@ -18,20 +19,26 @@ namespace Gossip.Experiments.Cluster.Hosting;
 
 /// <summary>
 /// The life of a member of a pool. It stays one member of the cluster, and takes the steps of <see cref="ProcessStages"/> for each hand
-/// that it is dealt. The nodes that stay keep their <see cref="KeptParts"/>. To the others, a new hand is the return of its nodes. It ends
-/// when its checkpoints have the result.
+/// that it is dealt or offered. The nodes that stay keep their <see cref="KeptParts"/>. To the others, a new hand is the return of its
+/// nodes. It ends when it has stored the result.
 /// </summary>
-internal sealed class PoolStages : IDisposable
+internal sealed class PoolStages
 {
     private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(9);
 
-    /// <summary>How long a member with the result waits for the others to fetch it.</summary>
+    /// <summary>How long a member with the result waits for the others to fetch it, and for work of its own that hangs.</summary>
     private static readonly TimeSpan s_offer = TimeSpan.FromSeconds(60);
 
     /// <summary>How long a last line is given to reach the others, and the pause before a failed request is repeated.</summary>
     private static readonly TimeSpan s_moment = TimeSpan.FromSeconds(0.5);
 
-    private readonly ProcessFiles _files;
+    /// <summary>How long nodes wait for their latest checkpoints. Without these, they get the model from the other nodes.</summary>
+    private static readonly TimeSpan s_handover = TimeSpan.FromSeconds(2);
+
+    private static readonly WorkKind s_loading = WorkKind.OfProcess("loading") with { Varies = true };
+
+    private readonly PoolStart _start;
+    private readonly ProcessPlan _plan;
     private readonly ProcessObserver _observer;
     private readonly Health _health;
     private readonly CancellationToken _stop;
@@ -40,11 +47,10 @@ internal sealed class PoolStages : IDisposable
     private readonly int _nodes;
     private readonly ProcessStages _stages;
     private readonly HostOptions _options;
+    private readonly PoolRun _run;
     private readonly PoolSeat _seat;
+    private readonly PoolKeeping _keeping;
     private readonly KeptParts _kept = new();
-    private readonly FileHashes _hashes = new();
-    private ProcessPlan _plan;
-    private PoolAddresses? _addresses;
 
     /// <summary>Whether it may have kept rows of an earlier hand.</summary>
     private bool _hasPlayed;
@@ -52,32 +58,40 @@ internal sealed class PoolStages : IDisposable
     /// <summary>The present host; null until the process needs the others.</summary>
     private ClusterHost? _host;
 
-    /// <param name="plan">What the process is started with.</param>
-    /// <param name="files">Its checkpoints.</param>
+    /// <param name="start">What the process has found in its folders.</param>
     /// <param name="observer">Whoever looks on.</param>
     /// <param name="health">The state that its probes report.</param>
     /// <param name="stop">Makes it leave.</param>
-    public PoolStages(ProcessPlan plan, ProcessFiles files, ProcessObserver observer, Health health, CancellationToken stop)
+    public PoolStages(PoolStart start, ProcessObserver observer, Health health, CancellationToken stop)
     {
-        (_plan, _files, _observer, _health, _stop) = (plan, files, observer, health, stop);
+        (_start, _plan, _run, _observer, _health, _stop) = (start, start.Plan, start.Stored, observer, health, stop);
         _stopped = Background.Never.WaitAsync(stop);
-        _platform = Platform.Of(plan.Options.TimeProvider);
-        _nodes = NodeCount.Of(plan.Experiment)!.Value;
-        _stages = StagesOf(plan);
-        _seat = new(_nodes, new(plan.Options.MostNodes ?? _nodes, CardsOf(plan.Experiment)), _platform, TellNews);
+        _platform = Platform.Of(_plan.Options.TimeProvider);
+        _nodes = NodeCount.Of(_plan.Experiment)!.Value;
+        _stages = StagesOf(_plan, hand: null);
+        Claim claim = new(_plan.Options.MostNodes ?? _nodes, CardsOf(_plan.Experiment))
+        {
+            Progress = _run.Time,
+            Machine = _plan.Options.Name ?? PoolOptions.MachineOf(_plan.Address),
+        };
+        _seat = new(_nodes, claim, _platform, TellNews) { State = _run.State };
         _options = _stages.HostOptions().For(_nodes, _nodes, 0) with { Pool = _seat };
+        _keeping = new(start.Folders, start.Keeper, _run, _seat, _options) { Ends = !_plan.Options.IsEndless };
     }
 
-    /// <inheritdoc cref="ProcessStages.OfNewRun"/>
-    public ProcessPlan? OfNewRun { get; init; }
+    /// <summary>Why a new run is to take the place of the result that the process has found; null if none is.</summary>
+    public string? WhyAnew { get; private set; }
 
-    private MemberCheckpoints Checkpoints => _files.Checkpoints!;
+    /// <summary>Done when the process cannot go on with what it does, whatever its hand is.</summary>
+    private Task Interrupted => Task.WhenAny(_stopped, _host!.Ended, _keeping.Refused, _run.Finished);
 
+    /// <summary>Runs to the end of the process, or until <see cref="WhyAnew"/> has a reason.</summary>
     public async Task<ProcessEnd> Run()
     {
-        ProcessEnd? end = null;
+        Background.Start("telling of the result", ClaimResult(), _options.Notice);
         try
         {
+            ProcessEnd? end = null;
             while (end is null)
                 end = await Step();
             if (end.Work?.Agreed is not null)
@@ -86,14 +100,13 @@ internal sealed class PoolStages : IDisposable
         }
         finally
         {
-            Dispose();
+            Task patience = Task.Delay(s_endPatience, _platform, CancellationToken.None);
             await Leave(withAll: _seat.Deal.IsOver);
+            // Only a signal is in a hurry.
+            await Task.WhenAny(_keeping.End(), Task.WhenAll(patience, Task.WhenAny(_stopped, Task.Delay(s_offer, _platform, _stop))));
             _kept.Clear();
         }
     }
-
-    /// <summary>Takes the address out of the folder of checkpoints.</summary>
-    public void Dispose() => _addresses?.Dispose();
 
     /// <summary>The GPUs among which the process would deal its nodes; 1 for any other device.</summary>
     private static int CardsOf(Experiment experiment)
@@ -110,47 +123,42 @@ internal sealed class PoolStages : IDisposable
     private async Task<ProcessEnd?> Step()
     {
         Task changed = _seat.Changed;
-        Decision? result = StoredResult();
-        double progress = new ProgressFile(Checkpoints.OwnFile(ProgressFile.Ending), _platform).Time;
-        _seat.Amend(claim => claim with { HasResult = result is not null, Progress = Math.Max(claim.Progress, progress) });
         if (_stop.IsCancellationRequested)
             return new();
-        if (result is not null)
-            return await WriteStored();
-        _observer.LackResult();
+        if (_keeping.Refused.IsFaulted)
+            await _keeping.Refused;
+        if (_run.Result is not null)
+            return await WhileReadable(WriteStored);
         if (_host is null)
             await Join();
-        if (_host!.Ended.IsCompleted)
+        else if (_host.Ended.IsCompleted)
             return new(_stages.Told(await _host.Ended));
-        if (_seat.Finisher is { } finisher)
+        else if (_seat.Finisher is { } finisher)
             await Fetch(finisher);
         else if (_seat.Hand is { Nodes.IsEmpty: false } hand)
-            return await Play(hand);
+            return await WhileReadable(() => Play(hand));
+        else if (_seat.Offered is var offered && offered.Except(_seat.Claim.Loaded).Any())
+            return await WhileReadable(() => Load(offered));
         else
             await StandBy(changed);
         return null;
     }
 
-    private Decision? StoredResult() => Checkpoints.Read().Agreement?.State.Log.On(Decision.Result);
-
-    /// <summary>Ends some time after the folder has got a result, as from members that this one is cut off from.</summary>
-    private async Task AwaitStoredResult(CancellationToken stop)
+    private async Task ClaimResult()
     {
-        for (bool isThere = false; !isThere; await Task.Delay(s_endPatience, _platform, stop))
-            isThere = await _platform.OnOwnThread(StoredResult) is not null;
+        await _run.Finished;
+        _seat.Amend(claim => claim with { HasResult = true });
     }
 
     private async Task Join()
     {
-        _host = await LobbyHost.Start(_options with { Member = new() }, _nodes, MemberDigest.Of(_plan.Experiment));
-        RequestChannel.Open(_host, ControlChannel.Checkpoints, _ => Task.FromResult(Checkpoints.PackResult()));
-        _addresses = new(Checkpoints.Folder, _host, _seat);
+        _host = await LobbyHost.Start(_options with { Member = new() }, _nodes, _run.Inputs.Digest);
+        _keeping.Exchange.Open(_host, isSaving: () => _host.IsOutdated);
         _stages.Announce(_host);
+        _keeping.Begin(_host);
     }
 
-    /// <summary>
-    /// A spare counts as ready, or a scheduler would end the whole job. It looks for a result in its folder now and then.
-    /// </summary>
+    /// <summary>A spare counts as ready, or a scheduler would end the whole job.</summary>
     private async Task StandBy(Task changed)
     {
         bool isSpare = _seat.Hand.Life > 0;
@@ -159,26 +167,68 @@ internal sealed class PoolStages : IDisposable
             : _seat.Deal.Hands.IsEmpty ? "looking for the pool"
             : "waiting for the pool's next move";
         _observer.Progress(_host!.Options.Member!.Standing = standing);
+        if (isSpare && _seat.Offered.IsEmpty)
+            KeepFor([]);
         if (isSpare)
-        {
-            _seat.Amend(claim => claim with { Held = [] });
-            _kept.KeepFor([]);
             _health.Trust();
-        }
         else
             _health.StandBy("it is looking for its pool");
-        await Task.WhenAny(changed, _host.Ended, _stopped, Task.Delay(s_endPatience, _platform));
+        await Task.WhenAny(changed, Interrupted);
+    }
+
+    /// <summary>The data may lie in a folder that is gone for a while. The member then waits, and the others get its nodes.</summary>
+    private async Task<ProcessEnd?> WhileReadable(Func<Task<ProcessEnd?>> work)
+    {
+        try
+        {
+            return await work();
+        }
+        catch (Exception cause) when (cause is InputException || SharedFolder.IsFault(cause))
+        {
+            if (_host is null || await _platform.OnOwnThread(_run.Inputs.AreReadable))
+                throw;
+            _options.Notice($"warning: the inputs cannot be read ({cause.Message.TrimEnd('.')}); this member waits for them");
+        }
+        using (_seat.Work.Begin(s_loading))
+        {
+            while (!_stopped.IsCompleted && !await _platform.OnOwnThread(_run.Inputs.AreReadable))
+                await Task.WhenAny(_stopped, Task.Delay(s_handover, _platform));
+        }
+        return null;
+    }
+
+    /// <summary>Builds the nodes that a spare is offered, while all others train on. What is costly in them is kept for its hand.</summary>
+    private async Task<ProcessEnd?> Load(ImmutableArray<int> nodes)
+    {
+        _observer.Progress(_host!.Options.Member!.Standing = "loading as a spare");
+        _health.StandBy("it is loading its nodes");
+        bool hasKept = _hasPlayed;
+        KeepFor(nodes);
+        // The set-up tells it how to prepare its rows, and the holders what their code has answered.
+        await Task.WhenAny(Task.WhenAll(_seat.HoldersOf(nodes).Select(_keeping.Exchange.Pull)), Interrupted);
+        try
+        {
+            if (!Interrupted.IsCompleted && await BuildAlone(nodes, (_, _) => Task.FromResult(new ProcessEnd())) is not null)
+                _seat.Amend(claim => claim with { Loaded = nodes });
+            else
+                await Task.WhenAny(Interrupted, Task.Delay(s_handover, _platform));
+        }
+        catch (Exception cause) when (nodes.Length > 1 && IsShortage(cause))
+        {
+            await MakeRoom(nodes, hasKept, cause.Message, isOutdated: () => _seat.Offered.Length < nodes.Length);
+        }
+        return null;
     }
 
     /// <summary>Builds the nodes of a hand, and trains until the run or the hand is over.</summary>
     private async Task<ProcessEnd?> Play(Hand hand)
     {
-        _seat.Amend(claim => claim with { Held = hand.Nodes });
         _health.StandBy("it is loading its nodes");
-        ProcessPlan plan = PlanFor(hand.Nodes);
         bool hasKept = _hasPlayed;
-        _hasPlayed = true;
-        ProcessStages stages = StagesOf(plan);
+        KeepFor(hand.Nodes);
+        using WorkWatch.Watched loading = _seat.Work.Begin(s_loading, hand.Nodes.Length);
+        ProcessPlan plan = _plan.With(hand.Nodes, _kept);
+        ProcessStages stages = StagesOf(plan, ContextOf(plan, loading));
         HostOptions options = _options with { Hand = hand, Nodes = hand.Nodes };
         using CancellationTokenSource building = CancellationTokenSource.CreateLinkedTokenSource(_stop);
         using Member member = stages.MemberOf(options, Verdict.Keep, (_, _, _) => _host!, building.Token);
@@ -186,17 +236,25 @@ internal sealed class PoolStages : IDisposable
             return null;
         options = options with { Member = member.State };
         await Swap(options);
+        Task fetched = Task.WhenAny(FetchCheckpoints(hand.Nodes), Task.Delay(s_handover, _platform));
         Task<ProcessStages.Built> built = stages.BuildAside(options, member, building.Token);
-        Task finished = AwaitStoredResult(building.Token);
         HostExit? exit;
         try
         {
-            Task first = await Task.WhenAny(built, _stopped, _host!.Ended, member.Ended, finished);
-            if (first == built && !_stop.IsCancellationRequested)
-                await Train(stages, new(plan, _files), await built, member, options, finished);
+            if (await Task.WhenAny(built, Interrupted, member.Ended) == built && !_stop.IsCancellationRequested)
+            {
+                await fetched;
+                await Train(stages, new(plan, _start.Files), (await built).Nodes!, member, options);
+            }
             if (member.Ended.IsFaulted)
                 await member.Ended;
-            exit = _host.Ended.IsCompleted ? await _host.Ended : null;
+            exit = _host!.Ended.IsCompleted ? await _host.Ended : null;
+        }
+        catch (Exception cause) when (built.IsFaulted && (cause is InputException || SharedFolder.IsFault(cause)) && !IsShortage(cause))
+        {
+            member.Dispose();
+            await Swap(_options with { Member = new() });
+            throw;
         }
         catch (Exception cause) when (hand.Nodes.Length > 1 && IsShortage(cause))
         {
@@ -206,71 +264,75 @@ internal sealed class PoolStages : IDisposable
         {
             await building.CancelAsync();
             // The failure of a builder has been told, or has come after another end.
-            Background.Start("building the nodes", built, report: _ => { });
+            Background.Start("building the nodes", built.ContinueWith(_ => loading.Dispose(), TaskScheduler.Default), report: _ => { });
         }
 
         member.Dispose();
         bool isTooMany = hand.Nodes.Length > 1 && IsShortage(exit?.Cause);
-        if (member.Work?.Agreed is null && (_stop.IsCancellationRequested || (exit is { IsRedealt: false } && !isTooMany)))
+        try
         {
-            ProcessEnd end = new(_stages.Told(exit), member.Work);
-            await Leave(withAll: false);
-            Release(built);
-            return end;
+            if (_run.Result is null && (_stop.IsCancellationRequested || (exit is { IsRedealt: false } && !isTooMany)))
+                return await LeaveWithNodes(new(_stages.Told(exit), member.Work));
+            await Swap(_options with { Member = new() });
+            await AwaitWork(built);
+            if (_run.Result is not null && member.Work is not null)
+                return await Publish(member);
         }
-        await Swap(_options with { Member = new() });
-        await Task.WhenAny(built, _stopped);
-        Release(built);
+        finally
+        {
+            Release(built);
+        }
         if (isTooMany)
-            FreeKept();
-        // Kept rows may have counted twice, so the hand is first tried without them.
-        if (isTooMany && !hasKept)
-            await Decline(hand, exit!.Line);
-        return member.Work?.Agreed is null ? null : new(Work: member.Work);
+            await MakeRoom(hand.Nodes, hasKept, exit!.Line, isOutdated: () => _seat.Outdates(hand));
+        return null;
     }
 
-    private async Task Train(
-        ProcessStages stages,
-        TrainingRole role,
-        ProcessStages.Built built,
-        Member member,
-        HostOptions options,
-        Task finished
-    )
+    private async Task Train(ProcessStages stages, TrainingRole role, NodeSetup setup, Member member, HostOptions options)
     {
-        if (built.Nodes is not { } setup)
-        {
-            CarryOut(built.Verdict);
-            return;
-        }
         _stages.Introduce(setup, member);
         if (ProcessStages.NeedsHost(setup, member))
             Succeed((await role.Start(setup, member, options, (LobbyHost)_host!)).Item1);
         stages.Connect(_host!, setup, member, transfer: null);
+        stages.Hand!.Loading.Dispose();
         await using IAsyncDisposable? watching = _observer.Watch(setup, options, _host!);
-        // A member that has agreed on the result may take long to write it.
-        if (await Task.WhenAny(_host!.Ended, _stopped, member.Ended, finished) == finished && member.Work?.Agreed is not null)
-            await Task.WhenAny(_host.Ended, _stopped, member.Ended);
+        await Task.WhenAny(Interrupted, member.Ended);
         _health.StandBy("it is giving its nodes up");
     }
 
-    private void FreeKept()
+    /// <summary>The members that had some nodes have their checkpoints. Those of a lost member are only in its snapshots.</summary>
+    private Task FetchCheckpoints(ImmutableArray<int> nodes) =>
+        Task.WhenAll([
+            .. _seat.HoldersOf(nodes).Select(_keeping.Exchange.Pull),
+            _run.State.NeedsEachNode ? _keeping.Recall() : Task.CompletedTask,
+        ]);
+
+    /// <summary>The last member with nodes gives its model to some spares, before they hear that it leaves.</summary>
+    private async Task<ProcessEnd> LeaveWithNodes(ProcessEnd end)
+    {
+        if (end.Failure is null && _seat.LanesOf(_seat.Holds) is [] && _seat.LanesOf(_ => true) is [_, ..] spares)
+        {
+            await Swap(_options with { Member = new() });
+            await Task.WhenAny(Task.WhenAll(spares.Take(2).Select(_keeping.Exchange.Push)), Task.Delay(s_handover, _platform));
+        }
+        await Leave(withAll: false);
+        return end;
+    }
+
+    /// <summary>Frees all that it has kept, since some nodes have not fitted.</summary>
+    /// <param name="nodes">The nodes.</param>
+    /// <param name="hadKept">Whether kept rows may have counted twice. The nodes are then first tried without them.</param>
+    /// <param name="why">The shortage.</param>
+    /// <param name="isOutdated">Whether the dealer has taken these nodes back.</param>
+    private async Task MakeRoom(ImmutableArray<int> nodes, bool hadKept, string why, Func<bool> isOutdated)
     {
         _kept.Clear();
         _hasPlayed = false;
-    }
-
-    /// <summary>Says that the process has room for fewer nodes, and waits for these.</summary>
-    private async Task Decline(Hand hand, string why)
-    {
-        _options.Notice($"pool: {hand.Nodes.Length} nodes do not fit here, so this member takes fewer ({why})");
-        _seat.Amend(claim => claim with { Most = hand.Nodes.Length - 1 });
-        for (
-            Task changed = _seat.Changed;
-            !_seat.Outdates(hand) && !_stopped.IsCompleted && !_host!.Ended.IsCompleted;
-            changed = _seat.Changed
-        )
-            await Task.WhenAny(changed, _stopped, _host.Ended);
+        if (hadKept)
+            return;
+        _options.Notice($"pool: {nodes.Length} nodes do not fit here, so this member takes fewer ({why})");
+        _seat.Amend(claim => claim with { Most = nodes.Length - 1 });
+        for (Task changed = _seat.Changed; !isOutdated() && !Interrupted.IsCompleted; changed = _seat.Changed)
+            await Task.WhenAny(changed, Interrupted);
     }
 
     /// <summary>Gives the process's place in the cluster to a lobby. The nodes of the present host are saved, and then freed.</summary>
@@ -279,7 +341,19 @@ internal sealed class PoolStages : IDisposable
         ClusterHost earlier = _host!;
         options.Member!.Register = earlier.Register;
         Succeed(await LobbyHost.Start(options with { Handover = await earlier.Retire() }, _nodes, digest: default));
-        await Task.WhenAny(earlier.FreeNodes(), _stopped);
+        await AwaitWork(earlier.FreeNodes());
+    }
+
+    /// <summary>
+    /// Waits for work on nodes that the member has given up. While that hangs, it can neither train nor write the result.
+    /// </summary>
+    private async Task AwaitWork(Task work)
+    {
+        if (await Task.WhenAny(work, _stopped, _run.Finished) != _run.Finished)
+            return;
+        Task patience = Task.Delay(s_offer, _platform, CancellationToken.None);
+        if (await Task.WhenAny(work, _stopped, patience) == patience)
+            throw new RunFailedException($"{_plan.Name}: its work still hangs, and the other members have finished without it");
     }
 
     private void Succeed(ClusterHost next)
@@ -288,40 +362,31 @@ internal sealed class PoolStages : IDisposable
         _host = next;
     }
 
-    /// <summary>Takes the result from a member that has another folder. If its inputs prove to be others, this one trains anew.</summary>
+    /// <summary>Takes the result from a member that has it.</summary>
     private async Task Fetch(PeerAddress finisher)
     {
         _observer.Progress("fetching the result");
-        Task<byte[]?> asked = RequestChannel.Ask(
-            _options.Visitor(_plan.Name),
-            finisher,
-            [],
-            s_endPatience,
-            _stop,
-            ControlChannel.Checkpoints
-        );
-        if (await Task.WhenAny(asked, _stopped) == asked && !_stop.IsCancellationRequested && await asked is [_, ..] packed)
-        {
-            Checkpoints.UnpackResult(packed);
-            _seat.AcceptsResult = false;
-        }
-        else
-            await Task.Delay(s_moment, _platform);
+        await Task.WhenAny(_keeping.Exchange.Pull(finisher), _stopped);
+        await Task.WhenAny(Interrupted, Task.Delay(s_moment, _platform));
     }
 
-    /// <summary>Writes a result that this hand has not agreed on, unless the verdict is that the run starts again.</summary>
+    /// <summary>Writes a result that no hand of this process has trained, unless the verdict is that the run starts again.</summary>
     private async Task<ProcessEnd?> WriteStored()
     {
         // One node tells the features. But only all show that the user's code is the same.
         bool hasCode = _plan.Options.RowsOf is not null || Running.IdentityParts.CodeOf(_plan.Experiment) is not null;
         int count = hasCode && _host is null ? _nodes : 1;
-        int[][] parts = [.. Enumerable.Range(0, count).Chunk(_seat.Claim.Most)];
+        ImmutableArray<int>[] parts = [.. Enumerable.Range(0, count).Chunk(_seat.Claim.Most).Select(part => part.ToImmutableArray())];
         try
         {
-            foreach (int[] part in parts[1..])
-                if (await Compare(part, _ => Task.FromResult(new ProcessEnd())) is null || _stop.IsCancellationRequested)
-                    return null;
-            return await Compare(parts[0], Write);
+            foreach (ImmutableArray<int> part in parts[1..])
+            {
+                KeepFor(part);
+                if (await BuildAlone(part, (_, _) => Task.FromResult(new ProcessEnd())) is null)
+                    return new();
+            }
+            KeepFor(parts[0]);
+            return await BuildAlone(parts[0], Write) ?? new();
         }
         catch (Exception cause) when (parts[0].Length > 1 && IsShortage(cause))
         {
@@ -331,36 +396,47 @@ internal sealed class PoolStages : IDisposable
         }
     }
 
-    private async Task<ProcessEnd> Write((NodeSetup Setup, Member Member) same)
+    private Task<ProcessEnd> Write(NodeSetup setup, Member member)
     {
-        (NodeSetup setup, Member member) = same;
-        string inputs = member.History!.HasUnknown
+        string inputs = member.Past!.HasUnknown
             ? "but not all inputs could be compared; other folders start a new run"
             : "with the same inputs";
         if (_host is null)
             _observer.Tell($"note: {member.Work!.Stored = $"this is a stored result: the run has finished before, {inputs}"}");
         _stages.Introduce(setup, member);
-        await member.WriteAgain();
+        return Publish(member);
+    }
+
+    /// <summary>Stores the result with the help of a member's nodes. A process that is stopped before that has no result.</summary>
+    private async Task<ProcessEnd> Publish(Member member)
+    {
+        await member.Write(_run.Result!);
+        member.Work!.Summary = await _keeping.Publish(member.Work.Setup, _stopped);
+        if (member.Work.Summary is null && _start.Folders.Output is not null)
+            return new();
+        _seat.Amend(claim => claim with { HasStored = true });
         return new(Work: member.Work);
     }
 
-    /// <summary>Builds some nodes, and uses them if they are those of the stored result. Returns null if the run starts again.</summary>
-    private async Task<ProcessEnd?> Compare(int[] nodes, Func<(NodeSetup, Member), Task<ProcessEnd>> use)
+    /// <summary>
+    /// Builds some nodes by the set-up that it knows, without any other member, and uses them. Returns null if it is stopped, if the
+    /// set-up lacks something, or if the run starts again.
+    /// </summary>
+    private async Task<ProcessEnd?> BuildAlone(ImmutableArray<int> nodes, Func<NodeSetup, Member, Task<ProcessEnd>> use)
     {
-        ProcessStages stages = StagesOf(PlanFor(nodes));
+        using WorkWatch.Watched loading = _seat.Work.Begin(s_loading, nodes.Length);
+        ProcessPlan plan = _plan.With(nodes, _kept);
+        ProcessStages stages = StagesOf(plan, ContextOf(plan, loading) with { OnlyLoads = true });
         using Member member = stages.MemberOf(_options, Verdict.Keep, (_, _, _) => throw new OperationCanceledException(), _stop);
-        // Another member may just have begun a new run in the same folder.
-        if (!member.WasOver)
-            return null;
         Task<ProcessStages.Built> built = stages.BuildAside(_options, member, _stop);
         try
         {
-            if (await Task.WhenAny(built, _stopped) != built || _stop.IsCancellationRequested)
-                return new();
-            if (await built is { Nodes: { } setup })
-                return await use((setup, member));
-            CarryOut(built.Result.Verdict);
-            return null;
+            await (member.WasOver ? Task.WhenAny(built, _stopped) : AwaitWork(built));
+            if (_stop.IsCancellationRequested || built.Exception?.InnerException is OperationCanceledException)
+                return null;
+            loading.Dispose();
+            WhyAnew = (await built).Verdict.WhyAnew;
+            return built.Result.Nodes is { } setup ? await use(setup, member) : null;
         }
         finally
         {
@@ -369,24 +445,13 @@ internal sealed class PoolStages : IDisposable
         }
     }
 
-    /// <summary>Other members may share the folder, so nothing waits for the new nodes.</summary>
-    private void CarryOut(Verdict verdict)
-    {
-        verdict.CarryOut(Checkpoints, _options.Notice);
-        if (verdict.WhyAnew is null)
-            return;
-        _plan = OfNewRun ?? _plan;
-        _kept.Clear();
-        _seat.Amend(claim => claim with { Progress = 0 });
-    }
-
     /// <summary>Stays until all members have the result.</summary>
     private async Task OfferResult()
     {
         if (_host is null)
             return;
         Task enough = Task.WhenAny(_stopped, _host.Ended, Task.Delay(s_offer, _platform));
-        for (Task changed = _seat.Changed; !_seat.Deal.IsOver && !enough.IsCompleted; changed = _seat.Changed)
+        for (Task changed = _seat.Changed; !(_seat.Deal.IsOver && _seat.Deal.IsStored) && !enough.IsCompleted; changed = _seat.Changed)
             await Task.WhenAny(changed, enough);
         await Task.Delay(s_moment, _platform);
     }
@@ -406,15 +471,30 @@ internal sealed class PoolStages : IDisposable
 
     private static void Release(Task<ProcessStages.Built> built) => (built.IsCompletedSuccessfully ? built.Result.Nodes : null)?.Release();
 
-    /// <summary>Frees the parts of all other nodes, before those of new nodes are made.</summary>
-    private ProcessPlan PlanFor(IReadOnlyList<int> nodes)
+    /// <summary>Frees all that it has of other nodes, before anything is made for new ones.</summary>
+    private void KeepFor(ImmutableArray<int> nodes)
     {
+        _seat.Amend(claim => claim with { Held = nodes, Loaded = [] });
+        _kept.Most = _seat.Claim.Most;
         _kept.KeepFor(nodes);
-        return _plan.With(nodes, _kept);
+        _run.State.KeepFor(nodes);
+        foreach (int client in _seat.Slots.Keys.Except(nodes))
+            _seat.Slots.TryRemove(client, out _);
+        _hasPlayed |= !nodes.IsEmpty;
     }
 
-    private ProcessStages StagesOf(ProcessPlan plan) =>
-        new(plan, _files, _observer, _health, new TrainingRole(plan, _files), _stop) { Hashes = _hashes };
+    private HandContext ContextOf(ProcessPlan plan, WorkWatch.Watched loading)
+    {
+        PoolHistory history = new(_run, plan.Experiment, _start.Hashes, _start.Folders.Kept?.Path ?? _plan.Name)
+        {
+            HasFoundResult = _host is null,
+            MayReplace = _start.Folders.IsOfNewJob,
+        };
+        return new(history, _start.Folders.Output, loading);
+    }
+
+    private ProcessStages StagesOf(ProcessPlan plan, HandContext? hand) =>
+        new(plan, _start.Files, _observer, _health, new TrainingRole(plan, _start.Files), _stop) { Hashes = _start.Hashes, Hand = hand };
 
     private void TellNews(Deal before, Deal deal)
     {

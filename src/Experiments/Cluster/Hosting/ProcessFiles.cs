@@ -21,9 +21,6 @@ internal sealed class ProcessFiles : IDisposable
     {
         try
         {
-            // A member of a pool passes its model from one hand to the next by checkpoints.
-            if (checkpoints is null && plan.Options.AnyNodes)
-                checkpoints = MemberCheckpoints.OfPool(Hold(new Scratch()).Folder);
             Checkpoints = checkpoints;
             if (checkpoints is not null)
             {
@@ -58,14 +55,9 @@ internal sealed class ProcessFiles : IDisposable
 
     public Ledger? Ledger { get; }
 
-    /// <summary>The checkpoints of a process; null where it keeps none.</summary>
-    public static MemberCheckpoints? CheckpointsOf(ProcessPlan plan)
-    {
-        string? beside = plan.Options.Folder is { } results ? Path.Combine(results, RunFolder.Checkpoints) : null;
-        return (plan.KeptCheckpoints ?? beside) is not { } folder ? null
-            : plan.Options.AnyNodes ? MemberCheckpoints.OfPool(Path.GetFullPath(folder))
-            : new(Path.GetFullPath(folder), plan.Name, plan.Invitation);
-    }
+    /// <summary>The checkpoints of a process; null where it keeps none, and in a pool.</summary>
+    public static MemberCheckpoints? CheckpointsOf(ProcessPlan plan) =>
+        plan.CheckpointFolder is { } folder && !plan.Options.AnyNodes ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation) : null;
 
     public void Dispose()
     {
@@ -78,12 +70,5 @@ internal sealed class ProcessFiles : IDisposable
     {
         _open.Push(opened);
         return opened;
-    }
-
-    private sealed class Scratch : IDisposable
-    {
-        public string Folder { get; } = Directory.CreateTempSubdirectory("gossip-pool-").FullName;
-
-        public void Dispose() => Directory.Delete(Folder, recursive: true);
     }
 }

@@ -40,6 +40,10 @@ internal sealed record ProcessPlan(
     /// <summary>The folder for checkpoints that the user has named; null where they go with the results.</summary>
     public string? KeptCheckpoints => Options.Checkpoint ?? (Experiment.Cluster.Checkpoint is { } path ? Experiment.Locate(path) : null);
 
+    /// <summary>The folder for checkpoints; null for none.</summary>
+    public string? CheckpointFolder =>
+        KeptCheckpoints ?? (Options.Folder is { } results ? Path.Combine(results, RunFolder.Checkpoints) : null);
+
     public bool HasServer => Experiment.Profile.HasServer;
 
     public bool IsVirtual => Experiment.Runtime.IsVirtualCluster;
@@ -88,6 +92,8 @@ internal sealed record ProcessPlan(
             new(seeds, host ?? PoolOptions.UsualHost(options, security, seeds) ?? "127.0.0.1", outer, options.Port)
         );
         experiment = options.WithParent ? experiment with { DeviceNotes = [] } : experiment;
+        if (options.AnyNodes)
+            return new(experiment, options, options.Name ?? PoolOptions.UsualName(address), address, security);
         ProcessPlan plan = new(experiment, options, options.Name ?? $"n{options.NodeText}", address, security);
         return options.Name is null ? plan with { Name = plan.StoredName() ?? plan.Name } : plan;
     }
@@ -127,6 +133,17 @@ internal sealed record ProcessPlan(
         : layout is null ? NodeSetup.NodesOf(Options.NodeText, Options.Place("nodes"))
         : Experiment.Serves ? (_, _) => [layout.Replica]
         : NodeSetup.NodesOf(layout, Options.Place("replicas"));
+
+    /// <summary>
+    /// The plan in the earlier edition of a stored run, with a note; null where that is its own, or the experiment names one.
+    /// </summary>
+    public ProcessPlan? InEdition(int? edition, Action<string> tell) =>
+        StoredEdition.Keep(Experiment, edition, note => tell($"note: {note}")) is { } kept
+            ? this with
+            {
+                Experiment = OwnParts.Into(kept, Options),
+            }
+            : null;
 
     /// <summary>The plan of a member of a pool for one hand. The caller is asked only for the parts of new nodes.</summary>
     public ProcessPlan With(IReadOnlyList<int> nodes, KeptParts kept)

@@ -63,6 +63,9 @@ internal sealed class ProcessStages(
     /// <summary>The hashes of the input files, which a member of a pool takes along from hand to hand.</summary>
     public FileHashes Hashes { get; init; } = new();
 
+    /// <summary>What a member of a pool has in the place of its folders; null outside a pool.</summary>
+    public HandContext? Hand { get; init; }
+
     public async Task<ProcessEnd> Run() => await RunFrom(new(HostOptions(), Verdict.Keep));
 
     /// <summary>The options of the process's hosts, without nodes.</summary>
@@ -197,7 +200,9 @@ internal sealed class ProcessStages(
         string? said = plan.HasServer && _experiment.Clients.Count is { } clients ? $"there are {clients} clients" : null;
         return new(plan.Name, options.Notice, observer.Progress)
         {
-            Out = _asked.Folder ?? (_asked.WithParent ? Path.Combine(files.Checkpoints!.Folder, plan.Name) : null),
+            Out = Hand is not null
+                ? null
+                : _asked.Folder ?? (_asked.WithParent ? Path.Combine(files.Checkpoints!.Folder, plan.Name) : null),
             Ends = (!_asked.IsEndless || _asked.WithParent) && role.Trains,
             WithParent = _asked.WithParent,
             Checkpoints = files.Checkpoints,
@@ -211,6 +216,7 @@ internal sealed class ProcessStages(
             Layout = options.Layout,
             Absence = options.Absence,
             Pool = options.Pool,
+            Hand = Hand,
             Enter = enter,
             Measured = observer.Measured,
             Members = observer.Members,
@@ -222,11 +228,8 @@ internal sealed class ProcessStages(
     /// <summary>Builds the nodes on the calling thread. Where its own data do not suffice, the member first joins the others in the lobby.</summary>
     private Built Build(NodeAssignment? layout, Member? member, Action<string> progress, CancellationToken building)
     {
-        if (member?.History?.CompareInputs(member.Others) is { StartsAgain: true } onInputs)
+        if (member?.Past?.CompareInputs(member.Others) is { StartsAgain: true } onInputs)
             return new(null, onInputs);
-        // Another member may have begun a new run on other files in the same folder.
-        if (_asked.AnyNodes)
-            _experiment.Kept.RequireInputs(string.Join(' ', member!.History!.Files));
         NodeSetup.Refuse(_experiment, files.Ledger);
         IGate? gate = member?.Request.Gate;
         MemoryNeeds needs = new(_experiment, layout, isInvited: gate is not null) { Hand = _asked.AnyNodes ? _asked.Nodes : null };
@@ -424,8 +427,8 @@ internal sealed class ProcessStages(
 
     private void Notice(NoticeKind kind, string line)
     {
-        // A member says by name who is there. Its nodes' words on members, pauses and connections would only repeat that.
-        if (plan.Invitation is null || kind == NoticeKind.General)
+        // A site and a pool say by name who is there. The nodes' words on members and pauses would only repeat that.
+        if (kind == NoticeKind.General || (plan.Invitation is null && (!_asked.AnyNodes || observer.IsVerbose)))
             observer.Tell(line);
         observer.Note(line);
     }

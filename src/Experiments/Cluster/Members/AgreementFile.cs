@@ -31,13 +31,6 @@ internal sealed record AgreementFile(string Id, AgreementState State)
         return new(study, state);
     }
 
-    /// <summary>The same run with its set-up, but without its result.</summary>
-    public AgreementFile Reopened()
-    {
-        DecisionLog log = State.Log with { Decisions = State.Log.Decisions.RemoveAll(decision => decision.Topic == Decision.Result) };
-        return new(Id, new(State.Attempt, log with { Confirmed = Math.Min(log.Confirmed, log.Decisions.Count) }, IsOver: false));
-    }
-
     public void Write(string path)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);

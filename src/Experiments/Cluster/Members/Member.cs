@@ -40,14 +40,12 @@ internal sealed class Member : IMember, IDisposable
         (Experiment, Request, Digest, _began) = (experiment, request, MemberDigest.Of(experiment), request.Wall.GetTimestamp());
         Folder = request.Out is null ? null : new(request.Out);
         History = request.Checkpoints is null ? null : new(experiment, request);
-        _earlier = History?.Agreement?.State;
+        _earlier = Past?.Earlier;
         Id = MemberDigest.IdOf(Digest, request.Invitation);
-        // A pool keeps all that it continues from beside its checkpoints.
-        Continues = IsOfPool || (Folder is not null && HasOwnFiles(Folder));
+        Continues = Folder is not null && HasOwnFiles(Folder);
         if (Folder is not null && !request.WithParent)
         {
-            using FolderLock? turn = IsOfPool ? FolderLock.TakeTurn(Folder.Path, request.Stop) : null;
-            RunOutput.Check(experiment, Folder, isNew: IsOfPool || !Continues, atSite: true);
+            RunOutput.Check(experiment, Folder, isNew: !Continues, atSite: true);
             RunExports.Check(experiment);
         }
         State = new() { EndsWithResult = request.Ends, Pause = request.Ends ? MemberWords.Starting : null };
@@ -70,8 +68,11 @@ internal sealed class Member : IMember, IDisposable
     /// <summary>What marks the files of this run.</summary>
     public string Id { get; }
 
-    /// <summary>The earlier starts; null without checkpoints.</summary>
+    /// <summary>The earlier starts in its folder of checkpoints; null without one, as in a pool.</summary>
     public MemberHistory? History { get; }
+
+    /// <summary>What it knows of the run so far; null for nothing.</summary>
+    public IMemberHistory? Past => Request.Hand?.History ?? History;
 
     /// <summary>What the process's hosts know of the run.</summary>
     public MemberState State { get; }
@@ -124,17 +125,19 @@ internal sealed class Member : IMember, IDisposable
 
     private bool IsOfPool => Request.Pool is not null;
 
+    private bool OnlyLoads => Request.Hand is { OnlyLoads: true };
+
     /// <summary>Compares the built nodes with those of the stored run. Then it takes the seat that a stored set-up has not needed so far.</summary>
     public Verdict CompareNodes(NodeSetup setup)
     {
-        Verdict verdict = History?.CompareNodes(SetupOf(setup), setup.Model?.Problem, setup.OwnNodes) ?? Verdict.Keep;
+        Verdict verdict = Past?.CompareNodes(SetupOf(setup), setup.Model?.Problem, setup.OwnNodes) ?? Verdict.Keep;
         if (!verdict.StartsAgain)
             verdict = CompareConstants(setup.Model?.Problem);
-        if (verdict.StartsAgain || WasOver)
+        if (verdict.StartsAgain || WasOver || OnlyLoads)
             return verdict;
         // The nodes of a pool may be saved and dealt anew before the first measurement.
         if (IsOfPool)
-            History!.Store(RunPhase.Training);
+            Past!.Store(RunPhase.Training);
         else
             MakeRoom();
         if (_isSetUpTogether)
@@ -158,6 +161,8 @@ internal sealed class Member : IMember, IDisposable
     public void Begin(NodeSetup setup)
     {
         MemberWork work = _work = new(this, SetupOf(setup), host: null);
+        if (OnlyLoads)
+            return;
         if (!WasOver)
         {
             Join();
@@ -165,7 +170,7 @@ internal sealed class Member : IMember, IDisposable
         }
         IReadOnlyList<string> late = _earlier!.Latecomers;
         bool mustCompare = _earlier.HasGivenUpMember && History is { MayTrainAnew: true, Reopens: false };
-        if (Others is null || IsOfPool || Request.WithParent || (late.Count == 0 && !mustCompare))
+        if (Others is null || Request.WithParent || (late.Count == 0 && !mustCompare))
             return;
         if (late.Count > 0)
         {
@@ -183,7 +188,7 @@ internal sealed class Member : IMember, IDisposable
     {
         MemberWork work = _work = new(this, SetupOf(setup), host);
         if (_seat is null)
-            Attend(host, work.Setup.Nodes, keepsState: Folder is not null);
+            Attend(host, work.Setup.Nodes, keepsState: Folder is not null || IsOfPool);
     }
 
     /// <summary>Writes the result of a run that <see cref="WasOver"/> again.</summary>
@@ -201,9 +206,7 @@ internal sealed class Member : IMember, IDisposable
     {
         lock (_storing)
             if (_seat is { KeepsState: true })
-                History?.Store(state, Digest);
-        if (state.Log.On(Decision.Result) is not null)
-            Request.Pool?.Amend(claim => claim with { HasResult = true });
+                Past?.Store(state, Digest);
     }
 
     public void Stand(Quorum quorum, double patience, bool ends, bool trainsOn)
@@ -228,7 +231,8 @@ internal sealed class Member : IMember, IDisposable
         }
         string line = Request.Absence.AfterWait == AfterWait.Fail ? standing : standing + MemberWords.Patience(quorum, patience);
         Request.Progress(line);
-        if (standing != _standing)
+        // A pool tells of its members in its own lines.
+        if (standing != _standing && !IsOfPool)
             Request.Notice(line);
         _standing = standing;
     }
@@ -262,7 +266,6 @@ internal sealed class Member : IMember, IDisposable
             seat.Lane.Dispose();
         }
         _work?.Run.Dispose();
-        _work?.PoolProgress?.Flush();
     }
 
     private Setup SetupOf(NodeSetup setup) =>
@@ -276,12 +279,15 @@ internal sealed class Member : IMember, IDisposable
         _isSetUpTogether = true;
         if (Decided(question.Topic) is { } stored)
             return stored;
-        VerdictOnSetup = History?.CompareTopic(question.Topic) ?? Verdict.Keep;
+        VerdictOnSetup = Past?.CompareTopic(question.Topic) ?? Verdict.Keep;
         if (VerdictOnSetup.StartsAgain)
             throw new OperationCanceledException();
         Seat seat = Join();
         Task<Decision> asked = seat.Lane.Run(() => seat.Agreement.Ask(question with { Sending = Sending }));
-        return Request.Platform.Wait(asked.WaitAsync(Request.Stop));
+        Request.Hand?.Loading.Pause();
+        Decision decision = Request.Platform.Wait(asked.WaitAsync(Request.Stop));
+        Request.Hand?.Loading.Resume();
+        return decision;
 
         void Sending(SumRound round, Quorum quorum)
         {
@@ -322,7 +328,7 @@ internal sealed class Member : IMember, IDisposable
         {
             IsOfSites = Request.Invitation is not null,
             WantsResult = Request.Ends,
-            MayTrainAnew = History?.MayTrainAnew == true && !IsOfPool,
+            MayTrainAnew = History?.MayTrainAnew == true,
             IsOfPool = IsOfPool,
         };
     }
@@ -356,7 +362,7 @@ internal sealed class Member : IMember, IDisposable
             if (fits || Decided("L") is null)
                 continue;
             if (WasOver)
-                return History!.Abandon("mu or L has changed");
+                return Past!.Abandon("mu or L has changed");
             throw InputException.At(
                 f.Place,
                 $"mu {f.Mu} and L {f.L}",

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
@@ -12,9 +11,6 @@ namespace Gossip.Experiments.Cluster.Members;
 internal sealed class MemberCheckpoints
 {
     private const string Mark = "gossip identity 1";
-
-    /// <summary>The name under which all members of a pool keep their files, so that any machine can go on from them.</summary>
-    private const string Pool = "pool";
 
     private readonly string _name;
     private bool _isUnused;
@@ -37,18 +33,11 @@ internal sealed class MemberCheckpoints
 
     public bool IsInvited { get; }
 
-    public bool IsOfPool { get; private init; }
-
     public string OwnState => OwnFile(AgreementFile.Ending);
-
-    /// <summary>The files that make a finished run of a pool, the result last.</summary>
-    private string[] ResultFiles => [OwnFile(ProgressFile.Ending), OwnFile(NodeCheckpoints.Identity), OwnState];
-
-    public static MemberCheckpoints OfPool(string root) => new(root, Pool) { IsOfPool = true };
 
     /// <summary>Keeps other runs from writing this member's files.</summary>
     public FolderLock Lock(TimeSpan patience, CancellationToken stop) =>
-        FolderLock.Take(Folder, Uri.UnescapeDataString(_name), IsOfPool ? LockKind.Shared : LockKind.Lease, patience, stop);
+        FolderLock.Take(Folder, Uri.UnescapeDataString(_name), LockKind.Lease, patience, stop);
 
     /// <summary>Opens a file behind its mark; null where there is no such file.</summary>
     /// <exception cref="InputException">The file is damaged, or of a later release.</exception>
@@ -91,6 +80,19 @@ internal sealed class MemberCheckpoints
         return ReadInTurn();
     }
 
+    /// <summary>The same without a lock, for a caller that has its turn, or whose folder nobody writes in this way any more.</summary>
+    public StoredRun ReadInTurn()
+    {
+        StoredMember[] members = [.. FilesOfMembers(NodeCheckpoints.Identity).Select(ReadMember).OfType<StoredMember>()];
+        StoredMember? own = members.FirstOrDefault(member => member.File == OwnFile(NodeCheckpoints.Identity));
+        AgreementFile? study = AgreementFile.Read(OwnState);
+        bool hasEnded =
+            members.Length > 0
+                ? study is { HasResult: true } || members.Any(member => member.Phase != RunPhase.Training)
+                : FilesOfMembers(AgreementFile.Ending).Any(HasResult);
+        return new(members, own, study, hasEnded);
+    }
+
     /// <summary>Stores the identity that this member's checkpoints belong to, and how far its run has come.</summary>
     public void Store(RunIdentity? identity, RunPhase phase)
     {
@@ -98,37 +100,7 @@ internal sealed class MemberCheckpoints
         if (identity is null)
             return;
         using FolderLock turn = TakeTurn();
-        StoredMember? others = IsOfPool ? ReadMember(OwnFile(NodeCheckpoints.Identity)) : null;
-        if (others is null)
-            Write(new(OwnFile(NodeCheckpoints.Identity), identity, phase));
-        else if (phase >= others.Phase)
-            Write(others with { Identity = identity.WithNodesOf(others.Identity), Phase = phase });
-    }
-
-    /// <summary>Stores the agreement of a pool, unless another member has stored a result.</summary>
-    public void StoreUnlessEnded(AgreementFile agreement)
-    {
-        using FolderLock turn = TakeTurn();
-        if (!HasResult(OwnState))
-            agreement.Write(OwnState);
-    }
-
-    /// <summary>The finished run of a pool, for a member with another folder.</summary>
-    public byte[] PackResult()
-    {
-        using FolderLock turn = TakeTurn();
-        return JsonSerializer.SerializeToUtf8Bytes(ResultFiles.Select(file => File.Exists(file) ? DiskFile.ReadBytes(file) : null));
-    }
-
-    /// <summary>Takes the files of <see cref="PackResult"/>, unless it has a result.</summary>
-    public void UnpackResult(byte[] packed)
-    {
-        using FolderLock turn = TakeTurn();
-        if (HasResult(OwnState))
-            return;
-        foreach ((string file, byte[]? content) in ResultFiles.Zip(JsonSerializer.Deserialize<byte[]?[]>(packed)!))
-            if (content is not null)
-                AtomicFile.WriteBytes(file, to => to.Write(content));
+        Write(new(OwnFile(NodeCheckpoints.Identity), identity, phase));
     }
 
     /// <summary>Moves a run that has ended into a subfolder, unless another member has done so. The counts of spent privacy stay.</summary>
@@ -144,7 +116,6 @@ internal sealed class MemberCheckpoints
         IEnumerable<string> ofMembers =
         [
             .. EarlierRun.HashFiles(this),
-            .. IsOfPool ? (string[])[OwnFile(ProgressFile.Ending), OwnFile(NodeCheckpoints.Absences)] : [],
             .. FilesOfMembers(AgreementFile.Ending),
             .. run.Members.OrderBy(member => member.Phase).Select(member => member.File),
         ];
@@ -160,7 +131,10 @@ internal sealed class MemberCheckpoints
         if (!run.HasEnded)
             return;
         foreach (string file in FilesOfMembers(AgreementFile.Ending))
-            AgreementFile.Read(file)!.Reopened().Write(file);
+        {
+            AgreementFile stored = AgreementFile.Read(file)!;
+            (stored with { State = stored.State.Reopened() }).Write(file);
+        }
         foreach (StoredMember member in run.Members)
             Write(member with { Phase = RunPhase.Training });
     }
@@ -206,18 +180,6 @@ internal sealed class MemberCheckpoints
             // Its member is replacing the file, and so has not ended.
             return false;
         }
-    }
-
-    private StoredRun ReadInTurn()
-    {
-        StoredMember[] members = [.. FilesOfMembers(NodeCheckpoints.Identity).Select(ReadMember).OfType<StoredMember>()];
-        StoredMember? own = members.FirstOrDefault(member => member.File == OwnFile(NodeCheckpoints.Identity));
-        AgreementFile? study = AgreementFile.Read(OwnState);
-        bool hasEnded =
-            members.Length > 0
-                ? study is { HasResult: true } || members.Any(member => member.Phase != RunPhase.Training)
-                : FilesOfMembers(AgreementFile.Ending).Any(HasResult);
-        return new(members, own, study, hasEnded);
     }
 
     private FolderLock TakeTurn() => FolderLock.TakeTurn(Folder);

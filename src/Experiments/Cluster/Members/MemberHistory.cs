@@ -13,7 +13,7 @@ namespace Gossip.Experiments.Cluster.Members;
 /// A member's earlier starts, and the identity of this one. The inputs are compared before the nodes are built, and the built nodes
 /// before they meet anybody. So nothing is written until <see cref="SecondStart"/> has decided.
 /// </summary>
-internal sealed class MemberHistory
+internal sealed class MemberHistory : IMemberHistory
 {
     private readonly Experiment _experiment;
     private readonly MemberRequest _request;
@@ -25,7 +25,6 @@ internal sealed class MemberHistory
     private RunIdentity? _identity;
     private Verdict? _pending;
     private Problem? _problem;
-    private int _decided;
 
     public MemberHistory(Experiment experiment, MemberRequest request)
     {
@@ -34,7 +33,6 @@ internal sealed class MemberHistory
         {
             Experiment = experiment,
             IsReplica = request.IsReplica,
-            HasMetPool = request.Pool?.Deal.Version > 0,
             WantsResult = request.Ends,
         };
         bool hasTrained = Found.Members.Count > 0 || NodeCheckpoints.AreIn(_checkpoints.Folder) || EarlierRun.HashFiles(_checkpoints).Any();
@@ -49,26 +47,21 @@ internal sealed class MemberHistory
     /// <summary>The stored state of the agreement; null for none.</summary>
     public AgreementFile? Agreement { get; }
 
+    public AgreementState? Earlier => Agreement?.State;
+
     /// <summary>Whether the finished run is to go on to a later stop, once the other members have confirmed their inputs.</summary>
     public bool Reopens { get; private set; }
 
     /// <summary>Whether other inputs make a finished run train anew in the same folder.</summary>
     public bool MayTrainAnew => !_checkpoints.IsInvited && _experiment.Privacy is null;
 
-    /// <summary>Whether an input cannot be compared with that of an earlier start.</summary>
     public bool HasUnknown => _identity?.Unknown is not null;
-
-    /// <summary>The hashes of the files that the experiment names.</summary>
-    public IEnumerable<string> Files =>
-        _identity!.Parts.Where(part => part.Kind == PartKind.Contents && !part.IsOfNode).Select(part => part.Value);
 
     private StoredRun Found => _start.Found;
 
     /// <summary>A parent decides for its processes, and a service goes on under any keys that suit its model.</summary>
     private bool HasIdentity => !_request.WithParent && !_experiment.Serves;
 
-    /// <summary>Compares the settings, the files and the arrays.</summary>
-    /// <exception cref="InputException">The start is refused.</exception>
     public Verdict CompareInputs(ISites? sites)
     {
         if (!HasIdentity)
@@ -76,7 +69,7 @@ internal sealed class MemberHistory
         IEnumerable<IdentityPart> inputs = IdentityParts.OfInputs(
             _experiment,
             _request.Hashes,
-            (Found.HasEnded && !_beginsAnew) || _checkpoints.IsOfPool ? null : OwnFiles(sites)
+            Found.HasEnded && !_beginsAnew ? null : OwnFiles(sites)
         );
         if (_experiment.Problem.Program is not null && _request.Hashes.Of(_request.Data ?? "") is { } table)
             inputs = inputs.Append(IdentityParts.Contents("--data", table));
@@ -86,7 +79,6 @@ internal sealed class MemberHistory
             : _start.Decide(_identity, isBuilt: false, () => new EarlierRun(_experiment, _request, sites).Difference(Agreement));
     }
 
-    /// <summary>Compares the nodes, the preparation of their data, and the user's code. It throws as <see cref="CompareInputs"/> does.</summary>
     public Verdict CompareNodes(Setup setup, Problem? problem, IReadOnlyList<int> own)
     {
         if (_identity is null)
@@ -110,7 +102,6 @@ internal sealed class MemberHistory
         Agreement is { State: { IsOver: true, Latecomers: [] } state }
         && (Reopens || !state.HasGivenUpMember)
         && MayTrainAnew
-        && !_checkpoints.IsOfPool
         && !_start.IsPrivate
         && !SeesAll(nodes);
 
@@ -125,23 +116,18 @@ internal sealed class MemberHistory
         }
     }
 
-    /// <summary>The builder has a question that the stored set-up does not answer. A run that has trained had asked all of its own.</summary>
+    /// <summary>A run that has trained had asked all of its own questions.</summary>
     public Verdict CompareTopic(string topic)
     {
         bool hasTrainedCode = Agreement is not null && Found.Own is not null && IdentityParts.CodeOf(_experiment) is not null;
-        // A pool stores only the decisions that are confirmed, so its folder may lack the last ones.
-        return Agreement is { State.IsOver: true } || (hasTrainedCode && !_checkpoints.IsOfPool)
-            ? _start.Anew($"its set-up had no {topic}")
-            : Verdict.Keep;
+        return Agreement is { State.IsOver: true } || hasTrainedCode ? _start.Anew($"its set-up had no {topic}") : Verdict.Keep;
     }
 
     /// <summary>Whether this process alone can tell that the inputs of all nodes are the same.</summary>
     public bool SeesAll(int nodes) => _identity is null || _start.SeesAll(_identity, nodes);
 
-    /// <summary>Gives up a run that has ended, and refuses to give up one that has not.</summary>
     public Verdict Abandon(string reason) => _start.Anew(reason);
 
-    /// <summary>Binds the checkpoints to this start's identity. A stored result keeps the identity that it was trained with.</summary>
     public void Store(RunPhase phase, byte[]? result = null)
     {
         if (Agreement is { State.IsOver: true })
@@ -160,35 +146,32 @@ internal sealed class MemberHistory
         );
         lock (_writing)
         {
-            if (_checkpoints.IsOfPool)
-                StoreNews(file);
-            else if (_pending is null)
+            if (_pending is null)
                 file.Write(_checkpoints.OwnState);
             else
                 _unwritten = file;
         }
     }
 
-    /// <summary>A pool stores only what is decided, since any of its parts would decide alike. Its run is over with its result.</summary>
-    private void StoreNews(AgreementFile file)
+    /// <summary>An identity with what the user's code answers at a result, where it has code that repeats its answers.</summary>
+    public static RunIdentity WithAnswersAt(byte[] result, RunIdentity identity, Experiment experiment, Problem? problem)
     {
-        if (file.State.Log.Confirmed <= _decided || file.State.Log.Confirmed < file.State.Log.Decisions.Count)
-            return;
-        _decided = file.State.Log.Confirmed;
-        _checkpoints.StoreUnlessEnded(file with { State = file.State with { IsOver = file.HasResult } });
+        if (problem is null || identity.Unknown is not null || IdentityParts.CodeOf(experiment) is not { } key)
+            return identity;
+        double[] model = MemberResult.Parse(result).Model;
+        return model.Length == problem.Dimension
+            ? identity with
+            {
+                Parts = [.. identity.Parts, .. IdentityParts.AtResult(key, problem, identity.Nodes!, model)],
+            }
+            : identity;
     }
 
     /// <summary>Near an optimum, rounding alone changes a gradient much. So only a run that could train anew compares these answers.</summary>
     private void AddAnswersAt(byte[] result)
     {
-        if (!MayTrainAnew || _problem is null || _identity is not { Unknown: null } || IdentityParts.CodeOf(_experiment) is not { } key)
-            return;
-        // The machines of a pool may round differently, and a program's files are compared anyway.
-        if (_checkpoints.IsOfPool && _experiment.Given.Objectives is null)
-            return;
-        double[] model = MemberResult.Parse(result).Model;
-        if (model.Length == _problem.Dimension)
-            _identity = _identity with { Parts = [.. _identity.Parts, .. IdentityParts.AtResult(key, _problem, _identity.Nodes!, model)] };
+        if (MayTrainAnew && _identity is not null)
+            _identity = WithAnswersAt(result, _identity, _experiment, _problem);
     }
 
     /// <summary>The files of the own nodes, where the process reads no others; else null.</summary>

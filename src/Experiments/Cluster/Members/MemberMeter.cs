@@ -4,6 +4,7 @@ using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
 using Gossip.Objectives;
@@ -34,6 +35,9 @@ internal sealed class MemberMeter
         _isNetwork = _experiment.Problem.Network is not null;
         _isSingle = _isNetwork || _experiment.Problem.IsSingle;
     }
+
+    /// <summary>Watches the passes over the rows of a pool's member; null outside a pool.</summary>
+    public WorkWatch? Work { get; init; }
 
     /// <summary>The measures that a program adds.</summary>
     public IEnumerable<string> ProgramMeasures => _score?.ProgramMeasures ?? [];
@@ -94,7 +98,9 @@ internal sealed class MemberMeter
         double[] x = common.X;
         bool withGradient = _score is not null && (isLast || TakesEveryGradient);
         double[] means = await MeansOfTargets(round, isLast);
-        (NamedSums own, double[] gradient, double mu) = await Task.Run(() => Own(common, means, withGradient, isLast));
+        (NamedSums own, double[] gradient, double mu) = await Pass(isLast ? "last measurement" : "measurement", () =>
+            Own(common, means, withGradient, isLast)
+        );
         Tally total = await SumOfRows(
             round,
             new()
@@ -117,6 +123,13 @@ internal sealed class MemberMeter
             measures.Add(("loss", sums["paid"] / sums["played"]));
         return new(x.Length == _model.Dimension ? x : x[.._model.Dimension], measures, MemberScore.Confusion(sums));
     }
+
+    private Task<T> Pass<T>(string kind, Func<T> work) =>
+        Task.Run(() =>
+        {
+            using (Work?.Begin(WorkKind.OfProcess(kind), _model.Own.Count))
+                return work();
+        });
 
     /// <summary>The mean of each target, where the measurement has R²; else empty.</summary>
     private async Task<double[]> MeansOfTargets(SumRound round, bool isLast)
@@ -213,7 +226,7 @@ internal sealed class MemberMeter
         Tally own = new()
         {
             Sums = weights.ToArray(),
-            Vector = await Task.Run(() => _score.Gradient(x)),
+            Vector = await Pass("whole gradient", () => _score.Gradient(x)),
             IsSingle = _isSingle,
         };
         // The result travels in float64, since rounding would move it out of its set.

@@ -19,7 +19,7 @@ internal sealed class MemberRecord : IDisposable
     {
         (_member, Columns) = (member, new(Names(model).Union(programMeasures)));
         _rows =
-            member.PoolProgress is { } kept ? Parse(kept.Read())
+            member.Kept is { } kept ? Parse(kept.Read(PoolParts.Progress))
             : member.Continues ? Earlier(member.Folder![RunFolder.Metrics])
             : [];
         Count = _rows.Count;
@@ -36,7 +36,7 @@ internal sealed class MemberRecord : IDisposable
     public void Add(Row row)
     {
         _member.BeginOutput();
-        if (_member is { Folder: { } folder, Pool: null })
+        if (_member.Folder is { } folder)
             _file ??= new(folder[RunFolder.Metrics], Columns, _rows);
         if (!_member.Ends)
             _rows.Clear();
@@ -44,8 +44,11 @@ internal sealed class MemberRecord : IDisposable
         Count++;
         _file?.Add(row);
         _file?.Flush();
-        if (_member.PoolProgress is { } kept && _rows.ToArray() is var rows)
-            kept.Keep(row.Time, () => JsonSerializer.SerializeToUtf8Bytes(rows.Select(each => each.Cells()), Folds.Json));
+        if (_member.Kept is not { } kept)
+            return;
+        Row[] rows = [.. _rows];
+        kept.Keep(PoolParts.Progress, row.Time, () => JsonSerializer.SerializeToUtf8Bytes(rows.Select(each => each.Cells()), Folds.Json));
+        _member.PoolOutput?.Show(row.Time, () => Columns.Lines(rows));
     }
 
     /// <summary>Closes the file. Returns all measurements, with those of the agreed result as the last.</summary>

@@ -6,6 +6,7 @@ using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Reports;
@@ -37,6 +38,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private readonly RunClock _clock;
     private readonly AbsenceFile _absences;
     private readonly AbsenceLog _log;
+
+    /// <summary>The seconds for which each node was away before this member had its nodes.</summary>
+    private readonly IReadOnlyList<double> _earlierAway;
 
     /// <summary>What each own node had done at its last report. A node that is set aside is in no report, but goes on from there.</summary>
     private readonly SortedDictionary<int, RunCounts> _done = [];
@@ -74,7 +78,14 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             };
             _seconds = double.IsNaN(last[Columns.ElapsedSeconds]) ? 0 : last[Columns.ElapsedSeconds];
         }
-        _log = new(_absences.Earlier, _absences.EarlierBands, _seconds);
+        KeptPulse? kept = KeptPulse.Parse(site.Kept?.Read(PoolParts.Pulse));
+        _earlierAway = kept?.Away ?? _absences.Earlier;
+        if (kept is not null && kept.Time >= Time)
+        {
+            _clock.Continue(kept.Time, ClockReading.None);
+            (_counts, _seconds) = (RunCounts.Of(kept.Counts), kept.Seconds);
+        }
+        _log = new(_earlierAway, _absences.EarlierBands, _seconds);
         _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -224,7 +235,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         seconds = Math.Max(seconds, _site.Pool?.Seconds ?? 0);
         double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll];
         double[] counts = _counts.ToArray();
-        double[] absences = [_pulsedAt is null ? 0 : 1, .. Host.TimeAway.Ended(_model.Nodes), .. _absences.Earlier];
+        double[] absences = [_pulsedAt is null ? 0 : 1, .. Host.TimeAway.Ended(_model.Nodes), .. _earlierAway];
         Tally total = await round.Sum(new() { Maxima = [.. own, .. counts, .. absences] });
         _clock.Continue(total.Maxima[2], new(total.Maxima[5], total.Maxima[6]));
         _seconds = total.Maxima[3];
@@ -275,6 +286,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         double[] away = Host.TimeAway.Certain(_model.Nodes);
         _log.Take(away, report.Excluded, _seconds);
         _absences.Keep(away, _log.Interruptions);
+        _site.Kept?.Keep(PoolParts.Pulse, Time, new KeptPulse(Time, _seconds, _counts.ToArray(), away).ToBytes);
         if (pulse is { IsSettled: true, IsStarting: false } && report.Away.Count == 0)
             _site.Pool?.Advance(_state.Round, Time, pulse.Unit, _seconds);
     }
@@ -366,6 +378,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     private async Task<ProcessReport> Report(Detail detail, SumRound round)
     {
+        // A device that hangs may block the nodes themselves, and not only their gradients.
+        using IDisposable? watched = _site.Pool?.Work.Begin(WorkKind.OfProcess("report"));
         while (true)
         {
             try

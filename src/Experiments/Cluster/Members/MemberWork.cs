@@ -3,6 +3,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Wire;
@@ -27,11 +28,8 @@ internal sealed class MemberWork : IMemberContext
     {
         (_member, _request, Setup, _host, _beganAt) = (member, member.Request, setup, host, member.Now);
         setup.Study = member.Id;
-        // Several models are all fitted again after a change.
-        if (Pool is not null && member.Experiment.EachModel.Count == 0)
-            PoolProgress = new(CheckpointFile(ProgressFile.Ending)!, Platform);
         Run = setup.AsMember(this);
-        SettingsHash = MemberDigest.OfEnd(member.Experiment, Pool is null ? Run.MustMatch : Run.MustMatch.Concat(member.History!.Files));
+        SettingsHash = MemberDigest.OfEnd(member.Experiment, Run.MustMatch);
     }
 
     public Setup Setup { get; }
@@ -51,7 +49,7 @@ internal sealed class MemberWork : IMemberContext
     public string? Stored { get; set; }
 
     /// <summary>The summary that was written; null before the end, and where the member has no folder.</summary>
-    public Summary? Summary { get; private set; }
+    public Summary? Summary { get; set; }
 
     public MemberState State => _member.State;
 
@@ -69,7 +67,10 @@ internal sealed class MemberWork : IMemberContext
 
     public PoolSeat? Pool => _request.Pool;
 
-    public ProgressFile? PoolProgress { get; }
+    /// <summary>Several models are all fitted again after a change.</summary>
+    public PoolState? Kept => _member.Experiment.EachModel.Count == 0 ? Pool?.State : null;
+
+    public IPoolOutput? PoolOutput => _request.Hand?.Output;
 
     public string? CheckpointFile(string ending) => _request.Checkpoints?.OwnFile(ending);
 
@@ -88,8 +89,9 @@ internal sealed class MemberWork : IMemberContext
         if (_hasOutput)
             return;
         _hasOutput = true;
-        _member.History?.Store(RunPhase.Training);
-        if (Folder is not null && !_request.WithParent && Pool is null)
+        _member.Past?.Store(RunPhase.Training);
+        PoolOutput?.Begin(Setup);
+        if (Folder is not null && !_request.WithParent)
             RunOutput.Prepare(Setup, Folder, Output(), isNew: !Continues, keepsNodes: true, isStored: _member.WasOver);
     }
 
@@ -97,20 +99,18 @@ internal sealed class MemberWork : IMemberContext
     {
         Progress("writing the results");
         BeginOutput();
-        PoolProgress?.Flush();
         if (_request.WithParent)
             AtomicFile.WriteBytes(Folder![MemberRequest.ResultFile], to => to.Write(result));
-        else if (Pool is not null)
-            (result, Summary) = await Task.Run(() => PoolResult.Publish(Setup, result, _request, Output()));
         else if (Folder is { } folder)
             Summary = await Task.Run(() => Setup.Conclude(result, folder, Output()));
         if (!_request.WithParent)
-            _member.History?.Store(
+            _member.Past?.Store(
                 (Summary?.StopReason ?? Setup.OutcomeOf(result).Reason) == StopReason.Diverged ? RunPhase.Diverged : RunPhase.Finished,
                 result
             );
         Agreed = result;
-        Progress($"waiting until the other {_request.Noun}s have their results");
+        if (Pool is null)
+            Progress($"waiting until the other {_request.Noun}s have their results");
     }
 
     private RunOptions Output() => new() { Folder = _request.Out!, Notice = note => Notice($"note: {note}") };

@@ -22,6 +22,12 @@ internal static class PoolWords
                 yield return $"pool: the members can hold only {dealt} of {nodes} nodes; "
                     + $"waiting for a machine with room for {nodes - dealt} more";
         }
+        foreach ((long member, string work) in deal.Hung.ExceptBy(before.Hung.Keys, each => each.Key))
+            yield return $"pool: the {work} of {deal.Hands[member].Name} takes far longer than usual, so others get its nodes if they can";
+        foreach (
+            (long member, Offer offer) in deal.Offers.ExceptBy(before.Offers.Keys, each => each.Key).Where(each => each.Value.Probation > 0)
+        )
+            yield return $"pool: {deal.Hands[member].Name} keeps failing, so it stays a spare for {offer.Probation:0} s";
         if (before.Version > 0 && deal.Changes is [.., var last] && last != before.Changes.LastOrDefault())
             yield return $"pool: all nodes train again; {Change(last)}";
     }

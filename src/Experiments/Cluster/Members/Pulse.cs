@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
@@ -121,4 +122,18 @@ internal readonly record struct RunCounts(double Gradients, double Exchanges, do
 
     /// <summary>What was added since earlier counts. Counts that have fallen, as after a restart, add nothing.</summary>
     public RunCounts Since(RunCounts earlier) => Of([.. ToArray().Zip(earlier.ToArray(), (now, then) => Math.Max(0, now - then))]);
+}
+
+/// <summary>
+/// Where the run of a pool stood at its last pulse. A member goes on from there with its next nodes, and so does a new one.
+/// </summary>
+/// <param name="Time">The time of the run.</param>
+/// <param name="Seconds">Its seconds.</param>
+/// <param name="Counts">Its <see cref="RunCounts"/>.</param>
+/// <param name="Away">The seconds for which each node has been away.</param>
+internal sealed record KeptPulse(double Time, double Seconds, double[] Counts, double[] Away)
+{
+    public static KeptPulse? Parse(byte[]? bytes) => bytes is null ? null : JsonSerializer.Deserialize<KeptPulse>(bytes, Folds.Json);
+
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, Folds.Json);
 }

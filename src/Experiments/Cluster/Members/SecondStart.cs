@@ -21,11 +21,6 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
     /// <summary>Whether the process is one of several with the same command, so that the others' identities speak for it too.</summary>
     public bool IsReplica { get; init; }
 
-    /// <summary>
-    /// Whether the process has been a member of its pool since its start, so that a result there is of the present inputs.
-    /// </summary>
-    public bool HasMetPool { get; init; }
-
     /// <summary>Whether the members agree on a result at the experiment's <c>stop</c>. Else each start goes on from the checkpoints.</summary>
     public bool WantsResult { get; init; }
 
@@ -99,29 +94,19 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
     {
         if (!WantsResult)
             return new(Reopens: true);
-        if (Found.Own is not { Identity: var stored } || !(checkpoints.IsOfPool || now.HasNodesOf(stored)))
+        if (Found.Own is not { Identity: var stored } || !now.HasNodesOf(stored))
             return Anew("it had other members");
         // A mere doubt does not hold back the members of an invitation, or those that wait for this one's farewell.
-        bool heedsDoubts = checkpoints is { IsInvited: false, IsOfPool: false } && Found.Agreement is { State.IsOver: true };
+        bool heedsDoubts = !checkpoints.IsInvited && Found.Agreement is { State.IsOver: true };
         IEnumerable<Difference> all = now.ChangesFrom(Marked(stored));
-        PartKind least = checkpoints.IsOfPool ? PartKind.Script : PartKind.End;
-        Difference[] changes = [.. all.Where(change => heedsDoubts || change.Part.Kind >= least)];
+        Difference[] changes = [.. all.Where(change => heedsDoubts || change.Part.Kind >= PartKind.End)];
         if (changes.Length > 0 && changes.All(change => change.IsLaterStop) && NodeCheckpoints.AreIn(checkpoints.Folder))
             return new(Reopens: true);
         if (changes is [var first, ..])
             return Anew($"{first.Part.Name} has changed");
-        IdentityPart? unknown =
-            heedsDoubts && !IsPrivate ? now.Unknown
-            : checkpoints.IsOfPool && !HasMetPool ? OfOtherMembers(now, stored)
-            : null;
+        IdentityPart? unknown = heedsDoubts && !IsPrivate ? now.Unknown : null;
         return unknown is null ? Verdict.Keep : Anew($"nothing shows that {unknown.Name} is the same");
     }
-
-    /// <summary>A part of a node that only members with other folders have held; null for none.</summary>
-    private static IdentityPart? OfOtherMembers(RunIdentity now, RunIdentity stored) =>
-        now.Nodes!.Except(stored.Nodes ?? [])
-            .Select(node => now.Parts.FirstOrDefault(part => part.IsOfNode && part.Item == $"node {node}"))
-            .FirstOrDefault();
 
     /// <summary>The stored identities that have nodes of this process, or its command.</summary>
     private IEnumerable<RunIdentity> Related(RunIdentity now) =>

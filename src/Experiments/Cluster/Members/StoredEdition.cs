@@ -73,6 +73,7 @@ internal static class StoredEdition
         return rules.Count(each => each.Matters && experiment.Follows(each.Rule));
     }
 
-    private static int? Of(RunIdentity identity) =>
+    /// <summary>The edition of an identity; null where it does not tell.</summary>
+    public static int? Of(RunIdentity identity) =>
         int.TryParse(identity.Parts.FirstOrDefault(part => part.Key == ReadingRules.Key)?.Value, out int edition) ? edition : null;
 }

@@ -74,7 +74,7 @@ internal sealed class FitSetup : Setup
             WithholdsHistogram = _minCount > 1,
             Show = site.Show,
             Pool = site.Pool,
-            Kept = site.PoolProgress,
+            Kept = site.Kept,
         };
 
     internal override Outcome OutcomeOf(byte[] result)

@@ -16,7 +16,7 @@ internal static class ModelsOutput
         Summary summary = worst with
         {
             Name = experiment.Name,
-            Folder = folder.Path,
+            Folder = folder.Home,
             Outcome = worst.StopReason == StopReason.Error ? $"fitted {names}, each in its folder" : $"model {worst.Name} {worst.Outcome}",
             Dimension = models.Sum(model => model.Dimension),
             Time = models.Sum(model => model.Time),
@@ -39,7 +39,7 @@ internal static class ModelsOutput
             Models = models.Where(model => model.Fit is not null).ToDictionary(model => model.Name, model => model.Fit!),
         };
         folder.Write(RunFolder.Report, text => text.Write(ModelsPage.Html(summary)));
-        folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(folder.Path) }).ToJson()));
+        folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(folder.Home) }).ToJson()));
         return summary;
     }
 }

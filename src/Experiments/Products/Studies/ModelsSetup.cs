@@ -56,7 +56,7 @@ internal sealed class ModelsSetup : Setup
         List<Summary> models = [];
         foreach ((FitSetup fit, byte[] agreed) in _fits.Zip(JsonSerializer.Deserialize<byte[][]>(result)!))
         {
-            RunFolder own = new(folder[fit.Experiment.Name]);
+            RunFolder own = new(folder[fit.Experiment.Name]) { Home = Path.Combine(folder.Home, fit.Experiment.Name) };
             RunOptions inOwn = options with { Folder = Path.Combine(options.Folder, fit.Experiment.Name) };
             Directory.CreateDirectory(own.Path);
             fit.Study = Study;

@@ -25,13 +25,13 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
     public Nodes.Cluster.Membership.PoolSeat? Pool { get; init; }
 
     /// <summary>Keeps the best parameters of a pool, for the member's next hand and for new machines; null keeps none.</summary>
-    public Results.ProgressFile? Kept
+    public Nodes.Cluster.Node.PoolState? Kept
     {
         get;
         init
         {
             field = value;
-            if (value?.Read() is { } bytes && FitMessage.Parse(bytes) is var (earlier, best))
+            if (value?.Read(PoolParts.Progress) is { } bytes && FitMessage.Parse(bytes) is var (earlier, best))
                 (_progress, _best) = (earlier, best.X);
         }
     }
@@ -63,7 +63,7 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
         {
             FitMessage heard = FitMessage.Parse(message);
             request = Hear(heard, request);
-            Kept?.Keep(_progress.Passes, Own().ToBytes);
+            Kept?.Keep(PoolParts.Progress, _progress.Passes, Own().ToBytes, isModel: true);
             Pool?.Advance(round, _progress.Passes, unit: 0);
             byte[] own = await Task.Run(() => Answer(heard, masks)).WaitAsync(round.Over);
             message = await round.Fold(own, heard.IsWide ? MaskedSums.AddWide : Add, total => Step(request, total));
@@ -140,6 +140,7 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
     private byte[] Answer(FitMessage message, MaskedSums? masks)
     {
         SumRequest request = message.Request;
+        using IDisposable? watched = Pool?.Work.Begin(Nodes.Actors.WorkKind.OfProcess($"pass for {request.Wanted}"), setup.Parts.Own.Count);
         IEnumerable<double[]> answers = setup.Parts.Answers(request, setup.Experiment.Runtime.Threads ?? setup.Parts.Threads);
         if (IsExact)
             return Bytes([.. setup.Parts.Own.Zip(answers, (node, answer) => (double[])[node, .. answer]).SelectMany(each => each)]);

@@ -211,7 +211,7 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
     }
 
     private static FolderLock? Lock(GossipNodeOptions options) =>
-        options.Folder is { } folder ? FolderLock.Take(folder, writer: null, options.AnyNodes ? LockKind.Shared : LockKind.Lease) : null;
+        options is { Folder: { } folder, AnyNodes: false } ? FolderLock.Take(folder, writer: null, LockKind.Lease) : null;
 
     /// <summary>Does the process's work, and stops it if its folders pass to another process.</summary>
     private async Task<ProcessEnd> WhileHeld(ProcessFiles files, Func<CancellationToken, Task<ProcessEnd>> work, CancellationToken stop)
@@ -233,11 +233,11 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
 
     private Func<Task<ProcessEnd>> StagesOf(ProcessFiles files, ProcessObserver observer, CancellationToken stop)
     {
+        if (Plan.Options.AnyNodes)
+            return () => PoolStart.Run(Plan, files, observer, Health, stop);
         ProcessPlan? kept = InStoredEdition(files.Checkpoints, observer);
         ProcessPlan plan = kept ?? Plan;
         ProcessPlan? ofNewRun = kept is null ? null : Plan;
-        if (plan.Options.AnyNodes)
-            return new PoolStages(plan, files, observer, Health, stop) { OfNewRun = ofNewRun }.Run;
         IProcessRole role = plan.Experiment.Serves ? new ServiceRole(plan, files, observer, Services) : new TrainingRole(plan, files);
         return new ProcessStages(plan, files, observer, Health, role, stop) { OfNewRun = ofNewRun }.Run;
     }
@@ -248,8 +248,7 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
         if (checkpoints is null || Plan.Experiment.Serves || Plan.Experiment.Source.IsGiven(Settings.ReadingRules.Key))
             return null;
         int? edition = StoredEdition.Of(checkpoints.Read(), Plan.Options.Folder);
-        Experiment? kept = StoredEdition.Keep(Plan.Experiment, edition, note => observer.Tell($"note: {note}"));
-        return kept is null ? null : Plan with { Experiment = OwnParts.Into(kept, Plan.Options) };
+        return Plan.InEdition(edition, observer.Tell);
     }
 
     private LearnerService ServiceOf(LiveRow row) =>

@@ -85,12 +85,8 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         while (!_mayLeave)
         {
             Answer();
-            if (plan.IsOfPool && _replicator.Log.On(Decision.Result) is { } agreed)
-            {
-                await (self.SettingsHash is null ? Task.CompletedTask : self.Write(agreed.Value));
-                _mayLeave = true;
+            if (_mayLeave = plan.IsOfPool && _replicator.Log.On(Decision.Result) is not null)
                 return;
-            }
             Quorum quorum = new(plan, round.Members, _replicator.Log);
             round.Tree = quorum.Tree;
             _patience.See(quorum, HasBegun);

@@ -17,6 +17,13 @@ internal sealed record AgreementState(long Attempt, DecisionLog Log, bool IsOver
     /// <summary>Whether the result was decided without a member that is owed it.</summary>
     public bool HasGivenUpMember => Log.On(Decision.Result) is { } result && Owed.Except(result.Members).Any();
 
+    /// <summary>The same run with its set-up, but without its result.</summary>
+    public AgreementState Reopened()
+    {
+        DecisionLog log = Log with { Decisions = Log.Decisions.RemoveAll(decision => decision.Topic == Decision.Result) };
+        return new(Attempt, log with { Confirmed = Math.Min(log.Confirmed, log.Decisions.Count) }, IsOver: false);
+    }
+
     /// <summary>The members of the result, and of the decision before it.</summary>
     private IEnumerable<string> Owed => Log.Decisions.TakeLast(2).SelectMany(decision => decision.Members);
 }

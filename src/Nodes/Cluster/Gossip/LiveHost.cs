@@ -318,15 +318,15 @@ public sealed class LiveHost : ProcessHost
     /// <summary>A learner's memory has its place in its own stream, so it takes no other node's checkpoint.</summary>
     private static NodeCheckpoint?[] CheckpointsOf(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
     {
-        if (options.CheckpointFolder is not { } folder) return new NodeCheckpoint?[own.Count];
+        if (options.Shelf is not { } shelf) return new NodeCheckpoint?[own.Count];
         int[] nodes = [.. own.Select(hosted => hosted.Node)];
         bool inherits = options.Pool is not null && (definition.SharesModel || own[0].Objective.MemoryLength() == 0);
-        return inherits ? NodeCheckpoint.Inherit(folder, nodes, definition.Graph.Nodes, Find) : [.. nodes.Select(Find)];
+        return inherits ? NodeCheckpoint.Inherit(options.Pool!.State, nodes, definition.Graph.Nodes, Find) : [.. nodes.Select(Find)];
 
         NodeCheckpoint? Find(int node)
         {
             IObjective objective = own[Math.Max(0, Array.IndexOf(nodes, node))].Objective;
-            return NodeCheckpoint.Find(folder, node, definition.Dimension + objective.MemoryLength(), definition.Digest.Span);
+            return NodeCheckpoint.Find(shelf, node, definition.Dimension + objective.MemoryLength(), definition.Digest.Span);
         }
     }
 

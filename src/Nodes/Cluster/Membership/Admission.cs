@@ -26,7 +26,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     private const double LeastMute = 15;
 
     /// <summary>A pool expels a member that is silent for so many seconds.</summary>
-    private const double Expelled = 5.5;
+    private static readonly double s_expelled = ClusterConfig.SilenceOf(isOfPool: true) + 1.5;
 
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
@@ -52,10 +52,19 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Whether the process is of a pool, in which each may begin alone, after a short look for the others.</summary>
     public bool IsOfPool { get; init; }
 
+    /// <summary>Whether it asks often even as a member, as in a pool that has yet to train.</summary>
+    public bool IsEager { get; set; }
+
+    /// <summary>Whether it may only join others, because it cannot tell yet whether its run is the right one.</summary>
+    public bool OnlyJoins { get; set; }
+
+    /// <summary>Whether it has asked a member to let it in.</summary>
+    public bool HasDoor => _door is not null;
+
     /// <summary>A new life does not help where the other process hangs, so each further one waits twice as long.</summary>
     private double Mute => Math.ScaleB(LeastMute, membership.UnansweredLives);
 
-    private bool MayBegin => IsOfPool || wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self);
+    private bool MayBegin => !OnlyJoins && (IsOfPool || wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self));
 
     /// <summary>To be called several times a second; true where it is time to ask those whom it <see cref="Asks"/>.</summary>
     public bool Beat(double now)
@@ -63,13 +72,13 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         if (double.IsNaN(_began)) _began = now;
         if (_isOver) return false;
         _isIn |= membership.IsMember;
-        bool hasOverslept = IsOfPool && membership is { IsMember: true, Members: > 1 } && now > _beatAt + Expelled;
+        bool hasOverslept = IsOfPool && membership is { IsMember: true, Members: > 1 } && now > _beatAt + s_expelled;
         _beatAt = now;
         if (hasOverslept) Rejoin("this process has stood still for so long that the pool has gone on without it; rejoining");
         else if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
         else if (!_isIn) Enter(now);
         else if (membership.IsMember) RejoinIfUnanswered(now);
-        if (now < _askedAt + (membership.IsMember ? AskAsMemberEvery : AskEvery)) return false;
+        if (now < _askedAt + (membership.IsMember && !IsEager ? AskAsMemberEvery : AskEvery)) return false;
         _askedAt = now;
         return true;
     }

@@ -21,10 +21,14 @@ internal sealed class ClusterBootstrap : IMembership
     /// <summary>Seconds without a relay that are worth a notice.</summary>
     private const double RelayPatience = 8;
 
+    /// <summary>Seconds for which a process looks for its own pool, before that of a stranger can turn it away.</summary>
+    private const double OwnPoolPatience = 2;
+
     private readonly ICandidate _host;
     private readonly ICluster _cluster;
     private readonly Admission _admission;
     private readonly ConcurrentDictionary<PeerAddress, int> _suspects = [];
+    private readonly HashSet<string> _strangers = [];
     private readonly long _began;
     private readonly ConcurrentDictionary<PeerAddress, bool> _asking = [];
     private ClusterEvent.CurrentClusterState? _met;
@@ -48,6 +52,14 @@ internal sealed class ClusterBootstrap : IMembership
     }
 
     private Member? Own => _cluster.State.Members.FirstOrDefault(m => m.UniqueAddress == _cluster.SelfUniqueAddress);
+
+    private PoolPhase? Phase =>
+        _host.Options.Pool switch
+        {
+            { Claim.HasResult: true } => PoolPhase.Over,
+            { HasTrained: true } => PoolPhase.Training,
+            _ => null,
+        };
 
     private string Address => _cluster.SelfAddress.ToString();
 
@@ -79,6 +91,8 @@ internal sealed class ClusterBootstrap : IMembership
     public void Beat()
     {
         TellSwitchboard();
+        _admission.IsEager = _host.Options.Pool is not null && Phase is null;
+        _admission.OnlyJoins = _host.Options.Pool is { HasTrained: false, HasSeenFolder: false };
         if (_host.Port.RelayRefusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
         if (_isHiding || !_admission.Beat(Now)) return;
         Background.Start("asking for the way into the cluster", Ask(), _host.Notice);
@@ -137,15 +151,20 @@ internal sealed class ClusterBootstrap : IMembership
         if (JoinProbe.Parse(line, out string version) is not { } greeting)
         {
             // It cannot read the answer, and so tells its user that the versions differ.
-            if (line.StartsWith(JoinProbe.EarlierQuestion, StringComparison.Ordinal)) answer(_admission.Introduce(isQuestion: false).ToString());
+            if (line.StartsWith(JoinProbe.EarlierQuestion, StringComparison.Ordinal)) answer(Introduce(isQuestion: false));
             if (_suspects.TryAdd(new(sender.Host ?? "", sender.Port ?? 0), 0)) _host.Notice($"{sender}: speaks '{version[..Math.Min(20, version.Length)]}', which this version does not support");
             return;
         }
-        if (greeting.IsQuestion) answer(_admission.Introduce(isQuestion: false).ToString());
+        if (greeting.IsQuestion) answer(Introduce(isQuestion: false));
         if (greeting.Self == Address) return;
         if (greeting.Digest != _host.Digest)
         {
             _admission.EndSilence(greeting.Self);
+            if (_host.Options.Pool is not null)
+            {
+                MeetStranger(greeting);
+                return;
+            }
             // A member that trains waits for a finished one, which gives its result up as soon as it hears of that training.
             bool isFinished = SharedDigest.IsOfFinished(_host.Digest), isOfThisRun = SharedDigest.HaveSameSettings(_host.Digest, greeting.Digest);
             if (isFinished && isOfThisRun) _host.Fail(0, "another member trains anew");
@@ -156,10 +175,30 @@ internal sealed class ClusterBootstrap : IMembership
         _admission.Hear(greeting, Now);
     }
 
+    private string Introduce(bool isQuestion) => (_admission.Introduce(isQuestion) with { Phase = Phase }).ToString();
+
+    /// <summary>
+    /// A process of a pool has heard one with other inputs. It gives way only before it has trained, and only to a pool that is clearly
+    /// ahead. So a stranger never ends a member that trains.
+    /// </summary>
+    private void MeetStranger(JoinProbe other)
+    {
+        bool mayFindOwn = !IsMember && (Now < OwnPoolPatience || _admission.HasDoor);
+        if (!other.IsMember || other.Phase == PoolPhase.Over || mayFindOwn)
+            return;
+        string line = $"the process at {other.Self} {_host.Difference(other.Digest)}";
+        bool hasBegun = other.Phase is not null || !SharedDigest.IsOfPool(other.Digest);
+        bool isAhead = other.Members >= Math.Max(1, _cluster.State.Members.Count) + (hasBegun ? 0 : 1);
+        if (Phase is null && isAhead)
+            _host.Fail(2, $"{_host.Name}: {line}");
+        else if (Phase == PoolPhase.Training && other.Phase == Phase && _strangers.Add(other.Digest))
+            _host.Notice($"warning: {line}; it trains apart");
+    }
+
     /// <summary>All at once: one that hangs must not keep the others' answer from coming in time.</summary>
     private Task Ask()
     {
-        string question = _admission.Introduce(isQuestion: true).ToString();
+        string question = Introduce(isQuestion: true);
         return Task.WhenAll(_host.Seeds.Where(seed => _admission.Asks(AddressOf(seed))).Select(seed => Ask(seed, question)));
     }
 

@@ -11,6 +11,9 @@ internal static class ClusterConfig
     /// <summary>Seconds for which a member of up to three must stay unreachable before it is expelled.</summary>
     public const double LeastStableAfter = 5;
 
+    /// <summary>Seconds without a heartbeat that a member is forgiven. A pool takes one back that it has expelled too soon.</summary>
+    public static int SilenceOf(bool isOfPool) => isOfPool ? 3 : 4;
+
     private const string Threads = "Gossip.Nodes.Engines.Events.SleepingThreads, Gossip.Nodes";
 
     private static readonly string[] Refused = ["json", "bytes", "akka-misc", "akka-system-msg", "daemon-create", "proto", "reliable-delivery"];
@@ -67,7 +70,7 @@ internal static class ClusterConfig
             use-dispatcher = "heartbeats"
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
             split-brain-resolver { active-strategy = keep-majority, stable-after = {{(long)Math.Ceiling(1000 * (options.StableAfter ?? LeastStableAfter))}}ms, down-all-when-unstable = off }
-            failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = 4s }
+            failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{SilenceOf(roles.IsDealt)}}s }
             gossip-interval = 300ms
             leader-actions-interval = 300ms
             unreachable-nodes-reaper-interval = 500ms

@@ -127,7 +127,10 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     /// <summary>What is said of a process with another digest.</summary>
     private protected virtual string Difference(string digest) =>
-        $"runs another experiment: it has {SharedDigest.Difference(_digest, digest)}; start both from the same file, data and plug-ins";
+        SharedDigest.IsOfPool(_digest) != SharedDigest.IsOfPool(digest)
+            ? $"has {(SharedDigest.IsOfPool(digest) ? "--nodes any" : "fixed nodes")}; give all of them --nodes any, or none"
+            : $"runs another experiment: it has {SharedDigest.Difference(_digest, digest)}; "
+                + "start both from the same file, data and plug-ins";
 
     /// <summary>Whether one of its actors has thrown an exception.</summary>
     private protected bool HasFault { get; private set; }
@@ -381,7 +384,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
         void Tell(string line)
         {
-            if (_cluster == cluster) Notice(line);
+            // Akka complains of every machine that is lost, which a pool expects.
+            if (_cluster == cluster) Notice(Options.Pool is null ? NoticeKind.General : NoticeKind.Connection, line);
         }
 
         // also called when the life is ended on purpose, and then it is not ours any more

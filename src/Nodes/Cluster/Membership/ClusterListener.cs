@@ -21,7 +21,6 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
     {
         _entrance.Beat();
         host.Register.Feed(cluster.State);
-        RefuseMixedPool();
         host.Options.Pool?.Follow(cluster, host.Wire);
         FollowDeal();
     }
@@ -57,22 +56,6 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
             FollowMembers();
         else if (cluster.SelfMember.Status == MemberStatus.Up)
             host.Redeal();
-    }
-
-    private void RefuseMixedPool()
-    {
-        bool isOfPool = host.Options.Pool is not null;
-        if (host.Options.OnlyRelays || cluster.SelfMember is not { Status: MemberStatus.Up } self)
-            return;
-        if (
-            host.Register.Reached.Any(other =>
-                MemberRoles.IsOfPool(other) != isOfPool && !MemberRoles.IsRelay(other) && other.IsOlderThan(self)
-            )
-        )
-            host.Fail(
-                2,
-                $"{host.Name}: the other members have {(isOfPool ? "fixed nodes" : "--nodes any")}; give all of them --nodes any, or none"
-            );
     }
 
     private void Finish<T>(Task<T> done, Action<T> take)

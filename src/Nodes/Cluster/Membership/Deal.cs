@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Churn;
 
 namespace Gossip.Nodes.Cluster.Membership;
@@ -10,6 +11,9 @@ namespace Gossip.Nodes.Cluster.Membership;
 internal sealed record Hand(string Name, ImmutableArray<int> Nodes, uint Life)
 {
     public static Hand None { get; } = new("", [], 0);
+
+    /// <inheritdoc cref="Claim.Machine"/>
+    public string Machine { get; init; } = "";
 
     public bool Equals(Hand? other) => Life == other?.Life && Nodes.SequenceEqual(other.Nodes);
 
@@ -27,7 +31,36 @@ internal sealed record Claim(int Most, int Cards)
     /// <summary>The nodes that it had last. It gets them again if they are free.</summary>
     public ImmutableArray<int> Held { get; init; } = [];
 
+    /// <summary>The nodes that it has loaded as a spare.</summary>
+    public ImmutableArray<int> Loaded { get; init; } = [];
+
+    /// <summary>What tells its machine from others, also after a new start.</summary>
+    public string Machine { get; init; } = "";
+
+    /// <inheritdoc cref="WorkWatch.Running"/>
+    public IReadOnlyList<Underway> Running { get; init; } = [];
+
+    /// <inheritdoc cref="WorkWatch.Usual"/>
+    public IReadOnlyDictionary<string, double> Usual { get; init; } = ImmutableDictionary<string, double>.Empty;
+
     public bool HasResult { get; init; }
+
+    /// <summary>The last change that it has trained through; null for none.</summary>
+    public SeenChange? Change { get; init; }
+
+    /// <summary>Whether its folder has the files of the result.</summary>
+    public bool HasStored { get; init; }
+}
+
+/// <summary>A change, with the latest <see cref="Hand.Life"/> that it has dealt. Several members report the same one.</summary>
+internal sealed record SeenChange(uint Life, PoolChange Change);
+
+/// <summary>The nodes that a spare is to load, and the seconds of probation that its machine has earned.</summary>
+internal sealed record Offer(ImmutableArray<int> Nodes, double Probation)
+{
+    public bool Equals(Offer? other) => Probation == other?.Probation && Nodes.SequenceEqual(other.Nodes);
+
+    public override int GetHashCode() => Nodes.Length;
 }
 
 /// <summary>
@@ -40,14 +73,26 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
 {
     public static Deal None { get; } = new(0, 0, ImmutableSortedDictionary<long, Hand>.Empty);
 
+    /// <summary>What spares get when they are ready.</summary>
+    public ImmutableSortedDictionary<long, Offer> Offers { get; init; } = ImmutableSortedDictionary<long, Offer>.Empty;
+
+    /// <summary>The members whose work hangs, with the kind of that work.</summary>
+    public ImmutableSortedDictionary<long, string> Hung { get; init; } = ImmutableSortedDictionary<long, string>.Empty;
+
     /// <summary>The members that have the result. While there is one, no node moves.</summary>
     public ImmutableArray<long> Finished { get; init; } = [];
+
+    /// <summary>Whether some member has stored it, so that those who share its folder will find it there.</summary>
+    public bool IsStored { get; init; }
 
     /// <summary>Whether all members have the result.</summary>
     public bool IsOver { get; init; }
 
     /// <summary>The latest changes, oldest first.</summary>
     public ImmutableList<PoolChange> Changes { get; init; } = [];
+
+    /// <summary>The <see cref="SeenChange.Life"/> of the last of them.</summary>
+    public uint Recorded { get; init; }
 
     public bool IsLater(uint version, long dealer) => (Version, Dealer).CompareTo((version, dealer)) > 0;
 
@@ -56,10 +101,11 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
     /// </summary>
     /// <param name="nodes">The number of all nodes.</param>
     /// <param name="members">What each member claims, and the nodes that it has now; the oldest first.</param>
+    /// <param name="evensOut">Whether nodes also move that have a member with room for them.</param>
     /// <returns>The nodes of each member. Some are left over if the members have too little room.</returns>
-    public static int[][] Share(int nodes, IReadOnlyList<(Claim Claim, ImmutableArray<int> Nodes)> members)
+    public static int[][] Share(int nodes, IReadOnlyList<(Claim Claim, ImmutableArray<int> Nodes)> members, bool evensOut = true)
     {
-        int[] counts = Counts(nodes, members);
+        int[] counts = Counts(nodes, members, evensOut);
         List<int>[] hands = [.. members.Select((member, k) => member.Nodes.Take(counts[k]).ToList())];
         SortedSet<int> free = [.. Enumerable.Range(0, nodes).Except(hands.SelectMany(hand => hand))];
         for (int k = 0; k < hands.Length; k++)
@@ -77,17 +123,19 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
     }
 
     /// <summary>Among equal members, one whose hand changes anyway gives or takes first, since each change restarts a host.</summary>
-    private static int[] Counts(int nodes, IReadOnlyList<(Claim Claim, ImmutableArray<int> Nodes)> members)
+    private static int[] Counts(int nodes, IReadOnlyList<(Claim Claim, ImmutableArray<int> Nodes)> members, bool evensOut)
     {
         int[] all = [.. Enumerable.Range(0, members.Count)];
         int[] counts = [.. members.Select(member => Math.Min(member.Nodes.Length, member.Claim.Most))];
         while (counts.Sum() < nodes && Taker() is { } taker)
             counts[taker]++;
+        if (!evensOut)
+            return counts;
         while (Taker() is { } taker && Giver() is var giver && Load(taker, 1) < Load(giver, 0))
             Move(giver, taker);
         // A spare's model would never meet the others.
         int[] holders = [.. all.Where(k => counts[k] > 0)];
-        int furthest = all.MaxBy(k => members[k].Claim.Progress);
+        int furthest = all.MaxBy(k => members[k].Claim.Most > 0 ? members[k].Claim.Progress : 0);
         if (holders is [_, ..] && holders.All(k => members[k].Claim.Progress < members[furthest].Claim.Progress))
             Move(Giver(), furthest);
         return counts;

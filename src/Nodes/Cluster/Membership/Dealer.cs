@@ -1,24 +1,30 @@
 using System.Collections.Immutable;
 using Akka.Cluster;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
-/// Decides when the nodes of a pool are dealt anew. Nodes without a member move at once. Moves that only even the hands out wait, so that
-/// one restart of the method serves several. All times are in seconds.
+/// Decides when the nodes of a pool are dealt anew. Of the <see cref="Moves"/>, the urgent ones happen at once. Those that only even
+/// the hands out wait, so that one restart of the method serves several. All times are in seconds.
 /// </summary>
 /// <param name="nodes">The number of all nodes.</param>
 /// <param name="cluster">The life of the member that deals.</param>
 /// <param name="platform">Its clock.</param>
-internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform)
+/// <param name="record">The failures of the machines so far.</param>
+internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform, TrackRecord record)
 {
-    /// <summary>How long machines are awaited that start together, are being admitted, or may replace one that has crashed.</summary>
+    /// <summary>How long machines are awaited that start together.</summary>
     private const double Gathering = 2;
 
     /// <summary>A move that can wait does so for this many times the cost of the last change, within limits.</summary>
     private const double Thrift = 2,
         LongestWait = 30;
+
+    /// <summary>Work hangs when it has taken so much longer than usual. A spare that loads holds nobody up.</summary>
+    private const double Grace = 15,
+        GraceOfSpare = 600;
 
     /// <summary>For so long, a member must be unreachable while the dealer is awake.</summary>
     private const double Doubt = 0.5;
@@ -26,11 +32,16 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     /// <summary>A dealer that has not looked for so long was stopped itself, and cannot judge the others' silence.</summary>
     private const double Asleep = 2;
 
+    private const int KeptChanges = 100;
+
     private readonly Dictionary<long, Claim> _claims = [];
-    private readonly HashSet<long> _leavers = [];
     private Dictionary<long, double> _missedAt = [];
     private long[] _members = [];
     private double _changedAt;
+
+    /// <summary>Since when other hands have been wanted, and since when some of them have been possible; null while they are not.</summary>
+    private double? _wantedAt,
+        _possibleAt;
     private double _lookedAt;
     private double _wokeAt = double.NegativeInfinity;
 
@@ -45,24 +56,23 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     {
         Member[] present = [.. MemberRoles.Present(cluster).Where(MemberRoles.IsOfPool)];
         long[] ids = [.. present.Select(IdOf)];
-        // Whoever comes ends no wait for nodes that have no member.
-        if (!ids.SequenceEqual(_members) && (deal.Hands.IsEmpty || deal.Hands.Keys.All(_members.Contains)))
+        if (!ids.SequenceEqual(_members))
             _changedAt = Now;
         _members = ids;
-        _leavers.UnionWith(
-            cluster.State.Members.Where(member => member.Status is MemberStatus.Leaving or MemberStatus.Exiting).Select(IdOf)
-        );
         if (!HasExpelledUnreachable() || !ids.All(_claims.ContainsKey))
             return null;
+        if (ids.Select(id => _claims[id].Change).FirstOrDefault(seen => seen?.Life > deal.Recorded) is var (life, change))
+            return After(deal) with { Changes = [.. deal.Changes.TakeLast(KeptChanges - 1), change], Recorded = life };
         ImmutableArray<long> finished = [.. ids.Where(id => _claims[id].HasResult)];
         bool isOver = finished.Length == ids.Length && !IsAnyJoining();
-        if (!finished.SequenceEqual(deal.Finished) || isOver != deal.IsOver)
-            return After(deal) with { Finished = finished, IsOver = isOver };
+        bool isStored = deal.IsStored || ids.Any(id => _claims[id].HasStored);
+        if (!finished.SequenceEqual(deal.Finished) || (isOver, isStored) != (deal.IsOver, deal.IsStored))
+            return After(deal) with { Finished = finished, IsOver = isOver, IsStored = isStored };
         return finished.IsEmpty ? Redeal(deal, present) : null;
     }
 
     /// <summary>The same deal in its next version, which is later than any from before this second.</summary>
-    public Deal After(Deal deal) =>
+    private Deal After(Deal deal) =>
         deal with
         {
             Version = Math.Max(deal.Version + 1, (uint)platform.GetUtcNow().ToUnixTimeSeconds()),
@@ -71,30 +81,80 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
 
     private Deal? Redeal(Deal deal, Member[] present)
     {
-        Deal next = After(deal);
-        Hand[] before = [.. _members.Select(id => deal.Hands.GetValueOrDefault(id, Hand.None))];
-        int[][] shares = Deal.Share(nodes, [.. _members.Zip(before, (id, hand) => (_claims[id], hand.Nodes))]);
-        Hand[] after = [.. shares.Select(HandOf)];
-        bool moves = shares.Zip(before).Any(pair => !pair.First.SequenceEqual(pair.Second.Nodes));
-        if (!moves && _members.Order().SequenceEqual(deal.Hands.Keys))
+        if (deal.Hands.IsEmpty && Now < _changedAt + Gathering)
             return null;
-        int held = _members.Zip(before, (id, hand) => Math.Min(hand.Nodes.Length, _claims[id].Most)).Sum();
-        double thrifty = Math.Clamp(Thrift * (deal.Changes.LastOrDefault()?.Seconds ?? 0), Gathering, LongestWait);
-        double wait =
-            moves && held == nodes ? thrifty
-            : deal.Hands.IsEmpty || IsAnyJoining() || (moves && !deal.Hands.Keys.Except(_members).All(_leavers.Contains)) ? Gathering
-            : 0;
-        return Now < _changedAt + wait
+        Hand[] before = [.. _members.Select(id => deal.Hands.GetValueOrDefault(id, Hand.None))];
+        Dictionary<long, string> hung = HungMembers(deal);
+        record.KeepOnly(_members.Except(hung.Keys), Now);
+        Moves moves = Moves.Of(nodes, [.. _members.Zip(before, ApplicantOf)]);
+        int[][] shares = IsDue(moves, deal, [.. before.Select(hand => hand.Nodes.ToArray())]) ? moves.Even : moves.Urgent;
+        Dictionary<long, Offer> offers = [];
+        foreach ((int k, long id) in _members.Index())
+        {
+            if (moves.Wanted[k].Length > 0 && shares[k].Length == 0)
+                offers[id] = new([.. moves.Wanted[k]], record.ProbationOf(_claims[id].Machine));
+        }
+        Deal next = After(deal);
+        next = next with
+        {
+            Hands = _members.Zip(shares.Select(HandOf)).ToImmutableSortedDictionary(pair => pair.First, pair => pair.Second),
+            Offers = offers.ToImmutableSortedDictionary(),
+            Hung = hung.ToImmutableSortedDictionary(),
+        };
+        return next.Hands.SequenceEqual(deal.Hands) && next.Offers.SequenceEqual(deal.Offers) && next.Hung.SequenceEqual(deal.Hung)
             ? null
-            : next with
+            : next;
+
+        Applicant ApplicantOf(long id, Hand hand) =>
+            new(_claims[id], hand.Nodes)
             {
-                Hands = _members.Zip(after).ToImmutableSortedDictionary(p => p.First, p => p.Second),
+                IsHung = hung.ContainsKey(id),
+                HasFailed = record.HasFailed(_claims[id].Machine),
+                IsOnProbation = record.IsOnProbation(id, _claims[id].Machine, Now),
             };
 
         Hand HandOf(int[] share, int k) =>
             before[k].Life > 0 && share.SequenceEqual(before[k].Nodes)
                 ? before[k]
-                : new(MemberRoles.Of(present[k])!.Process, [.. share], next.Version);
+                : new(MemberRoles.Of(present[k])!.Process, [.. share], next.Version) { Machine = _claims[_members[k]].Machine };
+    }
+
+    /// <summary>Whether the moves that even the hands out happen now. While further spares load, these are awaited for a while.</summary>
+    private bool IsDue(Moves moves, Deal deal, int[][] hands)
+    {
+        _wantedAt = Moves.AreSame(moves.Wanted, hands) ? null : _wantedAt ?? Now;
+        _possibleAt = Moves.AreSame(moves.Even, hands) ? null : _possibleAt ?? Now;
+        double wait = Math.Clamp(Thrift * (deal.Changes.LastOrDefault()?.Seconds ?? 0), Gathering, LongestWait);
+        bool standsStill = !Moves.AreSame(moves.Urgent, hands) || deal.Hung.Keys.Any(id => !deal.Hands[id].Nodes.IsEmpty);
+        bool isDue = standsStill || Now >= (Moves.AreSame(moves.Even, moves.Wanted) ? _wantedAt : _possibleAt) + wait;
+        if (isDue)
+            (_wantedAt, _possibleAt) = (null, null);
+        return isDue;
+    }
+
+    private Dictionary<long, string> HungMembers(Deal deal)
+    {
+        Dictionary<long, string> hung = [];
+        foreach (long id in _members)
+        {
+            bool isSpare = deal.Hands.GetValueOrDefault(id, Hand.None).Nodes.IsEmpty && !deal.Hung.ContainsKey(id);
+            double grace = isSpare ? GraceOfSpare : Grace;
+            if (_claims[id].Running.FirstOrDefault(work => work.Seconds > grace && work.Seconds > grace + Usual(id, work)) is { } overdue)
+                hung[id] = overdue.Kind.Name;
+        }
+        return hung;
+    }
+
+    /// <summary>
+    /// The seconds that a member's work should take, by the member that is slowest at it; +∞ where none has done such work.
+    /// </summary>
+    private double Usual(long member, Underway work)
+    {
+        IEnumerable<double> known =
+            from id in _members
+            where (id != member || !work.Kind.Varies) && _claims[id].Usual.ContainsKey(work.Kind.Name)
+            select _claims[id].Usual[work.Kind.Name];
+        return work.Size * known.DefaultIfEmpty(double.PositiveInfinity).Max();
     }
 
     private bool IsAnyJoining() =>

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Vitals;
@@ -135,6 +136,9 @@ public sealed record HostOptions
 
     /// <summary>The process's place in a pool; null where its nodes are given.</summary>
     internal PoolSeat? Pool { get; init; }
+
+    /// <summary>Where its checkpoints go; null keeps none.</summary>
+    internal CheckpointShelf? Shelf => Pool?.State ?? (CheckpointFolder is { } folder ? (CheckpointShelf)folder : null);
 
     /// <summary>
     /// The hand that the host plays in that pool. It ends when the deal gives the process another. Null for a host without one.

@@ -1,7 +1,11 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using System.Text.Json;
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
@@ -25,9 +29,8 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     /// <summary>The seconds after which a claim is repeated. The answer brings a deal that was lost.</summary>
     private const double Again = 1;
 
-    private const int KeptChanges = 100;
-
     private readonly Lock _gate = new();
+    private TrackRecord _record = new();
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ICluster? _life;
     private Dealer? _dealer;
@@ -36,7 +39,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
 
     /// <summary>The deal under which the run's time has last advanced, to which time, and when; null before that.</summary>
     private (Deal Deal, double Time, double At)? _advanced;
-    private PoolChange? _unrecorded;
+    private Deal _beforeMove = Deal.None;
 
     /// <summary>When the run's seconds were 0, on the platform's clock; null before the run has advanced.</summary>
     private double? _origin;
@@ -50,14 +53,33 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     /// <summary>Done at the next deal.</summary>
     public Task Changed => _changed.Task;
 
-    /// <summary>Whether the process would fetch the result from a member that has it.</summary>
-    public bool AcceptsResult { get; set; } = true;
+    /// <summary>The nodes that it is to load as a spare; empty for none.</summary>
+    public ImmutableArray<int> Offered => Deal.Offers.GetValueOrDefault(Self)?.Nodes ?? [];
+
+    /// <summary>What the process knows of the run. Its hosts save their nodes here.</summary>
+    public required PoolState State { get; init; }
+
+    /// <summary>Watches the work of the process, so that the dealer learns of a hang.</summary>
+    public WorkWatch Work { get; } = new(platform);
+
+    /// <summary>The last slot of each own client of a server, with the state of its optimizer.</summary>
+    public ConcurrentDictionary<int, double[]> Slots { get; } = [];
+
+    /// <summary>Whether its model has been trained with its very inputs. No process with other inputs can then turn it away.</summary>
+    public bool HasTrained { get; set; }
+
+    /// <summary>Whether it has compared its inputs with its folder of checkpoints, or has none. Until then, it begins no pool.</summary>
+    public bool HasSeenFolder { get; set; }
 
     /// <summary>A member from which to fetch the result; null if there is none, or no need.</summary>
     public PeerAddress? Finisher =>
-        AcceptsResult && !Claim.HasResult && !Deal.Finished.IsEmpty && MemberRoles.Present(_life!).FirstOrDefault(HasFinished) is { } member
-            ? MemberRoles.LaneOf(member)
-            : null;
+        !Claim.HasResult && !Deal.Finished.IsEmpty && LanesOf(Deal.Finished.Contains) is [var first, ..] ? first : null;
+
+    /// <summary>Whether it is the oldest of the members that have the result, or the only one that knows of it.</summary>
+    public bool FinishesFirst =>
+        _life is null
+        || MemberRoles.Present(_life).Select(Dealer.IdOf).FirstOrDefault(id => id == Self || Holds(id) || Deal.Finished.Contains(id), Self)
+            == Self;
 
     /// <summary>Addresses at which other members may be, beside the seeds.</summary>
     public IReadOnlyList<PeerAddress> Addresses { get; set; } = [];
@@ -80,6 +102,21 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
             Claim = change(Claim);
     }
 
+    /// <summary>The lanes of some other members, the oldest first.</summary>
+    public PeerAddress[] LanesOf(Func<long, bool> isWanted) =>
+        [
+            .. from member in _life is null ? [] : MemberRoles.Present(_life)
+            where MemberRoles.IsOfPool(member) && Dealer.IdOf(member) != Self && isWanted(Dealer.IdOf(member))
+            select MemberRoles.LaneOf(member),
+        ];
+
+    /// <summary>Whether a member has nodes.</summary>
+    public bool Holds(long member) => Deal.Hands.GetValueOrDefault(member) is { Nodes.IsEmpty: false };
+
+    /// <summary>The lanes of the other members that have some nodes, or had them before their last move.</summary>
+    public PeerAddress[] HoldersOf(ImmutableArray<int> wanted) =>
+        LanesOf(id => new[] { _beforeMove, Deal }.Any(deal => deal.Hands.GetValueOrDefault(id, Hand.None).Nodes.Intersect(wanted).Any()));
+
     public PoolReport Report() =>
         new([.. Deal.Hands.Values.Select(hand => new PoolMember(hand.Name, hand.Nodes))], Deal.Changes, Seconds, Claim.HasResult);
 
@@ -100,15 +137,20 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         lock (_gate)
         {
             Claim = Claim with { Progress = Math.Max(Claim.Progress, time) };
+            HasTrained |= time > 0;
             if (!HoldersIn(Deal).SetEquals(round.Members.Select(member => (member.Name, member.Incarnation))))
                 return;
             double now = platform.GetElapsedTime(0).TotalSeconds;
             _origin = now - seconds ?? _origin ?? now;
             if (_advanced is var (before, then, at) && !HoldersIn(before).SetEquals(HoldersIn(Deal)))
-                _unrecorded = new(time, CauseOf(before, Deal), Math.Max(0, now - at - (time - then) * unit))
+            {
+                PoolChange change = new(time, CauseOf(before, Deal), Math.Max(0, now - at - (time - then) * unit))
                 {
                     Until = now - _origin.Value,
                 };
+                Claim = Claim with { Change = new(HoldersIn(Deal).Max(holder => holder.Life), change) };
+            }
+            _record.Train(Deal, now);
             _advanced = (Deal, time, now);
         }
     }
@@ -122,7 +164,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         {
             // The deal of another part of the pool means nothing in this one.
             if (_life != cluster)
-                (_life, _dealer, _told, Deal) = (cluster, null, default, Deal.None);
+                (_life, _dealer, _told, _record, Deal, Claim) = (cluster, null, default, new(), Deal.None, Claim with { Change = null });
             Member? oldest = MemberRoles.Present(cluster).FirstOrDefault(MemberRoles.IsOfPool);
             if (cluster.SelfMember.Status != MemberStatus.Up || oldest is null)
                 return;
@@ -151,7 +193,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
             bool isOutdated = Deal.IsLater(message.Version, message.Dealer);
             // A new dealer must first learn of a later deal, which a member sends in answer to an earlier one.
             if (message.Claim is { } other && (isKnown || isOutdated))
-                (_dealer ??= new(nodes, _life, platform)).Hear(message.From, other);
+                (_dealer ??= new(nodes, _life, platform, _record)).Hear(message.From, other);
             if (!isKnown)
                 Send(sender, deal: Deal);
         }
@@ -167,22 +209,20 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         return causes.Length == 0 ? "nodes moved" : string.Join(", ", causes);
 
         static IEnumerable<string> Only(Deal one, Deal other, string verb) =>
-            one.Hands.Where(each => !other.Hands.ContainsKey(each.Key)).Select(each => each.Value.Name).ToArray() is [_, ..] names
+            IdsIn(one).Except(IdsIn(other)).Select(id => one.Hands[id].Name).ToArray() is [_, ..] names
                 ? [$"{Core.WordList.Of(names, 4)} {verb}"]
                 : [];
+
+        static IEnumerable<long> IdsIn(Deal deal) => deal.Hands.Where(each => !each.Value.Nodes.IsEmpty).Select(each => each.Key);
     }
 
-    private bool HasFinished(Member member) => Dealer.IdOf(member) != Self && Deal.Finished.Contains(Dealer.IdOf(member));
+    private Claim WithWork() => Claim with { Running = Work.Running(), Usual = Work.Usual() };
 
     private void DealOut(ICluster cluster)
     {
-        _dealer ??= new(nodes, cluster, platform);
-        _dealer.Hear(Self, Claim);
-        Deal? next = _dealer.Consider(Deal);
-        if (_unrecorded is { } change)
-            next = (next ?? _dealer.After(Deal)) with { Changes = [.. Deal.Changes.TakeLast(KeptChanges - 1), change] };
-        _unrecorded = null;
-        if (next is null)
+        _dealer ??= new(nodes, cluster, platform, _record);
+        _dealer.Hear(Self, WithWork());
+        if (_dealer.Consider(Deal) is not { } next)
             return;
         Take(next);
         foreach (Member member in MemberRoles.Present(cluster).Where(member => member.UniqueAddress != cluster.SelfUniqueAddress))
@@ -191,19 +231,24 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
 
     private void TellClaim(Address dealer)
     {
-        _unrecorded = null;
         double now = platform.GetElapsedTime(0).TotalSeconds;
-        bool isNews = (dealer, Claim.Most, Claim.HasResult) != (_told.Dealer, _told.Claim?.Most, _told.Claim?.HasResult);
+        bool isNews = dealer != _told.Dealer || Claim with { Progress = 0 } != _told.Claim! with { Progress = 0 };
         if (!isNews && now < _told.At + Again)
             return;
         _told = (dealer, Claim, now);
-        Send(dealer, Claim);
+        Send(dealer, WithWork());
     }
 
     private void Take(Deal next)
     {
         Deal before = Deal;
+        if (!HoldersIn(before).SetEquals(HoldersIn(next)))
+            _beforeMove = before;
         Deal = next;
+        _record.Follow(next, platform.GetElapsedTime(0).TotalSeconds);
+        // The others train on, so a spare cannot tell what a later change has cost.
+        if (Hand.Nodes.IsEmpty)
+            _advanced = null;
         heard(before, next);
         Interlocked.Exchange(ref _changed, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
     }

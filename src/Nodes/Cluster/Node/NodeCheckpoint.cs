@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Core.Messages;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Cluster.Node;
 
 namespace Gossip.Nodes.Live;
 
@@ -37,35 +38,35 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     private double Progress => ProgressOf(Weight, Time);
 
     /// <summary>
-    /// What nodes of a pool start from. Each has its own checkpoint, unless that of another node has come clearly further: the folder may
+    /// What nodes of a pool start from. Each has its own checkpoint, unless that of another node has come clearly further: the state may
     /// lack the node, or have it from long ago.
     /// </summary>
-    /// <param name="folder">The folder.</param>
+    /// <param name="state">The member's state.</param>
     /// <param name="own">The nodes.</param>
     /// <param name="nodes">The number of all nodes.</param>
     /// <param name="find">Finds the checkpoint of a node.</param>
-    public static NodeCheckpoint?[] Inherit(string folder, IReadOnlyList<int> own, int nodes, Func<int, NodeCheckpoint?> find)
+    public static NodeCheckpoint?[] Inherit(PoolState state, IReadOnlyList<int> own, int nodes, Func<int, NodeCheckpoint?> find)
     {
-        NodeCheckpoint? best = find(Enumerable.Range(0, nodes).MaxBy(node => ProgressIn(PathOf(folder, node))));
+        NodeCheckpoint? best = find(Enumerable.Range(0, nodes).MaxBy(node => state.ProgressOf(NameOf(node))));
         return [.. own.Select(node => Better(node, find(node)))];
 
         NodeCheckpoint? Better(int node, NodeCheckpoint? saved) =>
-            best is null || saved?.Progress >= best.Progress - Cluster.Node.Census.Skew * nodes
+            best is null || saved?.Progress >= best.Progress - Census.Skew * nodes
                 ? saved
                 : best with { Node = node, X = [.. best.X], Share = null };
     }
 
     /// <summary>The newest whole checkpoint of a node in a folder, of so many numbers; null where there is none. One of another experiment is an <see cref="InputException"/>.</summary>
-    public static NodeCheckpoint? Find(string folder, int node, int numbers, ReadOnlySpan<byte> digest)
+    public static NodeCheckpoint? Find(CheckpointShelf shelf, int node, int numbers, ReadOnlySpan<byte> digest)
     {
-        string? path = ChecksummedFile.Newest(PathOf(folder, node), PathOf(folder, node) + ".previous");
-        if (path is null)
+        string path = shelf.PlaceOf(NameOf(node));
+        using BinaryReader? from = shelf.Open(NameOf(node));
+        if (from is null)
         {
-            return IsIn(folder, node)
-                ? throw InputException.At(PathOf(folder, node), "a damaged checkpoint", "an intact one; remove it to reset this node")
+            return shelf.Has(NameOf(node))
+                ? throw InputException.At(path, "a damaged checkpoint", "an intact one; remove it to reset this node")
                 : null;
         }
-        using BinaryReader from = ChecksummedFile.Open(path);
         string mark = from.ReadString();
         if (!IsKnown(mark)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
         if (!EarlierDigests.Match(from.ReadBytes(digest.Length), digest))
@@ -101,15 +102,10 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     /// <summary>Whether a folder has a checkpoint of a node.</summary>
     public static bool IsIn(string folder, int node) => File.Exists(PathOf(folder, node));
 
-    /// <summary>
-    /// Writes it to a folder, which is made where it is missing. In a shared one, it leaves a file that has come further.
-    /// </summary>
-    public void Write(string folder, ReadOnlyMemory<byte> digest, bool isShared = false)
+    /// <summary>Writes it to a shelf.</summary>
+    public void Write(CheckpointShelf shelf, ReadOnlyMemory<byte> digest)
     {
-        Directory.CreateDirectory(folder);
-        string path = PathOf(folder, Node);
-        if (isShared) ChecksummedFile.Replace(path, () => ProgressIn(path) <= Progress, Content);
-        else ChecksummedFile.Write(path, path + ".previous", Content);
+        shelf.Write(NameOf(Node), Progress, Content);
 
         void Content(BinaryWriter to)
         {
@@ -140,17 +136,17 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         }
     }
 
-    private static double ProgressOf(double weight, double time) => weight > 0 ? weight : time;
-
-    /// <summary>The <see cref="Progress"/> of a file, without reading its model; −1 for none.</summary>
-    private static double ProgressIn(string path) => ChecksummedFile.Peek(path, fallback: -1, read: from =>
+    /// <summary>The <see cref="Progress"/> of a whole file, without reading its model.</summary>
+    public static double ProgressIn(BinaryReader from)
     {
         if (from.ReadString() != Mark) return 0;
         from.BaseStream.Position += SharedDigest.Length + sizeof(int) + sizeof(uint);
         (double time, _, int count) = (from.ReadDouble(), from.ReadInt64(), from.ReadInt32());
-        from.BaseStream.Position += (long)Math.Max(0, count) * sizeof(double);
+        from.BaseStream.Position += (long)count * sizeof(double);
         return ProgressOf(from.ReadDouble(), time);
-    });
+    }
+
+    private static double ProgressOf(double weight, double time) => weight > 0 ? weight : time;
 
     private static bool IsKnown(string mark) => mark is Mark or UnnamedMark or EarlierMark;
 
@@ -169,7 +165,9 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     private static Span<byte> BytesOf(double[] x, int first) => MemoryMarshal.AsBytes(x.AsSpan(first, Math.Min(Part, x.Length - first)));
 
     /// <summary>The file of a node's latest checkpoint.</summary>
-    public static string PathOf(string folder, int node) => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"node-{node}.checkpoint"));
+    public static string PathOf(string folder, int node) => Path.Combine(folder, NameOf(node));
+
+    public static string NameOf(int node) => string.Create(CultureInfo.InvariantCulture, $"node-{node}.checkpoint");
 }
 
 /// <summary>A node's share in its checkpoint.</summary>

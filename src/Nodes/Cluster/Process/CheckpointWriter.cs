@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -8,7 +9,7 @@ namespace Gossip.Nodes.Live;
 /// stays in sight as <see cref="Trouble"/>, and the next time it is tried again. A periodic checkpoint costs its node only a copy: another
 /// thread hashes and writes the copies, one after another. Each node has one buffer for its copy.
 /// </summary>
-internal sealed class CheckpointWriter(string folder, Action<string> notice, TimeProvider wall)
+internal sealed class CheckpointWriter(CheckpointShelf shelf, Action<string> notice, TimeProvider wall)
 {
     private readonly long _began = wall.GetTimestamp();
     private readonly ConcurrentDictionary<int, long> _writtenAt = [];
@@ -19,12 +20,10 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     private volatile Task _last = Task.CompletedTask;
 
     /// <summary>Where they go.</summary>
-    public string Folder => folder;
+    public CheckpointShelf Shelf => shelf;
 
-    /// <summary>
-    /// Whether other members of a pool may write the same files. A checkpoint then never replaces one that has come further.
-    /// </summary>
-    public bool IsShared { get; init; }
+    /// <summary>The same as a folder, outside a pool.</summary>
+    public string Folder => shelf.Place;
 
     /// <summary>Why the last ones could not be written; empty where they were.</summary>
     public string Trouble
@@ -51,19 +50,19 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
 
     /// <summary>Has a node's checkpoint written on another thread. <paramref name="state"/> copies the node into a buffer of so many numbers.</summary>
     public void WriteLater(int node, object version, int numbers, Func<double[], NodeCheckpoint> state, ReadOnlyMemory<byte> digest) =>
-        WriteLater(node, version, numbers, NodeCheckpoint.PathOf(folder, node), buffer =>
+        WriteLater(node, version, numbers, NodeCheckpoint.NameOf(node), buffer =>
         {
             NodeCheckpoint copy = state(buffer);
-            return () => copy.Write(folder, digest, IsShared);
+            return () => copy.Write(shelf, digest);
         });
 
     /// <summary>Has a checkpoint written on another thread. It waits only where the buffer still holds another version that is being written.</summary>
     /// <param name="key">Whose checkpoint it is. Calls with one key come from one actor.</param>
     /// <param name="version">Equal for equal states. The same version is not copied again, and is written again only if its file is missing.</param>
     /// <param name="numbers">The length of the buffer.</param>
-    /// <param name="path">The file.</param>
+    /// <param name="name">Its name on the shelf.</param>
     /// <param name="take">Copies the state into the buffer at once, and returns the function that writes this copy.</param>
-    public void WriteLater(int key, object version, int numbers, string path, Func<double[], Action> take)
+    public void WriteLater(int key, object version, int numbers, string name, Func<double[], Action> take)
     {
         Copy copy = _copies.GetOrAdd(key, _ => new(new double[numbers]));
         if (!version.Equals(copy.Version))
@@ -77,7 +76,7 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
 
         void WriteCopy()
         {
-            if (copy.IsWritten && File.Exists(path)) Confirm(key);
+            if (copy.IsWritten && shelf.Has(name)) Confirm(key);
             else copy.IsWritten = TryWrite(key, _ => copy.Write());
         }
     }
@@ -100,13 +99,13 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
         long began = wall.GetTimestamp();
         try
         {
-            write(folder);
+            write(Folder);
             Interlocked.Add(ref _ticksOfRound, wall.GetTimestamp() - began);
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
             Interlocked.Increment(ref _failures);
-            string trouble = $"checkpoints cannot be written to {folder} ({cause.Message.TrimEnd('.')})";
+            string trouble = $"checkpoints cannot be written to {Folder} ({cause.Message.TrimEnd('.')})";
             lock (_failed)
             {
                 if (_failed.Count == 0) notice($"{trouble}; the run continues and retries");

@@ -30,15 +30,13 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
     private protected ProcessHost(HostOptions options, IReadOnlyList<int> nodes, ReadOnlyMemory<byte> digest, int numbers, uint incarnation, double checkSeconds = 0.01)
         : base(options, nodes, digest, numbers, incarnation)
     {
-        Checkpoints = options.CheckpointFolder is { } folder
-            ? new(folder, Notice, options.Wall) { IsShared = options.Pool is not null }
-            : null;
+        Checkpoints = options.Shelf is { } shelf ? new(shelf, Notice, options.Wall) : null;
         Post = new(Wire, options.Float32);
         Clock = new(options.Unit, options.Wall);
         Clocks = new(Clock, checkSeconds);
         _clockThread = Platform.Drive(Clocks);
         Mean = new(options.Wall);
-        _work = new(options.Wall);
+        _work = options.Pool?.Work ?? new(options.Wall);
         TimeAway = new(() => Platform.Seconds());
     }
 
@@ -198,7 +196,8 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
         host.Options.Spending?.Host(host.OwnNodes, host.AllNodes);
         _ = host.Stopped.Register(() => host.Options.Spending?.Host([], host.AllNodes));
         await ClusterHost.Started(host).ConfigureAwait(false);
-        if (host.Options.CheckpointFolder is not null) Background.Start("saving checkpoints", host.SaveEvery(TimeSpan.FromSeconds(host.Options.CheckpointEvery)), host.Notice);
+        if (host.Options.Shelf is not null)
+            Background.Start("saving checkpoints", host.SaveEvery(TimeSpan.FromSeconds(host.Options.CheckpointEvery)), host.Notice);
         return host;
     }
 
@@ -234,7 +233,8 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
         List<ICanTell> actors = [];
         foreach (ActorPlan plan in plans)
         {
-            actors.Add(cluster.Spawn(_work.Around(plan)));
+            // Light work cannot block, but a pool compares its members' durations.
+            actors.Add(cluster.Spawn(plan.HasLightWork && Options.Pool is null ? plan : _work.Around(plan)));
             foreach (int node in plan.Nodes) places[node] = (actors[^1], plan.Inbox);
         }
         _actors = [.. actors];
@@ -264,7 +264,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
 
     private protected override bool ComesBack(string why)
     {
-        Pause(why);
+        Pause(why, Options.Pool is null ? NoticeKind.Pause : NoticeKind.General);
         // a gradient that waits for the members would keep the old actor system alive
         Options.Spending?.Host([], AllNodes);
         return true;
@@ -353,7 +353,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
 
     private async Task SaveAll()
     {
-        if (Options.CheckpointFolder is null) return;
+        if (Options.Shelf is null) return;
         // the nodes' buffers are then free for the last copies
         await Checkpoints!.Flush().ConfigureAwait(false);
         Tell(Mean.Order());

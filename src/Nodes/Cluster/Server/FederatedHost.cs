@@ -30,7 +30,7 @@ public sealed class FederatedHost : ProcessHost
         : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0, options), CheckSeconds)
     {
         All = all;
-        Rounds = new(all.Federation, clients);
+        Rounds = new(all.Federation, clients) { Earlier = options.Pool?.Slots };
         LeaderCallbacks calls = new()
         {
             Notice = Notice,
@@ -39,9 +39,10 @@ public sealed class FederatedHost : ProcessHost
             Counted = recording is null ? null : (in UpdateRecord record, ReadOnlySpan<double> _) => recording.Counted(record),
         };
         Process = new(all, clients, Roles.Incarnation, Post, (client, round, slot) => Compute(new(client, round, Clock.Now, slot)), calls);
-        if (options.CheckpointFolder is { } folder
-            && ServerCheckpoint.Find(folder, CheckpointSeat, all.Digest.Span, Process.Kept,
-                Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients)))
+        if (options.Shelf is { } shelf
+            && ServerCheckpoint.Find(shelf, CheckpointSeat, all.Digest.Span, Process.Kept,
+                Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients))
+            && options.Pool is null)
             Notice(string.Create(CultureInfo.InvariantCulture, $"found a checkpoint of the server after {ReplicatedServerState.Counts(Process.Kept.State, all.Federation.Dimension).Rounds} rounds"));
         Process.Server.IsOfPool = options.Pool is not null;
         if (Checkpoints is not null) Process.Kept.Write = Write;
@@ -122,8 +123,7 @@ public sealed class FederatedHost : ProcessHost
 
     /// <summary>Writes down what the process keeps for whoever holds the server, and waits for the disk; false where that fails.</summary>
     private bool Write() =>
-        Checkpoints!.Write(CheckpointSeat, folder =>
-            ServerCheckpoint.Write(folder, CheckpointSeat, All.Digest, Process.Kept, Checkpoints.IsShared));
+        Checkpoints!.Write(CheckpointSeat, _ => ServerCheckpoint.Write(Checkpoints.Shelf, CheckpointSeat, All.Digest, Process.Kept));
 
     /// <summary>A private round is on disk before anybody sees its model: after a crash, it would be released again.</summary>
     private bool WriteEachRound()

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Methods.Trust;
 using Gossip.Nodes.Actors;
@@ -21,6 +22,9 @@ internal sealed class LocalRounds(Federation federation, IReadOnlyList<int> clie
     /// <summary>The usual seconds of a round, for the clients that have done one.</summary>
     public Dictionary<int, double> Seconds { get; } = [];
 
+    /// <summary>The last slot of each client in a pool, which may be that of an earlier host; null outside a pool.</summary>
+    public ConcurrentDictionary<int, double[]>? Earlier { get; init; }
+
     public Work WorkOf(RoundTask task) =>
         new(WorkKind.LocalRound, task.Client, () => Run(task)) { Gradients = federation.Method.Local.StepsOf(task.Client) };
 
@@ -36,8 +40,20 @@ internal sealed class LocalRounds(Federation federation, IReadOnlyList<int> clie
 
     public void Dispose() => Array.ForEach(_workspaces, workspace => workspace.Dispose());
 
+    /// <summary>A client that has stayed in its process goes on with its optimizer's state, which ends its slot.</summary>
+    private void KeepOptimizer(RoundTask task)
+    {
+        if (Earlier is null || federation.Method.Local is not { KeepsState: true } local)
+            return;
+        int length = local.Optimizer.Rows * Padding.Of(federation.Dimension) + Padding.Lanes;
+        if (Earlier.TryGetValue(task.Client, out double[]? slot) && slot != task.Slot)
+            slot.AsSpan(^length..).CopyTo(task.Slot.AsSpan(^length..));
+        Earlier[task.Client] = task.Slot;
+    }
+
     private void Run(RoundTask task)
     {
+        KeepOptimizer(task);
         Span<double> model = task.Slot.AsSpan(0, Padding.Of(federation.Dimension));
         _workspaces[task.Client % Workers].Run(task.Client, task.Round, task.Time, model, task.Slot.AsSpan(model.Length));
         // In real time, a liar sees no other update than its own.

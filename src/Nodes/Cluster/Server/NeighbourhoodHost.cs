@@ -30,7 +30,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
         )
     {
         (Federation, Agreed) = (all.Federation, all.Digest);
-        Rounds = new(Federation, OwnNodes);
+        Rounds = new(Federation, OwnNodes) { Earlier = options.Pool?.Slots };
         Screen screen = NewScreen();
         Servers = starts.ToDictionary(
             start => start.Node,
@@ -80,14 +80,14 @@ internal sealed class NeighbourhoodHost : ProcessHost
     public static Task<NeighbourhoodHost> Start(LiveFederation all, IReadOnlyList<int> nodes, HostOptions options)
     {
         Federation federation = all.Federation;
-        IEnumerable<NodeCheckpoint?> saved = options is { Pool: not null, CheckpointFolder: { } shared }
-            ? NodeCheckpoint.Inherit(shared, nodes, federation.Clients, Saved)
+        IEnumerable<NodeCheckpoint?> saved = options.Pool is { } pool
+            ? NodeCheckpoint.Inherit(pool.State, nodes, federation.Clients, Saved)
             : nodes.Select(Saved);
         NodeCheckpoint[] starts = [.. nodes.Zip(saved, (node, found) => found ?? new(node, 0, 0, 0, all.Start ?? []))];
         return Started(new NeighbourhoodHost(all, options.For(federation.Clients, nodes.Count, 0), starts));
 
         NodeCheckpoint? Saved(int node) =>
-            options.CheckpointFolder is { } folder ? NodeCheckpoint.Find(folder, node, federation.Dimension, all.Digest.Span) : null;
+            options.Shelf is { } shelf ? NodeCheckpoint.Find(shelf, node, federation.Dimension, all.Digest.Span) : null;
     }
 
     /// <inheritdoc/>

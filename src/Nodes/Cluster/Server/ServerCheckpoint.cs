@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Federated.Live;
@@ -16,12 +17,16 @@ internal static class ServerCheckpoint
 
     /// <summary>Gives a process what it kept in an earlier life, if a folder has that; false where that was no state.</summary>
     /// <exception cref="InputException">It is damaged, or of another experiment.</exception>
-    public static bool Find(string folder, int seat, ReadOnlySpan<byte> digest, Replica replica, int tallySize)
+    public static bool Find(CheckpointShelf shelf, int seat, ReadOnlySpan<byte> digest, Replica replica, int tallySize)
     {
-        string there = PathOf(folder, seat);
-        if (ChecksummedFile.Newest(there, there + ".previous") is not { } path)
-            return File.Exists(there) ? throw InputException.At(there, "a damaged checkpoint", "an intact one; remove it to use those of other processes") : false;
-        using BinaryReader from = ChecksummedFile.Open(path);
+        string path = shelf.PlaceOf(NameOf(seat));
+        using BinaryReader? from = shelf.Open(NameOf(seat));
+        if (from is null)
+        {
+            return shelf.Has(NameOf(seat))
+                ? throw InputException.At(path, "a damaged checkpoint", "an intact one; remove it to use those of other processes")
+                : false;
+        }
         string mark = from.ReadString();
         if (mark is not (Mark or MarkWithPromise or MarkWithoutPromise))
             throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
@@ -37,27 +42,34 @@ internal static class ServerCheckpoint
         return term > 0;
     }
 
-    /// <summary>Writes what a process keeps. In a shared folder, it leaves a file with a later version.</summary>
-    public static void Write(string folder, int seat, ReadOnlyMemory<byte> digest, Replica replica, bool isShared = false) =>
-        Write(folder, seat, digest, StampOf(replica), replica.State, isShared);
+    /// <summary>Writes what a process keeps.</summary>
+    public static void Write(CheckpointShelf shelf, int seat, ReadOnlyMemory<byte> digest, Replica replica) =>
+        Write(shelf, seat, digest, StampOf(replica), replica.State);
 
     /// <summary>Copies what a process keeps, and has the copy written on another thread.</summary>
     public static void WriteLater(CheckpointWriter writer, int seat, ReadOnlyMemory<byte> digest, Replica replica)
     {
         Stamp stamp = StampOf(replica);
-        writer.WriteLater(seat, stamp, replica.State.Length, PathOf(writer.Folder, seat), copy =>
+        writer.WriteLater(seat, stamp, replica.State.Length, NameOf(seat), copy =>
         {
             replica.State.CopyTo(copy, 0);
-            return () => Write(writer.Folder, seat, digest, stamp, copy, writer.IsShared);
+            return () => Write(writer.Shelf, seat, digest, stamp, copy);
         });
     }
 
-    private static void Write(string folder, int seat, ReadOnlyMemory<byte> digest, Stamp stamp, double[] state, bool isShared)
+    /// <summary>The version of the state in a whole file.</summary>
+    public static long VersionIn(BinaryReader from)
     {
-        Directory.CreateDirectory(folder);
-        string path = PathOf(folder, seat);
-        if (isShared) ChecksummedFile.Replace(path, () => VersionIn(path) <= stamp.Version, Content);
-        else ChecksummedFile.Write(path, path + ".previous", Content);
+        from.ReadString();
+        from.BaseStream.Position += SharedDigest.Length + sizeof(int) + sizeof(ulong);
+        return from.ReadInt64();
+    }
+
+    public static string NameOf(int seat) => string.Create(CultureInfo.InvariantCulture, $"server-{seat}.checkpoint");
+
+    private static void Write(CheckpointShelf shelf, int seat, ReadOnlyMemory<byte> digest, Stamp stamp, double[] state)
+    {
+        shelf.Write(NameOf(seat), stamp.Version, Content);
 
         void Content(BinaryWriter to)
         {
@@ -72,16 +84,7 @@ internal static class ServerCheckpoint
         }
     }
 
-    private static long VersionIn(string path) => ChecksummedFile.Peek(path, fallback: 0, read: from =>
-    {
-        from.ReadString();
-        from.BaseStream.Position += SharedDigest.Length + sizeof(int) + sizeof(ulong);
-        return from.ReadInt64();
-    });
-
     private static Stamp StampOf(Replica replica) => new(replica.Term, replica.Version, replica.Promised, replica.PromisedTo);
-
-    private static string PathOf(string folder, int seat) => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"server-{seat}.checkpoint"));
 
     /// <summary>What a checkpoint says beside the state.</summary>
     private sealed record Stamp(ulong Term, long Version, ulong Promised, int PromisedTo);

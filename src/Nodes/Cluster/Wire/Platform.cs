@@ -27,6 +27,9 @@ internal class Platform : TimeProvider
     /// <summary>Starts the lane of a visitor, who takes no part in the membership.</summary>
     public Transport Connect(TransportOptions options) => Open(options).OpenLane();
 
+    /// <summary>A folder that other machines use too, as this one sees it.</summary>
+    public virtual SharedFolder FolderAt(string path) => new(path);
+
     /// <summary>Lets a ticker tell what is due, until the result is disposed of.</summary>
     public virtual IDisposable Drive(Ticker ticker) => new ClockThread(ticker);
 

@@ -1,0 +1,77 @@
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Running;
+
+namespace Gossip.Experiments.Cluster.Pools;
+
+/// <summary>The settings and the files that a member of a pool starts with. It shows them before any of its numbers count.</summary>
+internal sealed class PoolInputs
+{
+    private readonly Experiment _experiment;
+    private readonly FileHashes _hashes;
+
+    /// <summary>Hashes all files.</summary>
+    /// <exception cref="InputException">The data are not there.</exception>
+    public PoolInputs(Experiment experiment, FileHashes hashes)
+    {
+        (_experiment, _hashes) = (experiment, hashes);
+        // A machine without the data must not claim a folder.
+        if (experiment.Given.Rows is null)
+            _ = MemberModel.TablesOf(experiment);
+        Identity = new([.. IdentityParts.OfInputs(experiment, hashes).Where(part => !part.IsOfNode)]);
+        IEnumerable<string> settings =
+            from part in Identity.Parts
+            where part is { Kind: PartKind.Setting, IsDefault: false } && !MayDiffer(part.Key)
+            select $"{part.Key}={part.Value}";
+        Digest = SharedDigest.OfPool(
+            MemberDigest.Of(experiment),
+            files: string.Join(' ', ValuesOf(PartKind.Contents)),
+            others: string.Join('\n', settings.Concat(ValuesOf(PartKind.Script))),
+            end: MemberDigest.OfEnd(experiment, [$"{StoredEdition.CountSharedRules(experiment)}"])
+        );
+    }
+
+    public Experiment Experiment => _experiment;
+
+    public RunIdentity Identity { get; }
+
+    /// <summary>What members know each other by.</summary>
+    public byte[] Digest { get; }
+
+    /// <summary>The same in a few letters, for the names of files.</summary>
+    public string Mark => field ??= MemberDigest.IdOf(Digest, invitation: null)[..8];
+
+    /// <summary>Whether all its files can still be read, whatever they hold.</summary>
+    public bool AreReadable() => !Readable(Identity.Parts).Except(Readable(IdentityParts.OfInputs(_experiment, _hashes))).Any();
+
+    /// <summary>What makes a stored run another one; null for nothing. An unfinished run may go on with another stop or script.</summary>
+    public Difference? Conflict(RunIdentity stored) => Identity.DifferenceFrom(InputsOf(stored));
+
+    /// <summary>The same for a run that has ended, which only a later stop may take up again.</summary>
+    public Difference? ConflictWithResult(RunIdentity stored) =>
+        Conflict(stored) ?? ChangesOfEnd(stored).FirstOrDefault(change => !change.IsLaterStop);
+
+    /// <summary>Whether it asks for a later stop than a run has had.</summary>
+    public bool GoesBeyond(RunIdentity stored) => ChangesOfEnd(stored).Any(change => change.IsLaterStop);
+
+    public static InputException Refusal(Difference difference, string folder) =>
+        difference.Refusal(folder, $"undo the change; {MemberCheckpoints.Anew}", run: "the pool's run");
+
+    /// <summary>Machines may have their programs in other places, other speeds, and editions that change nothing.</summary>
+    private static bool MayDiffer(string key) =>
+        key is Settings.ReadingRules.Key
+        || key.EndsWith(".command", StringComparison.Ordinal)
+        || key.StartsWith("nodes.speed", StringComparison.Ordinal);
+
+    private static IEnumerable<string> Readable(IEnumerable<IdentityPart> parts) =>
+        parts.Where(part => part.Kind is PartKind.Contents or PartKind.Script && part.Value.StartsWith('#')).Select(part => part.Name);
+
+    private IEnumerable<string> ValuesOf(PartKind kind) => Identity.Parts.Where(part => part.Kind == kind).Select(part => part.Value);
+
+    private IEnumerable<Difference> ChangesOfEnd(RunIdentity stored) =>
+        Identity.ChangesFrom(InputsOf(stored)).Where(change => change.Part.Kind >= PartKind.Script);
+
+    private RunIdentity InputsOf(RunIdentity stored) =>
+        ImpliedDefaults.Mark(_experiment, new RunIdentity([.. stored.Parts.Where(part => !part.IsOfNode)]));
+}
