@@ -39,6 +39,44 @@ public sealed class A_deal
         });
 
     [Fact]
+    public void Moves_nodes_of_a_working_member_only_to_one_that_is_ready() => Effort.Seeds(2000, seed =>
+        {
+            Random random = new((int)seed);
+            int nodes = random.Next(1, 20);
+            int[] owners = [.. Enumerable.Range(0, nodes).Select(_ => random.Next(4))];
+            Applicant[] members = [.. Enumerable.Range(1, random.Next(1, 7)).Select(Draw)];
+
+            Moves moves = Moves.Of(nodes, members);
+
+            int room = members.Sum(member => member.IsHung ? Math.Min(member.Claim.Most, member.Nodes.Length) : member.Claim.Most);
+            foreach (int[][] hands in (int[][][])[moves.Urgent, moves.Even, moves.Wanted])
+            {
+                hands.SelectMany(hand => hand).ShouldBeUnique();
+                hands.Sum(hand => hand.Length).ShouldBe(Math.Min(nodes, room));
+            }
+            bool haveRoom = members.Where(member => member.IsWorking).Sum(member => member.Claim.Most) >= nodes;
+            foreach ((Applicant member, int[] urgent, int[] even) in members.Zip(moves.Urgent, moves.Even))
+            {
+                if (member.IsWorking)
+                    member.Nodes.Take(member.Claim.Most).ShouldBeSubsetOf(urgent);
+                else if (haveRoom)
+                    even.ShouldBeSubsetOf(member.IsHung || member.IsOnProbation ? [] : member.Claim.Loaded);
+            }
+
+            Applicant Draw(int id)
+            {
+                ImmutableArray<int> loaded = [.. Enumerable.Range(0, random.Next(2) * nodes)];
+                Claim claim = new(Most: random.Next(1, 2 * nodes + 1), Cards: 1) { Progress = 1, Loaded = loaded };
+                return new(claim, [.. Enumerable.Range(0, nodes).Where(node => owners[node] == id)])
+                {
+                    IsHung = random.Next(4) == 0,
+                    HasFailed = random.Next(3) == 0,
+                    IsOnProbation = random.Next(4) == 0,
+                };
+            }
+        });
+
+    [Fact]
     public void Gives_the_nodes_of_a_lost_member_to_its_replacement_alone()
     {
         Claim any = new(Most: 9, Cards: 1);

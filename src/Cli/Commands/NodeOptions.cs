@@ -20,7 +20,7 @@ internal static class NodeOptions
     public static readonly NodeOption Replicas = new("replicas", "M", "The number of processes, which divide the nodes evenly.");
     public static readonly NodeOption Seeds = new("seeds", "HOST:PORT,...", "Members that this process contacts to join, or names that resolve to several. Without seeds, it starts the cluster.");
     public static readonly NodeOption Name = new("name", "NAME",
-        "A name that is unique in the cluster. Default: n and the nodes, or in a pool the machine and the port.");
+        "A name that is unique in the cluster. Default: n and the nodes, or in a pool the machine and its address.");
     public static readonly NodeOption Host = new("host", "ADDRESS",
         "The address to listen on. Default: 127.0.0.1, or the machine's address in a pool with a secret or a certificate.");
     public static readonly NodeOption PublicHost = new("public-host", "NAME", "The name or address at which others reach this process. Default: --host.");
