@@ -170,9 +170,59 @@ public sealed class A_pool_and_its_folders
             await job.Trains(1, units: 2);
 
             Directory.Delete(job.OutOf(job[1]), recursive: true);
+            world.ClockErrors["p0"] = TimeSpan.FromHours(-1);
             job.StartStale(Stale.Rows, host: 0, own => own with { Seeds = $"{world.AddressOf("p0")}" });
 
             (await job[0].Ends()).ShouldBe(2);
+            await job.ShouldEndAtOptimum();
+        });
+
+    [Fact]
+    public Task Keeps_its_result_from_another_stop_that_has_begun_before_it_was_listed() => World.With(1, async world =>
+        {
+            world.Storage.Lateness = 4;
+            PoolJob job = new(world, nodes: 3, gradientSeconds: 0.02) { IsShared = true };
+            job.Start(1);
+            await job.ShouldEndAtOptimum();
+
+            job.StartStale(Stale.Stop, host: 0);
+
+            (await job[0].Ends()).ShouldBe(2);
+            job.ShouldHaveOptimum(job.OutOf(job[1]));
+        });
+
+    [Fact]
+    public Task Stores_its_result_while_the_folder_of_checkpoints_hangs() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.5) { IsShared = true };
+            job.Start(0);
+            await job.Trains(0, units: 2);
+
+            world.Storage.Silent = ("checkpoints", 1e6);
+            job.Start(1);
+
+            await job[0].Tells("p1 has nodes");
+            await job.ShouldEndAtOptimum();
+            job[0].Said.ShouldContain("checkpoints has taken over 30 s");
+        });
+
+    [Fact]
+    public Task Starts_cold_beside_files_that_cannot_be_read() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.5) { IsShared = true, Changes = ["record.every=1"] };
+            job.Start(0, 1);
+            await job.Trains(0, units: 10);
+            double time = job.Time;
+            await world.Run(3);
+            Array.ForEach(job.Running, process => process.Kill());
+            string[] files = Directory.GetFiles(Path.Combine(job.OutOf(job[0]), "checkpoints"));
+            string writer = Path.GetFileName(files.First(file => file.EndsWith(".gossip-address"))).Split('-')[0];
+
+            world.Storage.Unreadable.UnionWith(files.Where(file => file.Contains(writer)));
+            job.Start(2);
+
+            await job[2].Measures();
+            job[2].Time!.Value.ShouldBeGreaterThanOrEqualTo(time);
             await job.ShouldEndAtOptimum();
         });
 

@@ -161,6 +161,19 @@ public sealed class A_pool_on_rented_machines
         });
 
     [Fact]
+    public Task Gives_the_result_to_a_spare_that_loads_until_minutes_after_the_end() => World.With(1, async world =>
+        {
+            PoolJob job = new(world, nodes: 4, gradientSeconds: 0.3);
+            job.Start(0);
+            await job.Trains(0, units: 2);
+
+            world.LoadSeconds["p1"] = 240;
+            job.Start(1);
+
+            await job.ShouldEndAtOptimum();
+        });
+
+    [Fact]
     public Task Begins_without_a_first_machine_whose_loading_never_ends() => World.Each(10, async world =>
         {
             PoolJob job = new(world, nodes: 4);

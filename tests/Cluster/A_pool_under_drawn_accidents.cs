@@ -4,7 +4,7 @@ namespace Gossip.Cluster.Tests;
 
 /// <summary>
 /// Any machine may be killed, stopped, cut off, hung or caught in a loop of crashes. Others have stale rows or keys, and the folders
-/// fail, fill up, or list files late. No healthy member ends early, none sees its run set back, and the result is the pool's optimum.
+/// fail, hang, fill up, or list files late. No healthy member ends early, none sees its run set back, and the result is the pool's optimum.
 /// </summary>
 public sealed class A_pool_under_drawn_accidents
 {
@@ -67,7 +67,7 @@ public sealed class A_pool_under_drawn_accidents
             if (_job.IsShared)
             {
                 await _world.Run(_world.Storage.Lateness);
-                await _world.Until(() => _world.Now >= _world.Storage.GoneUntil);
+                await _world.Until(() => _world.Now >= Math.Max(_world.Storage.GoneUntil, _world.Storage.Silent.Until));
                 await _world.Codes([.. _stale, StartStale(_random.GetItems(Enum.GetValues<Stale>(), 1)[0])]);
                 _stale.ShouldAllBe(process => process.Code == 2 || process.Code == 137);
             }
@@ -103,7 +103,7 @@ public sealed class A_pool_under_drawn_accidents
         {
             int host = _random.Next(Hosts);
             double seconds = 2 + 25 * _random.NextDouble();
-            switch (_random.Next(10))
+            switch (_random.Next(11))
             {
                 case 0:
                     _world.Note("folders", $"(gone for {seconds:0.#} s)");
@@ -120,6 +120,10 @@ public sealed class A_pool_under_drawn_accidents
                     break;
                 case 3:
                     CrashAgainAndAgain(host, period: seconds / 2, times: _random.Next(2, 6));
+                    break;
+                case 4:
+                    _world.Note("folders", $"(silent for {seconds:0.#} s)");
+                    _world.Storage.Silent = (_random.Next(2) == 0 ? "checkpoints" : "", _world.Now + seconds);
                     break;
                 default:
                     StrikeMachine(host, seconds);

@@ -83,6 +83,9 @@ internal sealed class WorkWatch(TimeProvider wall)
         /// <summary>It waits for other processes, which is no fault of this one.</summary>
         public void Pause() => watch.End(this);
 
+        /// <summary>Ends it without a record, since it has only waited.</summary>
+        public void Drop() => watch._began.TryRemove(this, out _);
+
         public void Resume()
         {
             if (!_isOver)
@@ -101,9 +104,13 @@ internal sealed class WorkWatch(TimeProvider wall)
     /// <summary>A duration counts as usual once it has happened on two occasions, so that one accident is not taken for a habit.</summary>
     private readonly record struct Durations(double Longest, long LongestEnded, double? Twice)
     {
+        /// <summary>Even then, it at most doubles and grows by so many seconds.</summary>
+        private const double Leap = 4;
+
         public Durations After(double seconds, long began, long ended)
         {
-            double? twice = began >= LongestEnded ? Math.Max(Twice ?? 0, Math.Min(seconds, Longest)) : Twice;
+            double most = Math.Min(Longest, 2 * (Twice ?? Longest) + Leap);
+            double? twice = began >= LongestEnded ? Math.Max(Twice ?? 0, Math.Min(seconds, most)) : Twice;
             return seconds > Longest ? new(seconds, ended, twice) : this with { Twice = twice };
         }
     }

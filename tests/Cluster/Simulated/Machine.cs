@@ -33,7 +33,7 @@ internal sealed class Machine(World world, string name) : Platform
     /// <summary>No real clock shows 0, which often stands for "never".</summary>
     public override long GetTimestamp() => TimeSpan.TicksPerHour + world.Agenda.Now.Ticks;
 
-    public override DateTimeOffset GetUtcNow() => s_start + world.Agenda.Now;
+    public override DateTimeOffset GetUtcNow() => s_start + world.Agenda.Now + world.ClockErrors.GetValueOrDefault(name);
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
@@ -44,7 +44,7 @@ internal sealed class Machine(World world, string name) : Platform
 
     public override IPort Open(TransportOptions options) => new Port(this, options);
 
-    public override SharedFolder FolderAt(string path) => world.Storage.Mount(name, path);
+    public override SharedFolder FolderAt(string path) => world.Storage.Mount(this, path);
 
     public override IDisposable Drive(Ticker ticker)
     {

@@ -11,6 +11,12 @@ internal sealed class Storage(World world)
     /// <summary>The second until which no folder can be used.</summary>
     public double GoneUntil { get; set; }
 
+    /// <summary>The second until which calls block, in the folders whose paths end in some way.</summary>
+    public (string Ending, double Until) Silent { get; set; } = ("", 0);
+
+    /// <summary>The files that are listed, but cannot be read.</summary>
+    public HashSet<string> Unreadable { get; } = [];
+
     /// <summary>The second until which no file can be written.</summary>
     public double FullUntil { get; set; }
 
@@ -27,11 +33,11 @@ internal sealed class Storage(World world)
             return _written.Any(file => file.Key.EndsWith(".gossip-inputs") && File.Exists(file.Key) && Now >= file.Value.At + Lateness);
     }
 
-    public SharedFolder Mount(string host, string path) => new Mounted(this, host, path);
+    public SharedFolder Mount(Machine machine, string path) => new Mounted(this, machine, path);
 
     private double Now => world.Now;
 
-    private sealed class Mounted(Storage storage, string host, string path) : SharedFolder(path)
+    private sealed class Mounted(Storage storage, Machine machine, string path) : SharedFolder(path)
     {
         public override string[] List()
         {
@@ -42,6 +48,8 @@ internal sealed class Storage(World world)
         public override Stream? Open(string name)
         {
             RequireMounted();
+            if (storage.Unreadable.Contains(PathOf(name)))
+                throw new IOException("Input/output error");
             return IsSeen(name) ? base.Open(name) : null;
         }
 
@@ -58,7 +66,7 @@ internal sealed class Storage(World world)
             {
                 if (storage._written.ContainsKey(PathOf(name)))
                     storage.Rewritten.Add(name);
-                storage._written[PathOf(name)] = (host, storage.Now);
+                storage._written[PathOf(name)] = (machine.Name, storage.Now);
             }
         }
 
@@ -75,12 +83,14 @@ internal sealed class Storage(World world)
         {
             lock (storage._written)
                 return !storage._written.TryGetValue(PathOf(name), out var file)
-                    || file.Host == host
+                    || file.Host == machine.Name
                     || storage.Now >= file.At + storage.Lateness;
         }
 
         private void RequireMounted()
         {
+            if (storage.Silent is var (ending, until) && Path.EndsWith(ending, StringComparison.Ordinal) && storage.Now < until)
+                machine.Wait(Task.Delay(TimeSpan.FromSeconds(until - storage.Now), machine));
             if (storage.Now < storage.GoneUntil)
                 throw new IOException("Transport endpoint is not connected");
         }

@@ -59,6 +59,9 @@ internal sealed class World : IDisposable
     /// <summary>The seconds that each process at a host takes for building its first nodes.</summary>
     public Dictionary<string, double> LoadSeconds { get; } = [];
 
+    /// <summary>How far the date of each host is ahead.</summary>
+    public Dictionary<string, TimeSpan> ClockErrors { get; } = [];
+
     /// <summary>The second until which the gradients of each host hang.</summary>
     public Dictionary<string, double> HangsUntil { get; } = [];
 

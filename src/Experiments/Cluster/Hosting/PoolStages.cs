@@ -26,8 +26,11 @@ internal sealed class PoolStages
 {
     private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(9);
 
-    /// <summary>How long a member with the result waits for the others to fetch it, and for work of its own that hangs.</summary>
+    /// <summary>How long a member with the result waits for the others to fetch it, and for a gradient of its own that hangs.</summary>
     private static readonly TimeSpan s_offer = TimeSpan.FromSeconds(60);
+
+    /// <summary>How long it waits for nodes that still load, since it needs some to write the result.</summary>
+    private static readonly TimeSpan s_slowLoading = TimeSpan.FromMinutes(10);
 
     /// <summary>How long a last line is given to reach the others, and the pause before a failed request is repeated.</summary>
     private static readonly TimeSpan s_moment = TimeSpan.FromSeconds(0.5);
@@ -55,6 +58,9 @@ internal sealed class PoolStages
     /// <summary>Whether it may have kept rows of an earlier hand.</summary>
     private bool _hasPlayed;
 
+    /// <summary>Whether its last step has failed, although its inputs could be read afterwards.</summary>
+    private bool _hasFailedToRead;
+
     /// <summary>The present host; null until the process needs the others.</summary>
     private ClusterHost? _host;
 
@@ -72,7 +78,8 @@ internal sealed class PoolStages
         Claim claim = new(_plan.Options.MostNodes ?? _nodes, CardsOf(_plan.Experiment))
         {
             Progress = _run.Time,
-            Machine = _plan.Options.Name ?? PoolOptions.MachineOf(_plan.Address),
+            // A pod that takes the place of another has a new name and address, but the same host name.
+            Machine = InputFile.IsInPod ? Environment.MachineName : _plan.Options.Name ?? PoolOptions.MachineOf(_plan.Address),
         };
         _seat = new(_nodes, claim, _platform, TellNews) { State = _run.State };
         _options = _stages.HostOptions().For(_nodes, _nodes, 0) with { Pool = _seat };
@@ -179,21 +186,26 @@ internal sealed class PoolStages
     /// <summary>The data may lie in a folder that is gone for a while. The member then waits, and the others get its nodes.</summary>
     private async Task<ProcessEnd?> WhileReadable(Func<Task<ProcessEnd?>> work)
     {
+        bool isRepeated = _hasFailedToRead;
         try
         {
+            _hasFailedToRead = false;
             return await work();
         }
-        catch (Exception cause) when (cause is InputException || SharedFolder.IsFault(cause))
+        catch (Exception cause) when (_host is not null && _run.IsConfirmed && (cause is InputException || SharedFolder.IsFault(cause)))
         {
-            if (_host is null || await _platform.OnOwnThread(_run.Inputs.AreReadable))
+            // The folder may have come back since the failure, so that is tried once more.
+            _hasFailedToRead = await _platform.OnOwnThread(_run.Inputs.AreReadable);
+            if (_hasFailedToRead && isRepeated)
                 throw;
+            if (_hasFailedToRead)
+                return null;
             _options.Notice($"warning: the inputs cannot be read ({cause.Message.TrimEnd('.')}); this member waits for them");
         }
-        using (_seat.Work.Begin(s_loading))
-        {
-            while (!_stopped.IsCompleted && !await _platform.OnOwnThread(_run.Inputs.AreReadable))
-                await Task.WhenAny(_stopped, Task.Delay(s_handover, _platform));
-        }
+        WorkWatch.Watched waiting = _seat.Work.Begin(s_loading);
+        while (!_stopped.IsCompleted && !await _platform.OnOwnThread(_run.Inputs.AreReadable))
+            await Task.WhenAny(_stopped, Task.Delay(s_handover, _platform));
+        waiting.Drop();
         return null;
     }
 
@@ -274,7 +286,7 @@ internal sealed class PoolStages
             if (_run.Result is null && (_stop.IsCancellationRequested || (exit is { IsRedealt: false } && !isTooMany)))
                 return await LeaveWithNodes(new(_stages.Told(exit), member.Work));
             await Swap(_options with { Member = new() });
-            await AwaitWork(built);
+            await AwaitWork(built, s_slowLoading);
             if (_run.Result is not null && member.Work is not null)
                 return await Publish(member);
         }
@@ -341,17 +353,17 @@ internal sealed class PoolStages
         ClusterHost earlier = _host!;
         options.Member!.Register = earlier.Register;
         Succeed(await LobbyHost.Start(options with { Handover = await earlier.Retire() }, _nodes, digest: default));
-        await AwaitWork(earlier.FreeNodes());
+        await AwaitWork(earlier.FreeNodes(), s_offer);
     }
 
     /// <summary>
     /// Waits for work on nodes that the member has given up. While that hangs, it can neither train nor write the result.
     /// </summary>
-    private async Task AwaitWork(Task work)
+    private async Task AwaitWork(Task work, TimeSpan afterResult)
     {
         if (await Task.WhenAny(work, _stopped, _run.Finished) != _run.Finished)
             return;
-        Task patience = Task.Delay(s_offer, _platform, CancellationToken.None);
+        Task patience = Task.Delay(afterResult, _platform, CancellationToken.None);
         if (await Task.WhenAny(work, _stopped, patience) == patience)
             throw new RunFailedException($"{_plan.Name}: its work still hangs, and the other members have finished without it");
     }
@@ -431,7 +443,7 @@ internal sealed class PoolStages
         Task<ProcessStages.Built> built = stages.BuildAside(_options, member, _stop);
         try
         {
-            await (member.WasOver ? Task.WhenAny(built, _stopped) : AwaitWork(built));
+            await (member.WasOver ? Task.WhenAny(built, _stopped) : AwaitWork(built, s_slowLoading));
             if (_stop.IsCancellationRequested || built.Exception?.InnerException is OperationCanceledException)
                 return null;
             loading.Dispose();

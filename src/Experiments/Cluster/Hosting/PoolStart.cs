@@ -14,6 +14,7 @@ namespace Gossip.Experiments.Cluster.Hosting;
 internal sealed class PoolStart
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
 
     private readonly ProcessPlan _asked;
     private readonly ProcessObserver _observer;
@@ -71,12 +72,14 @@ internal sealed class PoolStart
 
     private async Task Open()
     {
-        RunIdentity? stored = null;
-        await Insist(Folders.Kept ?? Folders.Output?.Folder, () => stored = Folders.StoredIdentity());
-        Plan = _asked.InEdition(stored is null ? null : StoredEdition.Of(stored), _observer.Tell) ?? _asked;
+        (RunIdentity? stored, RunIdentity? ofResults) = (null, null);
+        bool isThere = await Insist(Folders.Kept, () => stored = Folders.StoredIdentity(), mayHang: true);
+        if (stored is null && Folders.Output is { } output)
+            await TryBriefly(output.Folder, () => ofResults = Folders.IdentityOfResults());
+        Plan = _asked.InEdition((stored ?? ofResults) is { } identity ? StoredEdition.Of(identity) : null, _observer.Tell) ?? _asked;
         Stored = await NewRun();
         string? whyAnew = null;
-        if (await Insist(Folders.Kept, () => whyAnew = Folders.Compare(Stored.Inputs)))
+        if (isThere && await Insist(Folders.Kept, () => whyAnew = Folders.Compare(Stored.Inputs)))
             await TakeUp(whyAnew);
     }
 
@@ -92,7 +95,7 @@ internal sealed class PoolStart
         // The training does not need this folder, so it is compared later if it cannot be read now.
         if (Folders.Output is not { } output)
             return;
-        await Keeper.Try(output.Folder, () =>
+        await TryBriefly(output.Folder, () =>
         {
             Folders.TakeUpResults(Stored.Inputs, whyAnew is not null);
             if (Stored.Result is null)
@@ -108,15 +111,22 @@ internal sealed class PoolStart
     /// <summary>
     /// Does work in a folder, until it is done. A process with seeds tries once, since it can find its pool without the folder.
     /// </summary>
-    private async Task<bool> Insist(SharedFolder? folder, Action work)
+    private async Task<bool> Insist(SharedFolder? folder, Action work, bool mayHang = false)
     {
-        while (folder is not null && !await Keeper.Try(folder, work))
+        while (folder is not null && !await (mayHang && Plan.Address.Seeds.Count > 0 ? TryBriefly(folder, work) : Keeper.Try(folder, work)))
         {
             if (Plan.Address.Seeds.Count > 0)
                 return false;
             await Task.Delay(s_retry, _platform, _stop);
         }
         return true;
+    }
+
+    /// <summary>Work in a folder that does not answer goes on, but the process does not wait for it.</summary>
+    private async Task<bool> TryBriefly(SharedFolder folder, Action work)
+    {
+        Task<bool> attempt = Keeper.Try(folder, work);
+        return await Task.WhenAny(attempt, Task.Delay(s_patience, _platform, _stop)) == attempt && await attempt;
     }
 
     private void Tell(string line)

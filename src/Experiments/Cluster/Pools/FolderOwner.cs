@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Running;
@@ -7,8 +6,9 @@ using Gossip.Nodes.Cluster.Wire;
 namespace Gossip.Experiments.Cluster.Pools;
 
 /// <summary>
-/// The inputs that a pool's folder belongs to. Whoever finds no deed there writes one, and the earliest deed holds. A run that takes
-/// the place of a finished one begins the next <i>generation</i> of deeds.
+/// The inputs that a pool's folder belongs to. Whoever finds no deed there writes one, and the earliest deed holds. Clocks of
+/// machines differ, so a deed of inputs that have trained goes before all others. A run that takes the place of a finished one
+/// begins the next <i>generation</i> of deeds.
 /// </summary>
 /// <param name="folder">The folder.</param>
 /// <param name="writer">The process, as its files name it.</param>
@@ -20,12 +20,8 @@ internal sealed class FolderOwner(SharedFolder folder, string writer, string? jo
 
     private const int Format = 1;
 
-    /// <summary>So long after writing a deed, the process does not expect to see it listed.</summary>
-    private static readonly TimeSpan s_listing = TimeSpan.FromSeconds(30);
-
     private readonly List<string> _own = [];
     private Dictionary<string, Deed> _deeds = [];
-    private long? _wroteAt;
 
     /// <summary>When the folder was first given to this process's inputs, in milliseconds since 1970.</summary>
     private long _since;
@@ -34,12 +30,7 @@ internal sealed class FolderOwner(SharedFolder folder, string writer, string? jo
     public int Generation { get; private set; }
 
     /// <summary>The deed that holds; null for none.</summary>
-    public Deed? First =>
-        _deeds
-            .OrderBy(each => (-each.Value.Generation, each.Value.Since))
-            .ThenBy(each => each.Key, StringComparer.Ordinal)
-            .FirstOrDefault()
-            .Value;
+    public Deed? First => _deeds.OrderBy(each => each.Key, StringComparer.Ordinal).Select(each => each.Value).MaxBy(deed => deed.Rank);
 
     /// <summary>Whether the process is of a job that has never used the folder.</summary>
     public bool IsOfNewJob => job is not null && _deeds.Values.All(deed => deed.Job != job);
@@ -62,22 +53,27 @@ internal sealed class FolderOwner(SharedFolder folder, string writer, string? jo
         _since = First is { } first && first.Generation == generation ? first.Since : clock.GetUtcNow().ToUnixTimeMilliseconds();
     }
 
-    /// <summary>Makes sure that the folder names the process's inputs, and its job once that is <paramref name="confirmed"/>.</summary>
-    /// <exception cref="InputException">Other inputs have come earlier, or have begun a later generation.</exception>
-    public void Hold(PoolInputs inputs, bool confirmed)
+    /// <summary>Makes sure that the folder names the inputs of a run, and the process's job once it has built nodes.</summary>
+    /// <exception cref="InputException">Other inputs have come first, or have begun a later generation.</exception>
+    public void Hold(PoolRun run)
     {
-        bool isAhead = First is { } first && (first.Generation, -first.Since).CompareTo((Generation, -_since)) >= 0;
-        if (isAhead && inputs.Conflict(First!.Identity) is { } difference)
-            throw PoolInputs.Refusal(difference, folder.Path);
-        if (isAhead && First!.Generation == Generation)
-            _since = First.Since;
-        if ((isAhead && !(confirmed && IsOfNewJob)) || (_wroteAt is { } at && clock.GetElapsedTime(at) < s_listing))
+        Deed own = new(Format, Generation, HasTrained: run.Time > 0, _since, job, run.Inputs.Identity.Parts);
+        if (First is { } first && first.Rank.CompareTo(own.Rank) >= 0)
+        {
+            if (run.Inputs.Conflict(first.Identity) is { } difference)
+                throw PoolInputs.Refusal(difference, folder.Path);
+            if (first.Generation == Generation)
+                _since = first.Since;
+            if (!run.IsConfirmed || !IsOfNewJob)
+                return;
+        }
+        // A mount may list even its own files late.
+        if (_own is [.., var last] && !_deeds.ContainsKey(last) && Read(last)?.Rank == own.Rank)
             return;
-        string name = string.Create(CultureInfo.InvariantCulture, $".{writer}-{Guid.NewGuid().ToString()[..4]}{Ending}");
-        Deed own = new(Format, Generation, _since, job, inputs.Identity.Parts);
+        string name = $".{writer}-{Guid.NewGuid().ToString()[..8]}{Ending}";
         folder.Create(name, to => JsonSerializer.Serialize(to, own));
         _own.Add(name);
-        (_deeds[name], _wroteAt) = (own, clock.GetTimestamp());
+        _deeds[name] = own;
     }
 
     /// <summary>Takes the process's deeds back, since its inputs have never trained.</summary>
@@ -85,24 +81,27 @@ internal sealed class FolderOwner(SharedFolder folder, string writer, string? jo
 
     private Deed? Read(string name)
     {
-        using Stream? from = folder.Open(name);
         try
         {
+            using Stream? from = folder.Open(name);
             Deed? deed = from is null ? null : JsonSerializer.Deserialize<Deed>(from);
             if (deed?.Format > Format)
                 throw InputException.At(Path.Combine(folder.Path, name), $"the format {deed.Format}", $"{Format}, or a later release");
             return deed is { Format: Format, Parts: not null } ? deed : null;
         }
-        catch (JsonException)
+        catch (Exception cause) when (cause is JsonException || SharedFolder.IsFault(cause))
         {
             return null;
         }
     }
 
     /// <summary>One file that gives the folder to some inputs.</summary>
-    public sealed record Deed(int Format, int Generation, long Since, string? Job, IReadOnlyList<IdentityPart> Parts)
+    public sealed record Deed(int Format, int Generation, bool HasTrained, long Since, string? Job, IReadOnlyList<IdentityPart> Parts)
     {
         [System.Text.Json.Serialization.JsonIgnore]
         public RunIdentity Identity => new(Parts);
+
+        [System.Text.Json.Serialization.JsonIgnore]
+        public (int, bool, long) Rank => (Generation, HasTrained, -Since);
     }
 }

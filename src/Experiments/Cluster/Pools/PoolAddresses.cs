@@ -83,15 +83,15 @@ internal sealed class PoolAddresses(SharedFolder folder, string writer, ClusterH
     /// <summary>Null for a file that is gone, or not whole.</summary>
     private Entry? Read(string file)
     {
-        using Stream? from = folder.Open(file);
         try
         {
+            using Stream? from = folder.Open(file);
             return
                 from is not null && JsonSerializer.Deserialize<Entry>(from) is { Host.Length: > 0, Port: > 0 and <= ushort.MaxValue } entry
                 ? entry
                 : null;
         }
-        catch (JsonException)
+        catch (Exception cause) when (cause is JsonException || SharedFolder.IsFault(cause))
         {
             return null;
         }

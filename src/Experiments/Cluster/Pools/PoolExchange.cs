@@ -14,7 +14,7 @@ namespace Gossip.Experiments.Cluster.Pools;
 /// <param name="options">The options of its hosts.</param>
 internal sealed class PoolExchange(PoolRun run, PoolSeat seat, HostOptions options)
 {
-    /// <summary>The most bytes of one part in a message. A larger model moves only with the nodes' own sums.</summary>
+    /// <summary>The most bytes of a checkpoint in a message. A larger model moves only with the nodes' own sums.</summary>
     private const long MostBytes = 1 << 30;
 
     private const byte Pulling = 0,
@@ -54,7 +54,11 @@ internal sealed class PoolExchange(PoolRun run, PoolSeat seat, HostOptions optio
     {
         using MemoryStream bytes = new();
         bytes.Write(start);
-        (snapshot with { Parts = [.. snapshot.Parts.Where(part => part.Length <= MostBytes)] }).Write(bytes);
+        // The time of a run means nothing without its model.
+        bool isTooLarge = snapshot.Parts.Any(each => each.Part.IsModel && each.Length > MostBytes);
+        (isTooLarge ? snapshot with { Parts = [.. snapshot.Parts.Where(each => each.Part.Name == PoolRun.Decisions)] } : snapshot).Write(
+            bytes
+        );
         return bytes.ToArray();
     }
 

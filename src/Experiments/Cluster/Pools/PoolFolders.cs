@@ -18,6 +18,7 @@ internal sealed class PoolFolders
     private readonly FolderOwner? _owner;
     private readonly SnapshotFiles? _snapshots;
     private PoolAddresses? _addresses;
+    private bool _hasJoined;
 
     /// <summary>The generation of the snapshots that it reads.</summary>
     private int _generation;
@@ -69,14 +70,14 @@ internal sealed class PoolFolders
         Directory.EnumerateFiles(folder, $".*{FolderOwner.Ending}").Any()
         || File.Exists(Path.Combine(folder, RunFolder.Checkpoints, LooseCheckpoints.Pool + Results.NodeCheckpoints.Identity));
 
-    /// <summary>The identity of the run that the folders belong to; null for none.</summary>
-    public RunIdentity? StoredIdentity()
+    /// <summary>The identity of the run that the folder of checkpoints belongs to; null for none.</summary>
+    public RunIdentity? StoredIdentity() => StoredIn(List(Kept!, _owner!));
+
+    /// <summary>The same for the folder of the results, unless the process's job may replace that run.</summary>
+    public RunIdentity? IdentityOfResults()
     {
-        if (Kept is not null && StoredIn(List(Kept, _owner!)) is { } identity)
-            return identity;
-        if (Output is not null)
-            List(Output.Folder, Output.Owner);
-        return Output?.Owner is { IsOfNewJob: false, First: { } deed } ? deed.Identity : null;
+        List(Output!.Folder, Output.Owner);
+        return Output.Owner is { IsOfNewJob: false, First: { } deed } ? deed.Identity : null;
     }
 
     /// <summary>
@@ -152,7 +153,7 @@ internal sealed class PoolFolders
     }
 
     /// <summary>From now on, it leaves the address of a host in the folder of checkpoints.</summary>
-    public void Announce(ClusterHost host) => _addresses = Kept is null ? null : new(Kept, _writer, host);
+    public void Announce(ClusterHost host) => (_addresses, _hasJoined) = (Kept is null ? null : new(Kept, _writer, host), true);
 
     /// <summary>
     /// The steps of one look at the folder of checkpoints. A folder that is full can still be read, so each may fail alone.
@@ -174,7 +175,7 @@ internal sealed class PoolFolders
             if (ends && run.Result is null)
                 TakeResult(run, files);
         };
-        yield return OnceListed(() => _owner!.Hold(run.Inputs, run.IsConfirmed));
+        yield return OnceListed(() => _owner!.Hold(run));
         yield return OnceListed(() => _snapshots!.DeleteOld(SnapshotFiles.Among(files!, _owner!.Generation)));
         yield return OnceListed(() => _addresses?.DeleteOld());
         if (saves)
@@ -200,7 +201,7 @@ internal sealed class PoolFolders
     public Summary Publish(PoolRun run, Setup setup)
     {
         HoldResults(run);
-        return Output!.Publish(run, setup);
+        return Output!.Publish(run, setup, isFound: !_hasJoined);
     }
 
     /// <summary>Takes out of the folder of checkpoints what only a living member needs.</summary>
@@ -226,7 +227,7 @@ internal sealed class PoolFolders
         if (!_hasTakenUpResults)
             TakeUpResults(run.Inputs, anew: false);
         string[] files = List(Output!.Folder, Output.Owner);
-        Output.Owner.Hold(run.Inputs, run.IsConfirmed);
+        Output.Owner.Hold(run);
         return files;
     }
 
@@ -250,7 +251,7 @@ internal sealed class PoolFolders
     private void Save(PoolRun run)
     {
         (long, RunIdentity?) now = (run.State.Version, run.Built);
-        if (now == _saved || run.Built.Parts.Count == 0)
+        if (now == _saved || !(run.State.HasModel || run.Result is not null))
             return;
         BytesSaved += _snapshots!.Write(run, _owner!.Generation);
         _saved = now;
@@ -277,17 +278,27 @@ internal sealed class PoolFolders
     private void ReadEach(string[] files, Func<Snapshot, bool> take, bool onlyResults = false)
     {
         SnapshotFiles.Name[] all = SnapshotFiles.Among(files, _generation);
-        bool hasTaken = false;
-        foreach (
-            IGrouping<string, SnapshotFiles.Name> own in all.Where(name => name.HasResult || !onlyResults).GroupBy(name => name.Writer)
-        )
-            hasTaken |= own.Any(name => _snapshots!.Read(name, take));
-        if (
-            !hasTaken
-            && _generation == 0
-            && !(onlyResults && all is [_, ..])
-            && LooseCheckpoints.Read(Kept!.Path, files, _nodes) is { } loose
-        )
+        (bool hasTaken, Exception? fault) = (false, null);
+        foreach (IEnumerable<SnapshotFiles.Name> own in all.Where(name => name.HasResult || !onlyResults).GroupBy(name => name.Writer))
+            hasTaken |= own.Any(TryRead);
+        // If no snapshot can be read, the folder itself may be at fault, and the run must not begin again.
+        if (!hasTaken && !onlyResults && fault is not null)
+            throw new IOException(fault.Message, fault);
+        bool mayBeLoose = !hasTaken && _generation == 0 && !(onlyResults && all is [_, ..]);
+        if (mayBeLoose && LooseCheckpoints.Read(Kept!.Path, files, _nodes) is { } loose)
             take(loose);
+
+        bool TryRead(SnapshotFiles.Name name)
+        {
+            try
+            {
+                return _snapshots!.Read(name, take);
+            }
+            catch (Exception cause) when (SharedFolder.IsFault(cause))
+            {
+                fault = cause;
+                return false;
+            }
+        }
     }
 }

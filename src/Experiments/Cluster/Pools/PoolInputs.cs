@@ -9,13 +9,12 @@ namespace Gossip.Experiments.Cluster.Pools;
 internal sealed class PoolInputs
 {
     private readonly Experiment _experiment;
-    private readonly FileHashes _hashes;
 
     /// <summary>Hashes all files.</summary>
     /// <exception cref="InputException">The data are not there.</exception>
     public PoolInputs(Experiment experiment, FileHashes hashes)
     {
-        (_experiment, _hashes) = (experiment, hashes);
+        _experiment = experiment;
         // A machine without the data must not claim a folder.
         if (experiment.Given.Rows is null)
             _ = MemberModel.TablesOf(experiment);
@@ -42,8 +41,10 @@ internal sealed class PoolInputs
     /// <summary>The same in a few letters, for the names of files.</summary>
     public string Mark => field ??= MemberDigest.IdOf(Digest, invitation: null)[..8];
 
-    /// <summary>Whether all its files can still be read, whatever they hold.</summary>
-    public bool AreReadable() => !Readable(Identity.Parts).Except(Readable(IdentityParts.OfInputs(_experiment, _hashes))).Any();
+    /// <summary>
+    /// Whether all its files can still be read, whatever they hold. It reads them, since a mount may list a file that fails.
+    /// </summary>
+    public bool AreReadable() => !Readable(Identity.Parts).Except(Readable(IdentityParts.OfInputs(_experiment, new FileHashes()))).Any();
 
     /// <summary>What makes a stored run another one; null for nothing. An unfinished run may go on with another stop or script.</summary>
     public Difference? Conflict(RunIdentity stored) => Identity.DifferenceFrom(InputsOf(stored));

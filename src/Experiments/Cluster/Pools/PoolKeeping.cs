@@ -29,8 +29,8 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
     /// <summary>The seconds in which all nodes of a process have saved, once the first has.</summary>
     private const double Round = 0.1;
 
-    /// <summary>The seconds for which the oldest member may try to store the result, before the others do.</summary>
-    private const double TurnOfFirst = 30;
+    /// <summary>The seconds for which each member may try to store the result, before the next younger one does.</summary>
+    private const double Turn = 30;
 
     private readonly TaskCompletionSource _refused = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _isOver;
@@ -65,15 +65,12 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
     public async Task<Summary?> Publish(Setup setup, Task stopped)
     {
         // A later machine must find the result before it finds the files, or it would train on.
-        await Task.WhenAny(FollowCheckpoints(saves: true), stopped, Pause(TurnOfFirst));
+        await Task.WhenAny(FollowCheckpoints(saves: true), stopped, Pause(Turn));
         if (folders.Output is not { } output)
             return null;
-        for (
-            Task patience = Task.WhenAny(stopped, Pause(TurnOfFirst));
-            !seat.FinishesFirst && !seat.Deal.IsStored && !patience.IsCompleted;
-
-        )
-            await Task.WhenAny(patience, Pause(Round));
+        double began = Clock.Seconds();
+        while (!seat.Deal.IsStored && !stopped.IsCompleted && Clock.Seconds() < began + Turn * seat.OlderFinishers)
+            await Task.WhenAny(stopped, Pause(Round));
         setup.PoolFacts = [.. PoolWords.Facts(seat.Deal)];
         setup.Moves = [.. seat.Deal.Changes.Select(PoolWords.Move)];
         Summary? summary = null;
@@ -93,13 +90,22 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
     public async Task End()
     {
         _isOver = true;
-        if (!Refused.IsFaulted && run.IsConfirmed)
-            await Task.WhenAll(FollowCheckpoints(saves: true), run.Result is null ? FollowResults(isLast: true) : Task.CompletedTask)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (folders.Kept is { } kept)
-            await keeper.Try(kept, () => folders.Leave(run));
-        if (folders.Output is { } output)
-            await keeper.Try(output.Folder, () => folders.LeaveResults(run));
+        bool isOfRun = !Refused.IsFaulted && run.IsConfirmed;
+        await Task.WhenAll(LeaveCheckpoints(), LeaveResults()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        async Task LeaveCheckpoints()
+        {
+            await Task.WhenAny(isOfRun ? FollowCheckpoints(saves: true) : Task.CompletedTask);
+            if (folders.Kept is { } kept)
+                await keeper.Try(kept, () => folders.Leave(run));
+        }
+
+        async Task LeaveResults()
+        {
+            await Task.WhenAny(isOfRun && run.Result is null ? FollowResults(isLast: true) : Task.CompletedTask);
+            if (folders.Output is { } output)
+                await keeper.Try(output.Folder, () => folders.LeaveResults(run));
+        }
     }
 
     private void TellSeat()

@@ -51,7 +51,7 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
             return;
         if (!_hasBegun || !files.Contains(RunFolder.Experiment))
         {
-            MakeRoom(run);
+            MakeRoom(run, isEdited: false);
             if (RunFiles.StudyOf(_run) != StudyOf(run))
                 Put(RunFolder.Experiment, new MemoryStream(Encoding.UTF8.GetBytes(RunFiles.Stamp(StudyOf(run)) + _experiment.Task.Result)));
             _hasBegun = true;
@@ -75,8 +75,11 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
     }
 
     /// <summary>Stores the result, unless the folder has it, and returns the summary that counts.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="setup">Some of its nodes.</param>
+    /// <param name="isFound">Whether the process has come after the end. Files that differ from their mark are then the user's.</param>
     /// <exception cref="InputException">The folder has the result of other inputs.</exception>
-    public Summary Publish(PoolRun run, Setup setup)
+    public Summary Publish(PoolRun run, Setup setup, bool isFound)
     {
         if (Stored(run) is { } found)
             return found;
@@ -85,7 +88,7 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
         [
             .. Directory.GetFiles(made.Path, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(made.Path, file)),
         ];
-        MakeRoom(run);
+        MakeRoom(run, isEdited: isFound && ResultMark.In(folder)?.IsEditedIn(folder) == true);
         MoveUsersFiles(files);
         // The list comes before the files that it names, and a summary shows that the others are there.
         foreach (string file in files.OrderBy(PlaceInOrder).ThenBy(file => file, StringComparer.Ordinal))
@@ -127,13 +130,18 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
         {
             if (mark.Identity is not { } theirs)
                 return null;
-            if ((run.Inputs.ConflictWithResult(theirs) ?? run.Conflict(theirs.BeforeResult())) is { } difference)
-                throw PoolInputs.Refusal(difference, folder.Path);
+            RequireSameRun(run, theirs);
             if (run.Inputs.GoesBeyond(theirs))
                 return null;
         }
         using StreamReader text = new(folder.Open(RunFolder.Summary) ?? throw new FileNotFoundException("the summary is gone"));
         return Summary.FromJson(text.ReadToEnd());
+    }
+
+    private void RequireSameRun(PoolRun run, RunIdentity finished)
+    {
+        if ((run.Inputs.ConflictWithResult(finished) ?? run.Conflict(finished.BeforeResult())) is { } difference)
+            throw PoolInputs.Refusal(difference, folder.Path);
     }
 
     private (SharedFolder, Summary) Make(PoolRun run, Setup setup)
@@ -156,10 +164,13 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
     }
 
     /// <summary>Moves the files of another run aside, and a result that somebody has changed.</summary>
-    private void MakeRoom(PoolRun run)
+    private void MakeRoom(PoolRun run, bool isEdited)
     {
-        if (RunFiles.StudyOf(_run) == StudyOf(run) && !(run.Result is not null && ResultMark.In(folder)?.IsEditedIn(folder) == true))
+        if (RunFiles.StudyOf(_run) == StudyOf(run) && !isEdited)
             return;
+        // That result may have come since the process's start.
+        if (ResultMark.In(folder) is { Identity: { } finished } mark && mark.Generation >= owner.Generation)
+            RequireSameRun(run, finished);
         if (_run.Files().Any(file => file != RunFolder.Experiment || !RunFiles.HasStudy(_run)))
             RunOutput.MakeRoom(_run, Options, keepsResult: true, keepsNodes: true);
         folder.Delete(ResultMark.Name);

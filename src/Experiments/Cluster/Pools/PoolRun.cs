@@ -13,7 +13,7 @@ namespace Gossip.Experiments.Cluster.Pools;
 internal sealed class PoolRun(PoolInputs inputs, PoolState state)
 {
     /// <summary>The name of the part with the decisions. Its progress is their number, and +∞ with the result.</summary>
-    private const string Decisions = "decisions";
+    public const string Decisions = "decisions";
 
     private readonly Lock _gate = new();
     private readonly TaskCompletionSource _finished = new(TaskCreationOptions.RunContinuationsAsynchronously);

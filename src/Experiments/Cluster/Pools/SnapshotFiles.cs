@@ -16,12 +16,11 @@ internal sealed partial class SnapshotFiles(SharedFolder folder, string writer, 
     /// </summary>
     private static readonly TimeSpan s_upload = TimeSpan.FromSeconds(20);
 
-    private readonly Queue<(Name Name, long At)> _young = [];
     private readonly HashSet<Name> _damaged = [];
     private int _written;
 
-    /// <summary>The latest own snapshot that has surely been uploaded; null for none.</summary>
-    private Name? _safe;
+    /// <summary>When the process first saw each snapshot.</summary>
+    private Dictionary<Name, long> _seenAt = [];
 
     /// <summary>The snapshots of a generation among some files: results first, and then the furthest.</summary>
     public static Name[] Among(string[] files, int generation) =>
@@ -61,24 +60,26 @@ internal sealed partial class SnapshotFiles(SharedFolder folder, string writer, 
         Snapshot snapshot = run.Beyond(new Dictionary<string, double>());
         Name name = new(generation, Math.Round(time, 3), run.Inputs.Mark, writer, ++_written, PoolRun.HasResult(snapshot));
         folder.Create($"{name}", snapshot.Write);
-        _young.Enqueue((name, clock.GetTimestamp()));
+        _seenAt[name] = clock.GetTimestamp();
         return snapshot.Parts.Sum(part => part.Length);
     }
 
-    /// <summary>Deletes the snapshots that a safe one has passed, whoever wrote them.</summary>
+    /// <summary>
+    /// Deletes the snapshots that an uploaded one of this process has passed, and all but the last two of each other writer.
+    /// </summary>
     public void DeleteOld(Name[] all)
     {
-        while (_young.TryPeek(out (Name Name, long At) oldest) && clock.GetElapsedTime(oldest.At) >= s_upload)
-            _safe = _young.Dequeue().Name;
-        // A folder that was emptied or damaged has lost it.
-        if (_safe is not { } safe || !all.Contains(safe))
-            return;
-        foreach (Name name in all.Where(name => name.Time < safe.Time || (name.Writer == safe.Writer && name.Number < safe.Number)))
+        _seenAt = all.ToDictionary(name => name, name => _seenAt.GetValueOrDefault(name, clock.GetTimestamp()));
+        Name[] uploaded = [.. all.Where(name => clock.GetElapsedTime(_seenAt[name]) >= s_upload).OrderByDescending(name => name.Number)];
+        // The last one of a lost writer may be cut short. This also frees a folder that is too full for any further snapshot.
+        IEnumerable<Name> old = uploaded.GroupBy(name => name.Writer).SelectMany(own => own.Skip(own.Key == writer ? 1 : 2));
+        if (uploaded.FirstOrDefault(name => name.Writer == writer) is { } safe)
         {
             // The result of this very run stays, even if a part that was cut off has trained beyond it.
-            if (!name.HasResult || name.Inputs != safe.Inputs || name.Writer == safe.Writer)
-                folder.Delete($"{name}");
+            old = old.Union(all.Where(name => name.Time < safe.Time && !(name.HasResult && name.Inputs == safe.Inputs)));
         }
+        foreach (Name name in old)
+            folder.Delete($"{name}");
     }
 
     /// <summary>At the end, deletes the own snapshots before the result. The last of them stays, while the result is uploaded.</summary>

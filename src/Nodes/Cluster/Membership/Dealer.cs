@@ -146,13 +146,15 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     }
 
     /// <summary>
-    /// The seconds that a member's work should take, by the member that is slowest at it; +∞ where none has done such work.
+    /// The seconds that a member's work should take: by its own record, or else by the slowest other member. It is +∞ where none tells.
     /// </summary>
     private double Usual(long member, Underway work)
     {
+        if (!work.Kind.Varies && _claims[member].Usual.TryGetValue(work.Kind.Name, out double own))
+            return work.Size * own;
         IEnumerable<double> known =
             from id in _members
-            where (id != member || !work.Kind.Varies) && _claims[id].Usual.ContainsKey(work.Kind.Name)
+            where id != member && _claims[id].Usual.ContainsKey(work.Kind.Name)
             select _claims[id].Usual[work.Kind.Name];
         return work.Size * known.DefaultIfEmpty(double.PositiveInfinity).Max();
     }

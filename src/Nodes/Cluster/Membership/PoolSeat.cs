@@ -75,11 +75,15 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     public PeerAddress? Finisher =>
         !Claim.HasResult && !Deal.Finished.IsEmpty && LanesOf(Deal.Finished.Contains) is [var first, ..] ? first : null;
 
-    /// <summary>Whether it is the oldest of the members that have the result, or the only one that knows of it.</summary>
-    public bool FinishesFirst =>
+    /// <summary>How many older members have the result, or are about to have it.</summary>
+    public int OlderFinishers =>
         _life is null
-        || MemberRoles.Present(_life).Select(Dealer.IdOf).FirstOrDefault(id => id == Self || Holds(id) || Deal.Finished.Contains(id), Self)
-            == Self;
+            ? 0
+            : MemberRoles
+                .Present(_life)
+                .Select(Dealer.IdOf)
+                .TakeWhile(id => id != Self)
+                .Count(id => Holds(id) || Deal.Finished.Contains(id));
 
     /// <summary>Addresses at which other members may be, beside the seeds.</summary>
     public IReadOnlyList<PeerAddress> Addresses { get; set; } = [];

@@ -25,6 +25,8 @@ internal sealed class PoolState(int nodes, bool needsEachNode) : CheckpointShelf
 
     public bool NeedsEachNode => needsEachNode;
 
+    public bool HasModel => _parts.Values.Any(part => part.IsModel);
+
     /// <summary>Done when the model has next come further.</summary>
     public Task Advanced => _advanced.Task;
 
