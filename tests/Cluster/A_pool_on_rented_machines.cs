@@ -240,6 +240,23 @@ public sealed class A_pool_on_rented_machines
 
     /// <summary><c>benchmarks/pool.py</c> reads the figure.</summary>
     [Fact]
+    public Task Keeps_all_clients_at_work_when_their_server_is_built_anew_late_in_the_run() => World.Each(4, async world =>
+        {
+            PoolJob job = new(world, nodes: 3, "async-fedavg", gradientSeconds: 0.3) { Changes = ["stop={ rounds: 400, time: 100000 }"] };
+            job.Start(0);
+            await job.Trains(0, units: 2);
+            job.Start(1);
+            await world.Run(60);
+            job.GradientTimes.Clear();
+
+            job.Start(2);
+
+            await world.Run(20);
+            job.LongestPause().ShouldBeLessThan(4);
+            await job.ShouldEndAtOptimum(tolerated: 1e-4);
+        });
+
+    [Fact]
     public async Task Loses_no_time_to_a_machine_that_crashes_whenever_it_loads()
     {
         foreach (ulong seed in World.Seeds(5))

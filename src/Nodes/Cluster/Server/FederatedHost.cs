@@ -44,6 +44,8 @@ public sealed class FederatedHost : ProcessHost
                 Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients))
             && options.Pool is null)
             Notice(string.Create(CultureInfo.InvariantCulture, $"found a checkpoint of the server after {ReplicatedServerState.Counts(Process.Kept.State, all.Federation.Dimension).Rounds} rounds"));
+        // The steps of the first local rounds follow the schedule from where it was.
+        if (options.Pool is not null) Clock.KeepWithin(ReplicatedServerState.TimeIn(Process.Kept.State, all.Federation), Clock.Limit);
         Process.Server.IsOfPool = options.Pool is not null;
         if (Checkpoints is not null) Process.Kept.Write = Write;
         if (Checkpoints is not null && all.Federation.Method.Privacy is not null) Process.Kept.IsSafe = WriteEachRound;

@@ -429,7 +429,12 @@ internal sealed class LeadingServer : IDisposable
     }
 
     /// <summary>How many seconds from now a client is to wait at least with what it makes of its model.</summary>
-    private double Wait(int i, ClientEntry line) => Math.Max(0, line.Handed + _all.Draw(i, line.Assigned).Time - _mail.Time) * _mail.Pace;
+    private double Wait(int i, ClientEntry line)
+    {
+        double length = _all.Draw(i, line.Assigned).Time;
+        // A new holder's clock may still be behind its book.
+        return Math.Max(0, Math.Min(length, line.Handed + length - _mail.Time)) * _mail.Pace;
+    }
 
     /// <summary>The sum of the step sizes in a client's last local round.</summary>
     private double StrideOf(int i) => _all.Federation.Method.Local.StepsOf(i) * _all.Federation.Method.Local.RateAt(Lines[i].Handed, _all.Federation.Times.Nominal[i]);

@@ -29,7 +29,7 @@ internal sealed class ReplicatedServerState : IDisposable
         State.Latest?.BearsPauses = true;
         Lines = new ClientEntry[f.Clients];
         Array.Fill(Lines, new(-1, ClientPhase.Idle, double.NaN));
-        _linesAt = Size(f) - NumbersEach * f.Clients - ServerControl.Size(f) - Tally.Length;
+        _linesAt = LinesAt(f);
         _bytes = new byte[sizeof(double) * (_linesAt - State.AllVectors.Length)];
         Control = ServerControl.IsIn(f) ? new(f) : null;
     }
@@ -70,6 +70,16 @@ internal sealed class ReplicatedServerState : IDisposable
         int at = 3 * Padding.Of(dimension);
         return (BitConverter.DoubleToInt64Bits(book[at]), BitConverter.DoubleToInt64Bits(book[at + 4]));
     }
+
+    /// <summary>The time at which a book that is written down has last handed out a model; 0 before the first.</summary>
+    public static double TimeIn(double[] book, Federation f)
+    {
+        int first = LinesAt(f) + 2;
+        return Enumerable.Range(0, f.Clients).Select(client => book[first + NumbersEach * client]).Append(0).Max();
+    }
+
+    private static int LinesAt(Federation f) =>
+        Size(f) - NumbersEach * f.Clients - ServerControl.Size(f) - StalenessTally.Size(f.Method, f.Clients);
 
     /// <summary>Writes it down.</summary>
     public void Write(Span<double> to)
