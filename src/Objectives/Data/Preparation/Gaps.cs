@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
@@ -23,8 +24,10 @@ internal static class Gaps
         string whose = sums is null ? "" : sums.DroppedRows is null ? " here" : " of all sites";
         if (left > 0) notes.Add(string.Create(CultureInfo.InvariantCulture, $"{left:N0} of {before:N0} rows{whose} are not used: they have no {(how == MissingValues.Drop ? "value in some columns" : "target")}"));
         if (how == MissingValues.Drop) return fills;
-        IReadOnlyList<Table> known = tables, all = test is null ? tables : [.. tables, test];
+        IReadOnlyList<Table> known = tables;
         List<(int Column, double Value, bool IsTold)> gaps = [];
+        (long[] counts, double[] totals) = sums is null ? Tally(known) : ([], []);
+        long rows = known.Sum(table => (long)table.Rows);
         // in compressed rows, only the full columns can have gaps
         foreach (int k in known[0].Sparse?.FullColumns ?? Enumerable.Range(0, known[0].Width))
         {
@@ -36,12 +39,19 @@ internal static class Gaps
                 else if (test is { HasGaps: true } && HasGap(test, k)) gaps.Add((k, FillOf(name, sums.MeanOf(name)), false));
                 continue;
             }
-            if (!all.Any(table => HasGap(table, k))) continue;
-            double[] values = [.. known.SelectMany(table => Enumerable.Range(0, table.Rows).Select(r => table.At(r, k))).Where(value => !double.IsNaN(value))];
-            if (values.Length == 0) throw InputException.At(known[0].Source, $"no value in column {name}", $"at least one; problem.drop: {name} removes the column").In(name);
-            gaps.Add((k, fills[name] = FillOf(name, how == MissingValues.Median ? Median(values) : values.Average()), how == MissingValues.Indicator && known.Any(table => HasGap(table, k))));
+            if (counts[k] == 0 && (test is null || !HasGap(test, k))) continue;
+            if (counts[k] == rows)
+                throw InputException
+                    .At(known[0].Source, $"no value in column {name}", $"at least one; problem.drop: {name} removes the column").In(name);
+            double centre = how == MissingValues.Median ? Median(ValuesOf(known, k)) : totals[k] / (rows - counts[k]);
+            gaps.Add((k, fills[name] = FillOf(name, centre), how == MissingValues.Indicator && counts[k] > 0));
         }
-        notes.AddRange(NoteOfFilled([.. gaps.Where(gap => truths?.Contains(known[0].Columns[gap.Column]) != true).Select(gap => (known[0].Columns[gap.Column], sums?.GapsOf(known[0].Columns[gap.Column]) ?? known.Sum(table => CountGaps(table, gap.Column))))], how));
+        IEnumerable<(string, long)> filled =
+            from gap in gaps
+            let name = known[0].Columns[gap.Column]
+            where truths?.Contains(name) != true
+            select (name, sums?.GapsOf(name) ?? counts[gap.Column]);
+        notes.AddRange(NoteOfFilled([.. filled], how));
         tables = [.. tables.Select(table => Filled(table, gaps))];
         test = test is null ? null : Filled(test, gaps);
         return fills;
@@ -81,23 +91,52 @@ internal static class Gaps
             + $"problem.missing: drop leaves their rows out");
     }
 
-    private static int CountGaps(Table table, int column) => Enumerable.Range(0, table.Rows).Count(r => double.IsNaN(table.At(r, column)));
-
-    private static Table Filled(Table table, List<(int Column, double Value, bool IsTold)> gaps)
+    /// <summary>The gaps of each column, and the sum of its values. Compressed rows count only in their full columns.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static (long[] Gaps, double[] Sums) Tally(IReadOnlyList<Table> tables)
     {
-        int at = table.Width;
-        string[] more = [.. gaps.Where(gap => gap.IsTold).Select(gap => $"{table.Columns[gap.Column]}={FeatureMap.Gap}")];
-        if (table.Sparse is { } sparse) return gaps.Count == 0 ? table : table.With([.. table.Columns, .. more], Filled(sparse, gaps));
-        if (more.Length > 0) table = table.Extended([.. table.Columns, .. more], 0);
-        foreach ((int column, double value, bool isTold) in gaps)
+        long[] gaps = new long[tables[0].Width];
+        double[] sums = new double[gaps.Length];
+        int[] columns = [.. tables[0].Sparse?.FullColumns ?? Enumerable.Range(0, gaps.Length)];
+        foreach (Table table in tables)
         {
             for (int r = 0; r < table.Rows; r++)
             {
-                if (!double.IsNaN(table.Row(r)[column])) continue;
-                table.Row(r)[column] = value;
-                if (isTold) table.Row(r)[at] = 1;
+                ReadOnlySpan<double> row = table.Sparse is null ? table.EntriesOf(r) : [];
+                foreach (int k in columns)
+                {
+                    double value = row.IsEmpty ? table.At(r, k) : row[k];
+                    if (double.IsNaN(value)) gaps[k]++;
+                    else sums[k] += value;
+                }
             }
-            if (isTold) at++;
+        }
+        return (gaps, sums);
+    }
+
+    private static double[] ValuesOf(IReadOnlyList<Table> tables, int column) =>
+        [.. tables.SelectMany(table => Enumerable.Range(0, table.Rows).Select(r => table.At(r, column))).Where(x => !double.IsNaN(x))];
+
+    private static int CountGaps(Table table, int column) => Enumerable.Range(0, table.Rows).Count(r => double.IsNaN(table.At(r, column)));
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static Table Filled(Table table, List<(int Column, double Value, bool IsTold)> gaps)
+    {
+        int first = table.Width;
+        string[] more = [.. gaps.Where(gap => gap.IsTold).Select(gap => $"{table.Columns[gap.Column]}={FeatureMap.Gap}")];
+        if (table.Sparse is { } sparse) return gaps.Count == 0 ? table : table.With([.. table.Columns, .. more], Filled(sparse, gaps));
+        if (more.Length > 0) table = table.Extended([.. table.Columns, .. more], 0);
+        for (int r = 0; r < table.Rows && gaps.Count > 0; r++)
+        {
+            Span<double> row = table.Row(r);
+            int at = first;
+            foreach ((int column, double value, bool isTold) in gaps)
+            {
+                bool isGap = double.IsNaN(row[column]);
+                if (isGap) row[column] = value;
+                if (isGap && isTold) row[at] = 1;
+                if (isTold) at++;
+            }
         }
         return table;
     }
