@@ -11,6 +11,9 @@ public static class Capacity
     /// <summary>The most numbers of 64 bits, which are also no more than an array holds.</summary>
     public static long Numbers => Math.Min(Bytes / sizeof(double), Array.MaxLength);
 
+    /// <summary>The most bytes of what is held only once.</summary>
+    internal static long BytesOnce => 3 * Bytes;
+
     /// <summary>Lets a file take so many bytes, in a process that counts its copies against a limit by itself.</summary>
     internal static void Allow(long bytes) => Bytes = bytes;
 

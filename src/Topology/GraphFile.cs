@@ -133,7 +133,12 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
         text.Reading = reading;
         try
         {
+            MatrixText.RequireRoom(text);
             return Of(text, reading, isPart);
+        }
+        catch (OutOfMemoryException)
+        {
+            throw InputException.At(text.Name, "more links than fit in memory", "fewer nodes, or a sparser graph");
         }
         catch (InputException mistake) when (text.SheetChoice is { } choice)
         {

@@ -19,6 +19,21 @@ internal sealed class MatrixText : GraphFormat
         AdjacencyMatrix.Add(to, rows);
     }
 
+    /// <summary>Refuses a file with the shape of a matrix that is too large, before any cell is read. The matrix is held twice.</summary>
+    internal static void RequireRoom(GraphText file)
+    {
+        long lines = file.Bytes.AsSpan().Count((byte)'\n');
+        // Half a matrix has a character in each of its cells, and a list of links has far fewer.
+        if (2.0 * sizeof(double) * lines * lines <= Capacity.BytesOnce || file.Bytes.Length < lines * lines / 2)
+            return;
+        IEnumerable<string> ends = file.Lines().Select(line => line.Text).Where((_, k) => k < 3 || k > lines - 3);
+        if (ends.Any(text => Math.Abs(LineCells.Of(text).Length - lines) <= 3))
+            throw InputException.At(
+                file.Name,
+                FormattableString.Invariant($"a matrix of {lines:N0} lines"),
+                "one that fits in this machine's memory; take fewer nodes, or a list of links");
+    }
+
     /// <summary>Whether a file is a matrix without names that has cells such as nan, which a reader of tables would take for a header.</summary>
     internal static bool IsBareWithGaps(GraphText file) =>
         Square(file) is (null, _, var rows) && !rows.All(row => row.All(double.IsFinite))
