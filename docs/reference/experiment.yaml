@@ -8,7 +8,7 @@ name: null                  # the name of the run; default: the file's name with
                             #   an earlier run
 seed: 1                     # the seed of random graphs, splits, minibatches and clocks
 folder: .                   # the base of relative paths in this file, itself relative to this file
-reading: 8                  # the rules by which data and graph files are read, and defaults are chosen: 8 | 1 to 7, those of earlier releases, which
+reading: 9                  # the rules by which data and graph files are read, and defaults are chosen: 9 | 1 to 8, those of earlier releases, which
                             #   their stored runs keep (docs/how-to/upgrading.md)
 plugins: null               # files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights
                             #   (docs/how-to/plug-ins.md)

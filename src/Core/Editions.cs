@@ -9,7 +9,7 @@ namespace Gossip.Core;
 internal static class Editions
 {
     /// <summary>The edition of new runs.</summary>
-    public const int Latest = 8;
+    public const int Latest = 9;
 
     // Tables of data
 
@@ -135,6 +135,23 @@ internal static class Editions
     {
         IsCorrection = true,
     };
+
+    public static readonly EditionRule DeclaredCategories = new(
+        9,
+        "a category of Parquet, Arrow or a DataFrame, with levels such as `10` or `NA`",
+        "takes such levels for amounts or gaps",
+        "makes a feature of each level"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule StoredKinds = new(
+        DeclaredCategories.Since,
+        "dates among the new rows of a model that was trained without dates",
+        "counts them as days since 1970, with a note",
+        "gives their rows no prediction"
+    );
 
     // Formulas and studies
 

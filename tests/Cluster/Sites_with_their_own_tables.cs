@@ -115,6 +115,26 @@ public class Sites_with_their_own_tables
             ((double)coefficients.Last().Value!).ShouldBe(1000, 10);
         });
 
+    [FullFact]
+    public Task Store_the_same_kinds_however_each_writes_its_columns() => World.Each(1, async world =>
+        {
+            Study sites = new(world) { Data = "rows.csv" };
+            string[] formats = ["{0}/03/2023,True,{1}.0", "2023-03-{0},False,{1}", "2023-03-{0},true,{1}"];
+            foreach ((string name, string format) in SiteFolders.Names.Zip(formats))
+            {
+                IEnumerable<string> rows = Enumerable.Range(10, 20).Select(day => string.Format(null, format, day, day % 2));
+                File.WriteAllLines(sites[$"{name}/rows.csv"], rows.Prepend("seen,paid,y"));
+            }
+            sites.Invite(
+                "problem: { data: tables, loss: logistic, l2: 1, dates: days, standardise: true }\nmethod: newton\ngraph: complete:3"
+            );
+
+            await world.ShouldAllEndWell(sites.JoinAll());
+
+            JsonNode model = JsonNode.Parse(sites.TheModel(SiteFolders.Names))!;
+            model["preparation"]!["kinds"]!.ToJsonString().ShouldBe("""{"paid":"truth","seen":"date-day-first"}""");
+        });
+
     /// <summary>One site has a word in 70 rows with the target 10. The others have it in 350 rows each, with the target 0.</summary>
     [FullFact]
     public Task Weigh_a_sparse_column_alike_however_often_they_have_it() => World.Each(1, async world =>

@@ -44,7 +44,7 @@ internal static class PredictionTable
         // of two classes the first is −1
         string Target(double target) => double.IsNaN(target) ? "" : model.IsClassifier ? Cell(Math.Max(0, target)) : Number(target);
 
-        string Cell(double value) => model.IsClassifier ? LineCells.Quoted(classes[(int)value]) : Number(value);
+        string Cell(double value) => model.IsClassifier ? LineCells.Quoted(model.Features.ClassLabels[(int)value]) : Number(value);
     }
 
     private static string Number(double value) => value.ToString(CultureInfo.InvariantCulture);

@@ -43,6 +43,18 @@ internal static class ScoreCommand
 
     private static int Run(ParseResult parsed)
     {
+        try
+        {
+            return Score(parsed);
+        }
+        catch (OutOfMemoryException) when (parsed.GetValue(Data) is { } data)
+        {
+            throw InputException.At(data, "more rows than fit in memory with their predictions", "fewer; score the file in parts");
+        }
+    }
+
+    private static int Score(ParseResult parsed)
+    {
         string file = parsed.GetValue(Model)!;
         string? data = parsed.GetValue(Data);
         foreach (string? argument in (string?[])[file, data]) Options.RefuseAsArgument(argument, parsed.CommandResult.Command);

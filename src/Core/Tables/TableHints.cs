@@ -21,6 +21,9 @@ internal sealed record TableHints
     /// <summary>Whether the reader can leave out a first column of <see cref="RowNames"/>.</summary>
     public bool AdmitsRowNames { get; init; }
 
+    /// <summary>Whether the rows are to be predicted, each on a line of its own. A line of bare separators is then a row of gaps.</summary>
+    public bool KeepsEmptyRows { get; init; }
+
     /// <summary>Whether all lines below the first are rows: titles, units and remarks are not looked for.</summary>
     public bool IsBare { get; init; }
 }

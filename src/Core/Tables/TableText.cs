@@ -65,7 +65,11 @@ internal sealed class TableText : IDisposable
     public (int Number, string Text) First => _ahead[0];
 
     /// <summary>What was skipped or assumed, a sentence each; complete after <see cref="Rest"/>.</summary>
-    public IEnumerable<string> Notes => _notes.Concat(Describe(_empty, "only separators")).Concat(Describe(_repeated, "the header again"));
+    public IEnumerable<string> Notes =>
+        _notes.Concat(Describe([.. _empty.Except(EmptyRows)], "only separators")).Concat(Describe(_repeated, "the header again"));
+
+    /// <summary>The lines of bare separators that are rows by <see cref="TableHints.KeepsEmptyRows"/>. They are not passed on.</summary>
+    public IEnumerable<int> EmptyRows => _hints.KeepsEmptyRows ? _empty.Where(line => !HasHeader || line > First.Number) : [];
 
     /// <summary>Whether the lines that were read ahead are all passed on, so that the source stands right behind the last one.</summary>
     public bool IsInStep { get; private set; }

@@ -17,8 +17,11 @@ internal sealed record TableTop(int Header, IReadOnlyList<int> Skipped)
             int titles = above.TakeWhile(fields => IsTitle(fields, shape)).Count();
             return new(-1, titles == top.Length ? [] : [.. Enumerable.Range(0, titles)]);
         }
-        int captions = above.Skip(header + 1).TakeWhile(shape.IsUnits).Count();
+        int captions = above.Skip(header + 1).TakeWhile(fields => shape.IsUnits(fields) && !MayBeNewRow(fields)).Count();
         return new(header, [.. Enumerable.Range(0, header), .. Enumerable.Range(header + 1, firstRow < 0 ? 0 : captions)]);
+
+        // One bad cell must not cost a new row its line.
+        bool MayBeNewRow(string[] fields) => hints.KeepsEmptyRows && shape.Numeric.Length == 1 && !fields.Contains("");
     }
 
     /// <summary>The header in the last comment above the rows, as <c>numpy.savetxt</c> writes it, joined like a row; null for other comments.</summary>

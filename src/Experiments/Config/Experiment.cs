@@ -46,7 +46,7 @@ public sealed record Experiment
 
     /// <summary>The edition of the <see cref="ReadingRules"/>.</summary>
     [Key(
-        "the rules by which data and graph files are read, and defaults are chosen: 8 | 1 to 7, "
+        "the rules by which data and graph files are read, and defaults are chosen: 9 | 1 to 8, "
             + "those of earlier releases, which their stored runs keep (docs/how-to/upgrading.md)",
         Least = ReadingRules.First,
         Most = ReadingRules.Current,

@@ -7,8 +7,11 @@ namespace Gossip.Objectives.Models;
 internal static class CopiedColumns
 {
     /// <summary>The fields of some columns, for each row that <see cref="ModelRows.Read"/> finds.</summary>
-    public static string[][] Read(string path, IReadOnlyList<string> names, ColumnOptions options) =>
-        [.. ModelRows.FilesOf(path, options).SelectMany(file => OfFile(file, names, options with { KeepsSpelling = true, Needed = [] }))];
+    public static string[][] Read(string path, IReadOnlyList<string> names, ColumnOptions options)
+    {
+        ColumnOptions verbatim = options with { KeepsSpelling = true, KeepsEmptyRows = true, Needed = [] };
+        return [.. ModelRows.FilesOf(path, options).SelectMany(file => OfFile(file, names, verbatim))];
+    }
 
     private static IEnumerable<string[]> OfFile(string file, IReadOnlyList<string> names, ColumnOptions options)
     {

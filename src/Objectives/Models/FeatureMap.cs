@@ -1,3 +1,5 @@
+using Gossip.Objectives.Data.Formats;
+
 namespace Gossip.Objectives.Models;
 
 /// <summary>
@@ -26,6 +28,18 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
 
     /// <summary>The same for the columns that had no gap in training. A text column has 0, which all its features become.</summary>
     internal IReadOnlyDictionary<string, double> SpareFills { get; init; } = new Dictionary<string, double>();
+
+    /// <summary>The columns of dates and of truth values. Other columns are numbers or categories. Null where that is not known.</summary>
+    internal IReadOnlyDictionary<string, CellKind>? Kinds { get; init; }
+
+    /// <summary>The labels of the <see cref="Classes"/> where the training files write them otherwise, as 01 for 1; else null.</summary>
+    internal IReadOnlyList<string>? SpeltClasses { get; init; }
+
+    /// <summary>Whether the labels are texts, although some look like numbers or truth values.</summary>
+    internal bool HasTextLabels { get; init; }
+
+    /// <summary>What a prediction calls each class.</summary>
+    internal IReadOnlyList<string> ClassLabels => SpeltClasses?.Count == Classes.Count ? SpeltClasses : Classes;
 
     /// <summary>What tells versions of the training rows apart where their L, which does so otherwise, may be spared; else null.</summary>
     internal uint? HashOfRows { get; init; }
@@ -101,6 +115,13 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>The same map behind a formula, which takes over the texts and the gaps of the file's columns.</summary>
     internal FeatureMap After(Formulas.ModelMatrix? matrix) => matrix is null ? this
         : this with { Matrix = matrix with { Fills = Fills }, Targets = [matrix.Formula.Response.Text], Categories = new Dictionary<string, IReadOnlyList<string>>(), Fills = new Dictionary<string, double>() };
+
+    /// <summary>The same with the labels of its classes.</summary>
+    internal FeatureMap With(LabelSpelling spelling)
+    {
+        string[] labels = [.. Classes.Select(spelling.LabelOf)];
+        return this with { SpeltClasses = labels.SequenceEqual(Classes) ? null : labels, HasTextLabels = spelling.HidesTexts(Classes) };
+    }
 
     /// <summary>Appends gated features and the bias, where there are any.</summary>
     internal Table Widen(Table rows)

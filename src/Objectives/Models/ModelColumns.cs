@@ -10,6 +10,11 @@ namespace Gossip.Objectives.Models;
 /// <param name="Note">What a reader should know; null if nothing is worth it.</param>
 internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
 {
+    private const string NoteOnNames = "columns are taken in their order, since the model was trained without their names";
+
+    /// <summary>Whether the rows have names, of which the model knows none.</summary>
+    private bool IgnoresNames { get; init; }
+
     public static ModelColumns Of(RawData data, IPredictor model)
     {
         FeatureMap map = model.Features;
@@ -19,14 +24,18 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
             return data.Width == count || data.FirstIndex is not null && data.Width < count ? new([.. Enumerable.Range(0, count).Select(k => k < data.Width ? k : -1)], [], null)
                 : throw InputException.At(data.Source, $"{data.Width} features", $"{count} as in training");
         int[]? numbers = NumbersOf(wanted);
-        if (data.Names is { } names && (numbers is null || wanted.All(names.Contains)))
+        if (data.Names is { } names && (numbers is null || names.Intersect(wanted).Any()))
         {
             int[] found = [.. wanted.Select(name => PlaceOf(names, name) is >= 0 and var at ? at : throw InputException.At(data.Source, $"no column '{name}'", $"every feature of the model{Nearest.Hint(name, names)}"))];
             IReadOnlyList<string> sought = map.Targets.Count > 0 ? map.Targets : TargetsOfLines(model);
             int[] targets = [.. sought.Select(name => Array.IndexOf(names, name))];
             return !targets.Contains(-1) ? new(found, targets, null) : new(found, [], $"no column '{string.Join("', '", sought)}': nothing is measured");
         }
-        if (data.Width == count) return new([.. Enumerable.Range(0, count)], [], "columns are taken in their order, without names; nothing is measured");
+        if (data.Width == count)
+            return new([.. Enumerable.Range(0, count)], [], "columns are taken in their order, without names; nothing is measured")
+            {
+                IgnoresNames = data.Names is not null,
+            };
         int outputs = model.IsClassifier ? 1 : model.Outputs.Count;
         int[] places = map.Targets.Count > 0 ? NumbersOf([.. map.Targets.Select(name => $"x{name}")]) ?? [] : [.. Enumerable.Range(count, outputs)];
         if (numbers is null || places.Length != outputs || numbers.Concat(places).Any(place => place >= data.Width))
@@ -35,7 +44,11 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
         bool isTooWide = map.Targets.Count == 0 && data.Width > count + outputs;
         if (isTooWide || model.IsClassifier && !data.Words.ContainsKey(places[0]) && data.CellsOf(places[0]).Any(IsNoLabel))
             throw InputException.At(data.Source, $"{data.Width} features", $"{count} as in training");
-        return new(numbers, places, $"columns are taken in their order; predictions are compared with column {string.Join(", ", places.Select(data.NameOf))}");
+        string compared = string.Join(", ", places.Select(data.NameOf));
+        return new(numbers, places, $"columns are taken in their order; predictions are compared with column {compared}")
+        {
+            IgnoresNames = data.Names is not null,
+        };
 
         bool IsNoLabel(double cell) =>
             Math.Abs(cell % 1) > 0 && !map.Reading.AdmitsProportions && !map.Classes.Any(label => label.Contains('.'));
@@ -45,7 +58,7 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
     public ModelColumns WithoutTargets(RawData data) =>
         data.Names is null && data.Width != Features.Length
             ? throw InputException.At(data.Source, $"{data.Width} features", $"{Features.Length} as in training")
-            : new(Features, [], null);
+            : new(Features, [], IgnoresNames ? NoteOnNames : null);
 
     /// <summary>
     /// Refuses lists of which the model takes only a part, since these are other embeddings than it was trained on. Keys that name a list

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Models;
@@ -13,13 +14,12 @@ internal static class ModelFeatures
     /// <summary>The one feature that a row sets in a group of features, and its value; the feature −1 for none.</summary>
     private delegate (int Feature, double Value) Entry(int row);
 
-    /// <summary>The features of all rows; NaN for a gap that the model cannot fill, and for a text among numbers.</summary>
+    /// <summary>The features of all rows; NaN for a gap that the model cannot fill, and for a cell of another kind.</summary>
     /// <param name="data">The cells.</param>
-    /// <param name="dated">The same cells with dates as numbers.</param>
     /// <param name="model">The model.</param>
     /// <param name="places">The column of each of <see cref="FeatureMap.Sources"/>.</param>
     /// <param name="notes">Gets the texts and the gaps that training did not have.</param>
-    public static Numbers Of(RawData data, RawData dated, IPredictor model, int[] places, List<string> notes)
+    public static Numbers Of(RawData data, IPredictor model, int[] places, List<string> notes)
     {
         FeatureMap map = model.Features;
         Dictionary<string, int> place = map.Sources.Zip(places).ToDictionary();
@@ -38,7 +38,9 @@ internal static class ModelFeatures
             bool isTold = knowsGaps || double.IsNaN(fill);
             string[] texts = [.. Enumerable.Range(first, end - first).Select(k => origins[k].Text).OfType<string>()];
             entries.Add(
-                text is null ? Number(dated, place[name], first, Gap) : Indicators(data, place[name], first, texts, Gap, map, notes)
+                text is null
+                    ? Number(data, place[name], first, map.Kinds?.GetValueOrDefault(name), Gap, notes)
+                    : Indicators(data, place[name], first, texts, Gap, map, notes)
             );
 
             double Gap()
@@ -86,22 +88,15 @@ internal static class ModelFeatures
         return new(features);
     }
 
-    /// <summary>A column of numbers, or of true and false. Its gaps become what <paramref name="gap"/> returns.</summary>
-    private static Entry Number(RawData data, int column, int feature, Func<double> gap)
+    /// <summary>A column that is one feature. Its gaps become what <paramref name="gap"/> returns.</summary>
+    private static Entry Number(RawData data, int column, int feature, CellKind? kind, Func<double> gap, List<string> notes)
     {
         double[] values = data.Values;
         int width = data.Width;
-        string[]? words = data.Words.GetValueOrDefault(column);
-        if (words?.All(word => bool.TryParse(word, out _)) == false)
-            data.RequireNumbers(column);
-        double[]? flags = words?.Select(word => bool.Parse(word) ? 1.0 : 0).ToArray();
-        return row =>
-        {
-            double cell = values[row * width + column];
-            if (!double.IsNaN(cell))
-                return (feature, flags?[(int)cell] ?? cell);
-            return (feature, Cells.TextOf(cell) is null ? gap() : double.NaN);
-        };
+        if (kind is null or CellKind.Number && !data.Words.ContainsKey(column) && !data.Mixed.ContainsKey(column))
+            return row => (feature, values[row * width + column] is var cell && double.IsNaN(cell) ? gap() : cell);
+        NumberColumn reader = new(data, column, kind, notes);
+        return row => (feature, values[row * width + column] is var cell && NumberColumn.IsGap(cell) ? gap() : reader.Read(cell));
     }
 
     /// <summary>The features of some texts, from <paramref name="first"/> on.</summary>
@@ -144,10 +139,11 @@ internal static class ModelFeatures
         (int, double) Level(int k) => k >= 0 ? (first + k, 1) : (-1, 0);
     }
 
-    /// <summary>The place among the texts for each cell that stands for one: by its word, another spelling of its truth value, or its number.</summary>
+    /// <summary>The place among the texts for each cell that stands for one: by its word, truth value, date or number.</summary>
     private static Dictionary<double, int> Known(RawData data, int column, string[] texts, bool isExact)
     {
         Dictionary<string, int>? cells = data.Words.GetValueOrDefault(column)?.Index().ToDictionary(word => word.Item, word => word.Index);
+        Dictionary<double, int>? days = null;
         Dictionary<double, int> known = [];
         foreach ((int k, string text) in texts.Index())
         {
@@ -161,7 +157,19 @@ internal static class ModelFeatures
                 && cells?.Keys.FirstOrDefault(word => SameText.AreSame(word, text)) is { } same
             )
                 known.TryAdd(cells[same], k);
+            else if (cells is not null && DayOf(text) is { } day && (days ??= DaysOf(cells)).TryGetValue(day, out int date))
+                known.TryAdd(date, k);
         }
         return known;
     }
+
+    private static Dictionary<double, int> DaysOf(Dictionary<string, int> cells) =>
+        cells
+            .Select(cell => (Day: DayOf(cell.Key) ?? double.NaN, Cell: cell.Value))
+            .DistinctBy(each => each.Day)
+            .ToDictionary(each => each.Day, each => each.Cell);
+
+    /// <summary>The day of a level such as 2024-12-31, which other programs write with the time 00:00:00; null for others.</summary>
+    private static double? DayOf(string text) =>
+        text is [_, _, _, _, '-', _, _, '-', _, _, ..] && DateTexts.Days([text]) is [var day] ? day : null;
 }

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Formulas;
 
 namespace Gossip.Objectives.Models;
@@ -51,6 +52,7 @@ public static class ModelFile
         if (features.Targets.Count > 0) json["targets"] = Texts(features.Targets);
         if (model.Loss is CoxLoss { Time: { } time }) json["time"] = time;
         if (features.Classes.Count > 0) json["classes"] = Texts(features.Classes);
+        AddLabels(json, features);
         if (features.HashBits is { } bits) (json["format"], json["hash_bits"]) = (Hashed, bits);
         if (features.Ranges is not null) json["format"] = WithRanges;
         if (features.ComposesAccents) (json["format"], json["composes_accents"]) = (WithAccents, true);
@@ -74,7 +76,14 @@ public static class ModelFile
         JsonObject json = new() { ["format"] = Plain, ["loss"] = ProblemOptions.Network, ["parameters"] = parameters };
         if (features.Targets.Count > 0) json["targets"] = Texts(features.Targets);
         (json["classes"], json["features"], json["preparation"]) = (Texts(features.Classes), Texts(names), PreparationOf(features, names));
+        AddLabels(json, features);
         return json;
+    }
+
+    private static void AddLabels(JsonObject json, FeatureMap features)
+    {
+        if (features.SpeltClasses is not null) json["labels"] = Texts(features.ClassLabels);
+        if (features.HasTextLabels) json["labels_are_texts"] = true;
     }
 
     /// <summary>Reads a linear model.</summary>
@@ -122,6 +131,9 @@ public static class ModelFile
         JsonNode? preparation = json["preparation"];
         return new(columns, TextsOf(json["targets"]), Numbers("subtracted", 0), Numbers("then_multiplied_by", 1), (bool?)preparation?["intercept"] ?? true, TextsOf(json["classes"]))
         {
+            SpeltClasses = json["labels"] is { } labels ? TextsOf(labels) : null,
+            HasTextLabels = (bool?)json["labels_are_texts"] == true,
+            Kinds = preparation?["kinds"]?.AsObject().ToDictionary(column => column.Key, column => KindOf((string)column.Value!)),
             HashBits = HashBitsOf(json, columns),
             ComposesAccents = (bool?)json["composes_accents"] == true,
             Categories = Each("categories").ToDictionary(column => column.Key, column => TextsOf(column.Value)),
@@ -148,6 +160,8 @@ public static class ModelFile
         double[] Numbers(string key, double otherwise) => [.. columns.Select(name => (double?)preparation?[key]?[name] ?? otherwise)];
     }
 
+    private static CellKind KindOf(string word) => Enum.GetValues<CellKind>().First(kind => Key.Text(kind) == word);
+
     private static (double, double) RangeOf(JsonNode ends) =>
         ((double)ends[0]!, (double)ends[1]!) is var (low, high) && low <= high ? (low, high) : throw new FormatException("no range");
 
@@ -159,6 +173,8 @@ public static class ModelFile
     {
         JsonObject json = [];
         if (features.Categories.Count > 0) json["categories"] = new JsonObject(features.Categories.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, Texts(column.Value))));
+        if (features.Kinds is { } kinds)
+            json["kinds"] = new JsonObject(kinds.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)Key.Text(column.Value))));
         if (features.Fills.Count > 0) json["gaps_become"] = new JsonObject(features.Fills.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, column.Value)));
         if (features.SpareFills is { Count: > 0 } spare)
             json["new_gaps_become"] = ByName([.. spare.Keys], [.. spare.Values]);

@@ -29,7 +29,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     /// <param name="reading">Who looks on.</param>
     public static ModelRows Read(string path, IPredictor model, ColumnOptions? columns = null, ReadOptions? reading = null)
     {
-        ColumnOptions given = columns ?? model.Features.Reading;
+        ColumnOptions given = (columns ?? model.Features.Reading) with { KeepsEmptyRows = true };
         IEnumerable<ModelRows> parts = FilesOf(path, given)
             .Select(file => Of(file, options => DataFile.ReadRaw(file, options, reading), model, given));
         return Joined([.. parts], model);
@@ -191,6 +191,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     {
         if (data.Rows == 0) throw InputException.At(data.Source, "no rows", "one sample a line");
         FeatureMap map = model.Features;
+        ModelScore.RequireRoom(model, data.Rows, data.Source);
         bool isWide = map.Columns.Count > SparseRows.MostDenseColumns && map.Categories.Count + map.Fills.Count == 0;
         if (data.Content is SparseRows && isWide) return OfSparse(data, model, given);
         if (data.Content is SparseRows) data = data with { Content = new Numbers<double>(data.Values) };
@@ -202,12 +203,8 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         foreach ((string source, int at) in map.Sources.Zip(columns.Features))
             if (at >= 0 && map.Categories.TryGetValue(source, out IReadOnlyList<string>? texts)) data = GapWords.AsTexts(data, at, texts.Except([FeatureMap.Gap]));
         if (columns.Targets is [var target]) data = GapWords.AsTexts(data, target, map.Classes);
-        RawData dated = data;
-        // dates that were numbers in training are numbers here
-        if (map.Sources.Index().Any(source => columns.Features[source.Index] is >= 0 and var at && data.Words.ContainsKey(at) && !map.Categories.ContainsKey(source.Item)))
-            dated = TextValues.Of(data with { Content = new Numbers<double>([.. data.Values]) }, new() { Dates = DateColumns.Days });
-        List<string> notes = given.IgnoresTargets ? [] : [.. data.Notes.Append(columns.Note).OfType<string>()];
-        Numbers features = ModelFeatures.Of(data, dated, model, columns.Features, notes);
+        List<string> notes = [.. (given.IgnoresTargets ? [] : data.Notes).Append(columns.Note).OfType<string>()];
+        Numbers features = ModelFeatures.Of(data, model, columns.Features, notes);
         (RawData labels, int[] places) = data.Labels is { } apart ? (apart, [.. Enumerable.Range(0, apart.Width)]) : (data, columns.Targets);
         if (map.Reading.AdmitsProportions && places is [var shares] && labels.CellsOf(shares).Any(share => share is > 0 and < 1))
         {

@@ -35,6 +35,17 @@ public sealed record ModelScore
     /// <summary>How sure that is: the probability of each class, or of two the number that the loss makes of the second; empty for numbers.</summary>
     public required IReadOnlyList<double[]> Scores { get; init; }
 
+    /// <summary>Refuses more rows than the memory has room for. Each has some arrays, with their headers.</summary>
+    internal static void RequireRoom(IPredictor model, int rows, string place)
+    {
+        long most = Capacity.BytesOnce / ((model.IsClassifier ? 3 : 2) * 32 + 16L * model.Outputs.Count);
+        if (rows > most)
+            throw InputException.At(
+                place,
+                FormattableString.Invariant($"{rows:N0} rows"),
+                FormattableString.Invariant($"fewer than {most:N0}, the limit of this machine's memory; predict them in parts"));
+    }
+
     /// <summary>Predicts all rows, and measures the predictions of those whose targets are known.</summary>
     public static ModelScore Of(IPredictor model, ModelRows data)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using Gossip.Core;
@@ -11,6 +12,8 @@ namespace Gossip.Objectives.Models;
 internal sealed class PipedModel(IPredictor model, Stream requests, Stream answers)
 {
     private const int BlockNumbers = 1 << 13;
+
+    private IReadOnlyDictionary<string, IReadOnlyList<string>> Levels => model.Features.Matrix?.Levels ?? model.Features.Categories;
 
     /// <summary>Answers until the requests end. A mistake is an answer with the key <c>error</c>.</summary>
     public static void Serve(Func<IPredictor> read, Stream requests, Stream answers)
@@ -51,8 +54,10 @@ internal sealed class PipedModel(IPredictor model, Stream requests, Stream answe
     {
         JsonObject description = new()
         {
-            ["classes"] = model.IsClassifier ? Texts(model.Features.Classes) : null,
+            ["classes"] = model.IsClassifier ? Texts(model.Features.ClassLabels) : null,
+            ["has_text_labels"] = model.Features.HasTextLabels,
             ["lists"] = Texts(ListsAmong([.. model.Features.Sources])),
+            ["words"] = Texts(Levels.Where(column => !column.Value.Any(Data.Formats.Codes.IsNumber)).Select(column => column.Key)),
             ["has_probabilities"] = model.Loss is LogisticLoss or { Labels: Labels.Classes },
         };
         Write(answers, description, []);
@@ -103,19 +108,32 @@ internal sealed class PipedModel(IPredictor model, Stream requests, Stream answe
     }
 
     /// <summary>
+    /// The names of a frame whose columns are 0, 1, 2, … in some order. Unless training had these names, they are the places of the
+    /// columns, and the frame has no names if it is in that order.
+    /// </summary>
+    private string[]? NamesOfNumbered(string[] names)
+    {
+        int[] places = Array.ConvertAll(names, name => int.Parse(name, CultureInfo.InvariantCulture));
+        IReadOnlyList<string> own = model.Features.Sources;
+        return model.Features.HashBits is null && own.Intersect(names).Any() ? names
+            : places.SequenceEqual(places.Order()) ? null
+            : ModelColumns.NumbersOf([.. own]) is null ? names
+            : Array.ConvertAll(places, place => $"x{place + 1}");
+    }
+
+    /// <summary>
     /// The cells of a request. Its head has <c>rows</c>, <c>width</c>, the <c>names</c> of the columns or null, and the name, first column
     /// and length of its <c>lists</c>. A column with <c>texts</c> has the place of each cell's text among them.
     /// </summary>
     private RawData ReadCells(JsonNode head)
     {
         (int rows, int width) = ((int)head["rows"]!, (int)head["width"]!);
-        string[]? names = TextsOf(head["names"]);
+        string[]? names = (bool?)head["numbered"] == true ? NamesOfNumbered(TextsOf(head["names"])!) : TextsOf(head["names"]);
         FeatureMap map = model.Features;
         (int Column, string[] Texts)[] ofTexts = [.. head["texts"]!.AsArray().Select(each => ((int)each![0]!, TextsOf(each[1])!))];
         IReadOnlyList<string> columns = names ?? (ofTexts.Length > 0 ? map.Sources : []);
-        IReadOnlyDictionary<string, IReadOnlyList<string>> levels = map.Matrix?.Levels ?? map.Categories;
         // Texts are read as the fields of a file are: a level stays as it is spelt, and another text may be a number.
-        int[] codes = [.. ofTexts.Select(each => each.Column).Where(k => k < columns.Count && levels.ContainsKey(columns[k]))];
+        int[] codes = [.. ofTexts.Select(each => each.Column).Where(k => k < columns.Count && Levels.ContainsKey(columns[k]))];
         ColumnOptions options = map.Reading with { Codes = codes, KeepsSpelling = map.HashBits is not null };
         Cells cells = new(GivenRows.Title, names ?? (IReadOnlyList<string>)new NumberedNames(width), options, Cells.Record);
         cells.AddRows(rows);

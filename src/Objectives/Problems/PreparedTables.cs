@@ -58,7 +58,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     private static PreparedTables? Prepare(ProblemOptions options, DataSource source, RowsLoss? loss, IReadOnlyList<int>? own, ReadOptions? reading)
     {
         Labels labels = loss?.Labels ?? options.OfModel;
-        ColumnOptions columns = options.Table with { HasClasses = labels is Labels.Classes or Labels.Signs };
+        bool hasClasses = labels is Labels.Classes or Labels.Signs;
+        ColumnOptions columns = options.Table with { HasClasses = hasClasses, HasAmounts = !hasClasses };
         if (source.PerNode && columns.ClientColumn is { } column) throw InputException.At(source.Folder, $"several files with the client column '{column}'", "one file");
         bool isAll = own is null, advises = isAll && reading?.Advises != false, isOneFile = !source.PerNode && columns.ClientColumn is null;
         DataSource? ofTest = options.Test is { } file && isAll ? DataSource.Find(UserPath.Combine(options.Folder, file), columns) : null;
@@ -127,6 +128,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
         features = features.After(matrix) with { SpareFills = spare, HashOfRows = hash };
+        // Sites may write their columns differently, and agree on the types.
+        if (isAll) features = features.With(read.Spelling) with { Kinds = read.Kinds };
         if (matrix is not null && sums is not null && options is { Standardise: true, Given: null }) sums = SiteProblem.SumsOfTerms(options, tables, own!);
         Standardisation? standard = options.Given is { } given ? Preparation.Standardise(all, given.For(tables[0].Columns))
             : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test, columns.Edition, options.Unfitted) : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale, columns.Edition), tables[0]));

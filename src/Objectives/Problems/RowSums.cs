@@ -30,7 +30,7 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
 
     /// <summary>A node's file with its own texts alone.</summary>
     internal static TableSet ReadPart(ProblemOptions options, string file, ReadOptions? reading) =>
-        TableSet.Read(file, options.Table with { IsPart = true, HasClasses = options.HasLabels }, reading);
+        TableSet.Read(file, options.Table with { IsPart = true, HasClasses = options.HasLabels, HasAmounts = !options.HasLabels }, reading);
 
     internal static RowSums Of(ProblemOptions options, TableSet read, int node)
     {

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Shares;
 
@@ -27,6 +28,14 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Spelt { get; init; }
 
+    /// <summary>The columns of dates and of truth values; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SortedDictionary<string, CellKind>? Kinds { get; init; }
+
+    /// <summary>The type of the labels, without any label; null for plain whole numbers, and for a regression.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LabelSpelling? Labels { get; init; }
+
     [JsonIgnore]
     public IEnumerable<string> All => Features.Concat(Targets);
 
@@ -41,6 +50,32 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
             Spelt = ModelFrame.WithTruths(options.Formula, [file]) is { FollowsR: true, Codes: [_, ..] codes } ? codes : null,
         };
     }
+
+    /// <summary>The same with the types of the columns. A private run tells none, since a text file shows them only by its rows.</summary>
+    public static SiteColumns WithTypes(RawData file, ProblemOptions options)
+    {
+        SiteColumns columns = Of(file, options.Table);
+        if (!TellsTypes(options) || columns.Shape is not null)
+            return columns;
+        ColumnRoles[] roles = [ColumnRoles.Of(file, options.Table, [])];
+        LabelSpelling labels = LabelSpelling.Of([file], roles, options.Table) with { Written = LabelSpelling.None.Written };
+        return columns with
+        {
+            Kinds = CellKinds.Of([file], roles, options.Table) is { Count: > 0 } kinds ? kinds : null,
+            Labels = options.HasLabels && labels != LabelSpelling.None ? labels : null,
+        };
+    }
+
+    /// <summary>The features with the types that all sites have told, so that each site writes the same model.</summary>
+    public static FeatureMap WithTypes(FeatureMap features, IReadOnlyList<SiteColumns> sites, ProblemOptions options) =>
+        !TellsTypes(options)
+            ? features
+            : features.With(sites[0].Labels ?? LabelSpelling.None) with
+            {
+                Kinds = CellKinds.Together(
+                    sites[0].Features.SelectMany(name => sites.Select(site => (name, site.Kinds?.GetValueOrDefault(name) ?? default)))
+                ),
+            };
 
     /// <summary>How all these sites read their files: in the first site's order, or in the width of all sparse files.</summary>
     public static ColumnOptions Agreed(IReadOnlyList<SiteColumns> sites, ColumnOptions options)
@@ -67,6 +102,8 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
                         + $"rename, add or remove columns at {share.Site}, and start it again"
                 );
     }
+
+    private static bool TellsTypes(ProblemOptions options) => !options.IsPrivate && options.Table.Follows(Editions.StoredKinds);
 
     private string Kind() =>
         Shape is null ? "a table"

@@ -49,7 +49,7 @@ internal static class SiteProblem
         reading?.Admit?.Invoke(mine.Files);
         IReadOnlyList<NodeShare<SiteColumns>> shares = sites.Gather(
             SiteColumns.Topic,
-            node => options.Kept.Of("columns", node, () => SiteColumns.Of(Read(options, files[node], reading), options.Table)),
+            node => options.Kept.Of("columns", node, () => SiteColumns.WithTypes(Read(options, files[node], reading), options)),
             SiteColumns.Misfits
         );
         SiteColumns columns = shares[0].Value;
@@ -70,9 +70,10 @@ internal static class SiteProblem
             )
             .Select(site => site.Site);
         FirstTable ownTable = FirstTable.Together(own.Values.Select(site => new FirstTable(site.Described!)));
+        Models.FeatureMap features = SiteColumns.WithTypes(tables.Features, [.. shares.Select(share => share.Value)], options);
         tables = tables with
         {
-            Features = hasPlainTargets ? tables.Features with { Targets = columns.Targets } : tables.Features,
+            Features = hasPlainTargets ? features with { Targets = columns.Targets } : features,
             Described = SiteRows.FirstTables(rows),
             OwnFirstTable = ownTable,
             Notes =

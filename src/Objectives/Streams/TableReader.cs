@@ -23,7 +23,7 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
     /// <summary>Reads a file and prepares it: features are divided by <paramref name="scale"/> first of all.</summary>
     public static TableReader Read(string path, RowsLoss loss, ColumnOptions columns, bool standardise, bool bias, double scale = 1, ReadOptions? reading = null)
     {
-        TableSet read = TableSet.Read(path, columns, reading);
+        TableSet read = TableSet.Read(path, columns with { HasAmounts = loss.Labels is not (Labels.Classes or Labels.Signs) }, reading);
         (IReadOnlyList<Table> tables, Table? none, List<string> notes) = (read.Tables, null, [.. read.Notes]);
         IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref none, columns.Missing, notes);
         Dictionary<string, double> spare = SpareFills.Of(tables, read, fills, columns);
@@ -34,7 +34,7 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
         notes.AddRange(standard?.Notes ?? []);
         (int classes, IReadOnlyList<string> names) = Preparation.Classes([table], loss.Labels, notes, positive: columns.Positive);
         FeatureMap features = FeatureMap.Of(table, scale, standard, bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
-        features = features.After(matrix) with { SpareFills = spare };
+        features = features.After(matrix).With(read.Spelling) with { SpareFills = spare, Kinds = read.Kinds };
         if (bias) table = Preparation.WithBias(table);
         else notes.AddRange(Intercept.Note([table], loss.Labels, classes));
         return new(table, loss.OfRow(classes), notes, features);

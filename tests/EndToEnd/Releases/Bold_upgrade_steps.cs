@@ -1,6 +1,10 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Apache.Arrow;
+using Apache.Arrow.Ipc;
+using Apache.Arrow.Types;
 using Gossip.Experiments.Settings;
+using Array = System.Array;
 
 namespace Gossip.EndToEnd.Tests;
 
@@ -65,6 +69,25 @@ public sealed class Bold_upgrade_steps : IDisposable
 
         Succeeds("run", "coins.yaml", "--set", "graph=path:2", "--set", "reading=8");
         Number("runs/coins/summary.json", "test_accuracy").ShouldBe(0.5);
+    }
+
+    [Theory, InlineData(8, "store"), InlineData(9, "store=10 store=20 store=30")]
+    public void Train_again_gives_a_category_of_numbers_its_levels(int edition, string features)
+    {
+        DictionaryType type = new(Int32Type.Default, Int64Type.Default, ordered: false);
+        Int32Array places = new Int32Array.Builder().AppendRange([0, 1, 2, 1]).Build();
+        DictionaryArray stores = new(type, places, new Int64Array.Builder().AppendRange([10, 20, 30]).Build());
+        DoubleArray targets = new DoubleArray.Builder().AppendRange([1, 9, 4, 9]).Build();
+        using RecordBatch batch = new RecordBatch.Builder().Append("store", false, stores).Append("y", false, targets).Build();
+        using (ArrowStreamWriter writer = new(File.Create(_shell["t.arrow"]), batch.Schema))
+            writer.WriteRecordBatch(batch);
+        _shell.Write("t.yaml", $"reading: {edition}\nproblem: {{ data: t.arrow, loss: least-squares }}\ngraph: path:2\nmethod: newton");
+
+        string notes = Succeeds("run", "t.yaml", "--out", "out");
+
+        JsonObject coefficients = JsonNode.Parse(_shell.Read("out/model.json"))!["outputs"]![0]!["coefficients"]!.AsObject();
+        string.Join(' ', coefficients.Select(each => each.Key)).ShouldBe(features);
+        notes.Contains("which gives wrong results").ShouldBe(edition < 9, notes);
     }
 
     [FullFact]

@@ -65,7 +65,9 @@ internal sealed class SiteGate(ProcessPlan plan) : IGate
     public void LogTraining(Quorum quorum) => Append(quorum, SiteTable.SentInTraining(plan.Experiment));
 
     private static string Columns(SiteColumns columns) =>
-        columns.Shape is null ? $"the names of the columns: {string.Join(", ", columns.All)}" : "the size of the sparse file";
+        columns.Shape is not null ? "the size of the sparse file"
+        : columns is { Kinds: null, Labels: null } ? $"the names of the columns: {string.Join(", ", columns.All)}"
+        : $"the names and types of the columns: {string.Join(", ", columns.All)}";
 
     private void Append(Quorum quorum, string sent)
     {

@@ -40,6 +40,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// <summary>What the model is for; null lets the rows decide.</summary>
     internal ModelUse? Purpose { get; init; }
 
+    /// <summary>Whether the file is run at once. That run checks it, and nobody reads the notes on its purpose.</summary>
+    internal bool IsRunAtOnce { get; init; }
+
     private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
 
     /// <summary>The file, which is read and checked as a run does. Its folder is that of <paramref name="path"/>, where it will be written.</summary>
@@ -73,7 +76,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         );
         MethodOptions? asked = FirstMethod.Find(Method);
         string loss = asked is PeerMethod ? "torch" : problem.Loss;
-        PreparedTables tables = DataInspection.Read(draft, reading);
+        PreparedTables tables = DataInspection.Read(draft, IsRunAtOnce ? reading with { Advises = false } : reading);
         FirstMethod method = FirstMethod.For(draft, tables, Network, Time, asked);
         FirstPurpose purpose = Purpose is { } given ? new(given) : FirstPurpose.Usual(problem, tables, method);
         bool hasEstimates = asked is not PeerMethod && method.Passes is null;
@@ -89,13 +92,15 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
         // In one pass, new rows count as much as those that a start has learned.
         if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InPasses(1);
-        if (asked is not null || Changes.Count > 0 || Purpose is not null)
+        bool needsCheck = !IsRunAtOnce && (asked is not null || Changes.Count > 0 || Purpose is not null);
+        if (needsCheck || method.Passes is not null)
         {
             using Setup setup = Setup.Of(Experiment.Parse(TextOf(method), path), new() { Predicts = false });
             if (Families.Online.PassTrial.Best(setup) is { } passes)
                 method = method.InPasses(passes);
         }
-        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. hasEstimates ? purpose.Notes(problem) : []]);
+        IEnumerable<string> ofPurpose = hasEstimates && !IsRunAtOnce ? purpose.Notes(problem) : [];
+        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose]);
 
         string TextOf(FirstMethod chosen)
         {
@@ -163,6 +168,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             .. asked is PeerMethod ? [] : ((string, string)[])[("  bias: true", "adds an intercept")],
             .. method.OfProblem,
             .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", string.Join("; ", flaws))],
+            .. problem.Dates is [] ? [] : ((string, string)[])[("  dates: days", $"numbers of days for {WordList.Of(problem.Dates)}")],
             .. !expectsGaps
                 ? []
                 : ((string, string)[])

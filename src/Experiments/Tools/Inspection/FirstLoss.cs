@@ -52,6 +52,8 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
         if (target.Texts.Length > 0)
             return OfTexts(target);
         string range = string.Create(CultureInfo.InvariantCulture, $"from {target.Least:G6} to {target.Most:G6}");
+        if (target is { IsCategory: true, HasFractions: false } && target.CountNumbers() is { Count: > 2 } levels)
+            return new(OfClasses, $"{levels.Count} classes {range}");
         if (target.HasFractions || target.CountNumbers() is not { Count: > 1 } counts)
             return new(OfAmounts, $"numbers {range}");
         if (counts.Count == 2)

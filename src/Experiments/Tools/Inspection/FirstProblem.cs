@@ -5,6 +5,7 @@ using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Shares;
 
 namespace Gossip.Experiments.Inspection;
@@ -45,7 +46,8 @@ internal sealed partial class FirstProblem
         bool keepsAll =
             _options is { Columns: not null } or { Formula: not null }
             || (document.IsGiven("problem.drop") && _options.Drop is null or { Names: [] });
-        _unfit = keepsAll ? [] : Array.FindAll(_table.Features, column => column.Flaw is not null);
+        Dates = keepsAll || document.IsGiven("problem.dates") ? [] : DatesAmong(_table);
+        _unfit = keepsAll ? [] : Array.FindAll(_table.Features, column => !Dates.Contains(column.Name) && column.Flaw is not null);
         if (_unfit.Length == _table.Features.Length)
             _unfit = [];
         _suggested = FirstLoss.Of(Target, isNamed: !_table.HasOwnLabels, hasPoisson);
@@ -93,6 +95,9 @@ internal sealed partial class FirstProblem
 
     public string Loss { get; }
 
+    /// <summary>The columns for which the file gets <c>problem.dates: days</c>.</summary>
+    public string[] Dates { get; }
+
     /// <summary>What the data leave open; null for nothing.</summary>
     public DataQuestion? Question { get; }
 
@@ -137,6 +142,19 @@ internal sealed partial class FirstProblem
                 + $"and gets the loss {loss}; --target and --set problem.loss=NAME choose others",
             .. _unfit.Select(column => $"the column {column.Name} is dropped, since it {column.Flaw} ({column.Example})"),
         ];
+
+    /// <summary>The key turns all dates into days, so it must harm no other column.</summary>
+    private static string[] DatesAmong(PooledTable table)
+    {
+        string[] dates = [.. table.Features.Where(column => column.NeedsDays).Select(column => column.Name)];
+        bool doesHarm =
+            dates.Length > 0
+            && (
+                table.Features.Any(column => column is { Flaw: null, HasDoubtfulDates: true })
+                || table.Targets.Any(column => !column.IsCategory && column.Texts.Any(DateTexts.IsDate))
+            );
+        return doesHarm ? [] : dates;
+    }
 
     private static bool IsOfTest(Change change) => change.Key == "problem.test";
 

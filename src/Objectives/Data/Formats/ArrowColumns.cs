@@ -6,6 +6,7 @@ using System.Text;
 using System.Text.Unicode;
 using Apache.Arrow;
 using Apache.Arrow.Types;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
 
@@ -31,6 +32,7 @@ internal static class ArrowColumns
             int column = table.ColumnOf(field);
             if (values is BooleanArray or DictionaryArray { Dictionary: BooleanArray })
                 cells.MarkTruths(column);
+            cells.Mark(column, TypeOf(values.Data.DataType));
             if (!cells.IsVerbatim(column) && NumbersOf(values) is { } numbers)
                 numeric.Add((column, numbers));
             else if (SetterOf(values, cells, column) is { } set)
@@ -46,6 +48,16 @@ internal static class ArrowColumns
 
     /// <summary>Sets the cell of a row of the table to the value at an index of a column.</summary>
     private delegate void Setter(int row, int index);
+
+    private static ColumnType TypeOf(IArrowType type) =>
+        type switch
+        {
+            DictionaryType levels => ColumnType.Category | TypeOf(levels.ValueType),
+            FloatingPointType => ColumnType.Real,
+            StringType or LargeStringType or StringViewType => ColumnType.Text,
+            DateType or TimestampType => ColumnType.Date,
+            _ => ColumnType.None,
+        };
 
     private static void CopyTiles(List<(int Column, Numbers Read)> numeric, int rows, Cells cells, int first)
     {
@@ -98,8 +110,19 @@ internal static class ArrowColumns
             Decimal64Array all => Each(all, index => Real(all.GetString(index)!)),
             Decimal128Array all => Each(all, index => Real(all.GetString(index)!)),
             Decimal256Array all => Each(all, index => Real(all.GetString(index)!)),
+            DurationArray all => Each(all, index => all.Values[index] / UnitsOfDay(all.DataType.Unit)),
             NullArray => (_, to) => to.Fill(double.NaN),
             _ => null,
+        };
+
+    private static double UnitsOfDay(TimeUnit unit) =>
+        TimeSpan.SecondsPerDay
+        * unit switch
+        {
+            TimeUnit.Second => 1,
+            TimeUnit.Millisecond => 1e3,
+            TimeUnit.Microsecond => 1e6,
+            _ => 1e9,
         };
 
     private static Numbers Widened<T>(PrimitiveArray<T> all)

@@ -32,7 +32,8 @@ internal static class Codes
         if (!options.Follows(Editions.SpeltCodes))
             return files;
         IEnumerable<string> ofTexts = options.TextLimit is > 0 ? files.SelectMany(file => file.Words.Keys.Select(file.FeatureOf)) : [];
-        string[] categories = [.. ofTexts, .. options.Factors, .. options.Cluster is { } cluster ? [cluster] : (string[])[]];
+        string[] declared = options.Follows(Editions.DeclaredCategories) ? DeclaredCategories.FeaturesOf(files, options) : [];
+        string[] categories = [.. ofTexts, .. declared, .. options.Factors, .. options.Cluster is { } cluster ? [cluster] : (string[])[]];
         RawData[] spelt = [.. files.Select(file => Spelt(file, categories, options, readAgain))];
         if (!options.HasClasses || spelt.Select(file => DoubtfulLabels(file, options)).OfType<string>().FirstOrDefault() is not { } target)
             return spelt;
@@ -120,6 +121,15 @@ internal static class Codes
         if (names.Length > 0)
             yield return $"columns with leading zeros or quoted fractions are read as numbers, so 038 is 38: {WordList.Of(names)}; "
                 + "problem.codes makes categories of them";
+        IEnumerable<string> ofTexts =
+            from each in files
+            from k in each.File.Types.Keys.Order()
+            where each.File.Is(k, ColumnType.Text) && !each.File.Is(k, ColumnType.Days) && each.File.Found.ContainsKey(k)
+            where IsNumeric(each.File, each.Roles, k) && !each.File.Mixed.ContainsKey(k)
+            select each.File.NameOf(k);
+        if (ofTexts.Any())
+            yield return $"columns of texts are read as numbers: {WordList.Of([.. ofTexts.Distinct()])}; "
+                + "problem.codes makes categories of them";
 
         static bool IsNumeric(RawData file, ColumnRoles roles, int k) => roles.Features.Contains(k) && !file.Words.ContainsKey(k);
     }
@@ -162,8 +172,8 @@ internal static class Codes
         return hasFractions || file.Padded.Contains(target) ? file.FeatureOf(target) : null;
     }
 
-    /// <summary>A formula may name columns that the file gets only later, such as the site.</summary>
-    private static int[] TargetsOf(RawData file, ColumnOptions options) =>
+    /// <summary>The columns of the targets. A formula may name columns that the file gets only later, such as the site.</summary>
+    public static int[] TargetsOf(RawData file, ColumnOptions options) =>
         options.Formula is { } formula ? [file.Find(formula.Target)] : ColumnRoles.Of(file, options, []).Targets;
 
     private static bool HasTwins(IReadOnlyList<string> texts) => TwinsOf(texts).Length > 0;

@@ -20,7 +20,10 @@ internal static class CsvFile
         using StreamReader reader = DataFile.OpenText(path, reading, decoding);
         List<(int Number, string Text)> comments = [];
         LineBlocks blocks = new(reader);
-        return Read(path, CsvLines.Read(blocks.Lines(), path, comments), options, HintsOf(options) with { Comments = comments, AdmitsRowNames = options.Follows(Editions.ExportedTables) && options.Header != false }, blocks);
+        EmptyRows? empty = options.KeepsEmptyRows ? new() : null;
+        bool admitsRowNames = options.Follows(Editions.ExportedTables) && options.Header != false;
+        TableHints hints = HintsOf(options) with { Comments = comments, AdmitsRowNames = admitsRowNames };
+        return Read(path, CsvLines.Read(empty?.Watch(blocks.Lines()) ?? blocks.Lines(), path, comments), options, hints, blocks, empty);
     }
 
     /// <summary>What the user's keys say of the text of a table.</summary>
@@ -30,10 +33,17 @@ internal static class CsvFile
         HasComma = options.Decimal == DecimalMark.Auto ? null : options.Decimal == DecimalMark.Comma,
         IsHeader = options.Target?.Names[0] is { } target && !TableShape.IsNumber(target) ? fields => fields.Contains(target) : null,
         IsBare = !options.Follows(Editions.SkippedLines),
+        KeepsEmptyRows = options.KeepsEmptyRows,
     };
 
     /// <summary>Reads a table from its lines, with their numbers. Where the lines come from <paramref name="blocks"/>, plain rows are taken from there.</summary>
-    public static RawData Read(string path, IEnumerable<(int Number, string Text)> lines, ColumnOptions options, TableHints hints, LineBlocks? blocks = null)
+    public static RawData Read(
+        string path,
+        IEnumerable<(int Number, string Text)> lines,
+        ColumnOptions options,
+        TableHints hints,
+        LineBlocks? blocks = null,
+        EmptyRows? empty = null)
     {
         using TableText text = new(path, lines, hints);
         CsvDialect dialect = text.Dialect;
@@ -42,13 +52,15 @@ internal static class CsvFile
         List<Range> fields = [];
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
         Cells cells = new(path, options.ClientColumn is null ? new NumberedNames(fields.Count) : Names(), options);
-        if (dialect.Separator is ',' or ';' or '\t' or '|' or ' ') blocks?.Expect(new(dialect, [.. Enumerable.Range(0, cells.Width).Select(cells.HasNames)], text.First.Text));
+        bool hasBlankRows = empty is not null && (blocks is null || cells.Width == 1);
+        if (dialect.Separator is ',' or ';' or '\t' or '|' or ' ' && !hasBlankRows)
+            blocks?.Expect(new(dialect, [.. Enumerable.Range(0, cells.Width).Select(cells.HasNames)], text.First.Text));
         Queue<(int Number, string Text)> waiting = [];
         foreach ((int Number, string Text) line in text.Body())
         {
             waiting.Enqueue(line);
             bool isAtPlainRow = text.IsInStep && blocks?.IsAtPlainRow(LastLines) == true;
-            while (waiting.Count > (isAtPlainRow ? 0 : LastLines)) Add(waiting.Dequeue(), fields, path, dialect, cells);
+            while (waiting.Count > (isAtPlainRow ? 0 : LastLines)) Add(waiting.Dequeue(), fields, path, dialect, cells, options);
             if (isAtPlainRow) blocks!.AddPlainRows(cells, LastLines);
         }
         List<(int Number, string Text)> last = text.WithoutRemarks([.. waiting]);
@@ -57,21 +69,32 @@ internal static class CsvFile
             bool isSummary = (!hints.IsBare || warns) && k >= last.Count - SummaryRow.Most && SummaryRow.Is(CsvLines.Fields(line.Text, dialect.Separator, fields), cells, dialect);
             if (isSummary && warns) noSample ??= line.Number;
             if (isSummary && !warns) text.Skip(line, "a row of totals or means");
-            else Add(line, fields, path, dialect, cells);
+            else Add(line, fields, path, dialect, cells, options);
         }
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
         (bool isHeader, string? doubt) = CsvHeader.Of(text.First.Text, fields, cells, dialect, text.HasHeader || text.HasRowNames ? true : options.Header);
         if (text.IsHeaderInComment && options.IsEditionOpen) doubt = $"the comment in line {text.First.Number} names the columns{options.Contrast(Editions.HeaderInComment)}";
         string? warning = noSample is null ? null : $"line {noSample} looks like a title, units or totals{Editions.SkippedLines.Warning(options.Edition)}";
-        if (!isHeader) Add(text.First, fields, path, dialect, cells);
-        return cells.Done(isHeader ? Names() : null, lastIsFirst: !isHeader) with { HasComma = dialect.HasComma, HasRowNames = text.HasRowNames, Notes = [.. text.Notes.Append(doubt).Append(warning).OfType<string>()] };
+        if (!isHeader) Add(text.First, fields, path, dialect, cells, options);
+        RawData data = cells.Done(isHeader ? Names() : null, lastIsFirst: !isHeader) with
+        {
+            HasComma = dialect.HasComma,
+            HasRowNames = text.HasRowNames,
+            Notes = [.. text.Notes.Append(doubt).Append(warning).OfType<string>()],
+        };
+        int lastRow = data.Lines!.LastOrDefault();
+        IEnumerable<int> blanks = hasBlankRows ? empty!.Blanks.Where(line => line > text.First.Number && line < lastRow) : [];
+        return EmptyRows.Insert(data, [.. text.EmptyRows.Where(line => !isHeader || line > text.First.Number), .. blanks]);
 
         string[] Names() => [.. fields.Select(field => CsvLines.Plain(text.First.Text.AsSpan(field)).ToString())];
     }
 
-    private static void Add((int Number, string Text) line, List<Range> fields, string path, CsvDialect dialect, Cells cells)
+    private static void Add(
+        (int Number, string Text) line, List<Range> fields, string path, CsvDialect dialect, Cells cells, ColumnOptions options)
     {
         CsvLines.Split(line.Text, dialect.Separator, fields);
+        if (fields.Count != cells.Width && fields.Count >= options.LeastFields)
+            fields = [.. fields.Concat(Enumerable.Repeat(..0, cells.Width)).Take(cells.Width)];
         if (fields.Count != cells.Width)
             throw InputException.At($"{path}, line {line.Number}", fields.Count == 1 ? "1 field" : $"{fields.Count} fields", $"{cells.Width} as in the first line");
         cells.Begin(line.Number);

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Core.Tables;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives;
 
@@ -22,7 +23,8 @@ internal static class ExcelFile
         string? choice = book.Choice("problem.sheet");
         try
         {
-            RawData data = CsvFile.Read(path, book.Lines, options, hints);
+            EmptyRows? empty = options.KeepsEmptyRows ? new() : null;
+            RawData data = CsvFile.Read(path, empty?.Watch(book.Lines) ?? book.Lines, options, hints, empty: empty);
             return data with { SheetChoice = choice, Notes = choice is null || options.Sheet is not null ? data.Notes : [.. data.Notes, choice] };
         }
         catch (InputException mistake) when (choice is not null)

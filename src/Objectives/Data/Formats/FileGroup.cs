@@ -48,6 +48,9 @@ internal static class FileGroup
             Parse(file.Source, file.HasComma ? spelt with { Decimal = DecimalMark.Comma } : spelt, reading)
         );
         List<string> found = [];
+        if (options.HasAmounts)
+            files = Array.ConvertAll(files, file => WithAmounts(file, options));
+        DeclaredCategories.Settle(files, options, found);
         GapWords.Settle(files, options, found);
         MatchLetterCase(files, options, found);
         MatchTruthValues(files);
@@ -56,6 +59,12 @@ internal static class FileGroup
         notes.AddRange(found.Distinct());
         return files;
     }
+
+    /// <summary>A file whose targets are numbers, even if it stores them as texts.</summary>
+    private static RawData WithAmounts(RawData file, ColumnOptions options) =>
+        file.Words.Keys.Any(column => file.Is(column, ColumnType.Text) && Codes.IsNumber(file.Words[column][0]))
+            ? Codes.TargetsOf(file, options).Aggregate(file, TextValues.AsAmounts)
+            : file;
 
     /// <summary>The cells of one file. Tables are prepared in place, so a cache hands out copies.</summary>
     private static RawData Parse(string path, ColumnOptions options, ReadOptions? reading) =>
@@ -69,15 +78,21 @@ internal static class FileGroup
             )
             : DataFile.ReadRaw(path, options, reading);
 
-    private static RawData Copy(RawData file)
-    {
-        if (file.Content is Numbers<double>)
-            Capacity.Require(file.Rows, file.Width, file.Source);
-        return file with
+    private static RawData Copy(RawData file) =>
+        file with
         {
-            Content = file.Content.Take([.. Enumerable.Range(0, file.Rows)], file.Width),
+            Content = CopyOfCells(file),
             Labels = file.Labels is { } labels ? Copy(labels) : null,
         };
+
+    private static Numbers CopyOfCells(RawData file)
+    {
+        if (file.Content is not Numbers<double>)
+            return file.Content.Take([.. Enumerable.Range(0, file.Rows)], file.Width);
+        Capacity.Require(file.Rows, file.Width, file.Source);
+        double[] copy = LargeArray.Of(file.Values.Length);
+        file.Values.CopyTo(copy, 0);
+        return new Numbers<double>(copy);
     }
 
     /// <summary>A site whose numbers only make sense with decimal points keeps them.</summary>

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Core.Texts;
@@ -126,8 +127,10 @@ internal static class JsonLinesFile
             case JsonValueKind.Undefined or JsonValueKind.Null: cells.AddGap(); break;
             case JsonValueKind.True or JsonValueKind.False: cells.AddTruth(value.GetBoolean()); break;
             case JsonValueKind.Number when cells.IsAtVerbatim: cells.AddText(value.GetRawText()); break;
-            case JsonValueKind.Number when value.TryGetDouble(out double number): cells.Add(number); break;
-            case JsonValueKind.String: cells.AddText(value.GetString()); break;
+            case JsonValueKind.Number when value.TryGetDouble(out double number):
+                cells.Add(number, JsonMarshal.GetRawUtf8Value(value).EndsWith(".0"u8));
+                break;
+            case JsonValueKind.String: cells.AddDeclaredText(value.GetString()); break;
             default: throw InputException.At(place, value.ToString() is { Length: > 60 } text ? $"'{text[..60]}…'" : $"'{value}'", "a number, a text, true, false or null");
         }
     }

@@ -1,7 +1,9 @@
 using Apache.Arrow;
 using Apache.Arrow.Ipc;
+using Apache.Arrow.Types;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 using ParquetSharp;
 using ParquetSharp.Arrow;
@@ -109,6 +111,7 @@ internal static class ParquetFile
         ArrowTable table = new(path, [.. fields.Select(field => field.Name)], options, LengthOf);
         Cells cells = table.Cells;
         cells.AddRows(Rows(footer, path));
+        foreach (int k in Categories(footer).Where(k => k < fields.Length && isFlat[k])) cells.Mark(table.ColumnOf(k), ColumnType.Category);
         List<(int Leaf, int Field)> flat = [];
         List<List<(int Leaf, int Field)>> groups = [];
         long width = 0;
@@ -150,6 +153,22 @@ internal static class ParquetFile
             reading?.Stop.ThrowIfCancellationRequested();
             long now = Interlocked.Add(ref done, more), percent = 100 * now / numbers;
             if (percent < 100 && percent > 100 * (now - more) / numbers) reading?.Told?.Invoke($"reading {Path.GetFileName(path)}, {percent} %");
+        }
+    }
+
+    /// <summary>The fields that the writer has declared to be categories. The library restores only those whose levels are texts.</summary>
+    private static int[] Categories(ParquetFileReader footer)
+    {
+        if (!footer.FileMetaData.KeyValueMetadata.TryGetValue("ARROW:schema", out string? stored)) return [];
+        try
+        {
+            using ArrowStreamReader schema = new(Convert.FromBase64String(stored));
+            return [.. schema.Schema.FieldsList.Index().Where(field => field.Item.DataType is DictionaryType).Select(field => field.Index)];
+        }
+        catch (Exception error) when (IsOfLibrary(error))
+        {
+            // The columns can be read without this description, which may name types that Arrow for .NET lacks.
+            return [];
         }
     }
 

@@ -40,7 +40,8 @@ internal sealed class TableMaker
         {
             string name = files[0].FeatureOf(_roles[0].Features[p]);
             _features[p] = TextColumn.Of(files, [.. _roles.Select(role => role.Features[p])], options, options.All?.TextsOf(name), options.All?.HasGaps(name) == true);
-            if (options.Dates == DateColumns.Days && options.Follows(Editions.UnifiedTexts) && _features[p] is { } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
+            bool wantsDays = options.Dates == DateColumns.Days && options.Follows(Editions.UnifiedTexts);
+            if (wantsDays && _features[p] is { IsDeclared: false } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
                 throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column").In(name);
             if (_features[p] is not { IsFlag: false, IsLeft: false } texts || options.IsPart) continue;
             bool isInFormula = options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
@@ -65,6 +66,9 @@ internal sealed class TableMaker
             if (_roles[k].Targets.Length > 1)
                 foreach (int column in _roles[k].Targets) file.RequireNumbers(column);
     }
+
+    /// <summary>What the columns of each file are.</summary>
+    public IReadOnlyList<ColumnRoles> Roles => _roles;
 
     /// <summary>Whether a column of text is used. A dropped one does not count.</summary>
     public bool UsesWords { get; }

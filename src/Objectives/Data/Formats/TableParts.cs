@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
 
@@ -48,6 +49,8 @@ internal static class TableParts
                 cells.GiveUp(Array.IndexOf(names, own[column]), found);
             foreach (int column in part.Truths)
                 cells.MarkTruths(Array.IndexOf(names, own[column]));
+            foreach ((int column, ColumnType type) in part.Types)
+                cells.Mark(Array.IndexOf(names, own[column]), type);
             notes.AddRange(part.Notes);
         }
         return (cells ?? throw InputException.At(folder, "no data files", "the parts of a table")).Done() with

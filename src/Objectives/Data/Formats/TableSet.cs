@@ -19,6 +19,12 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
     /// <summary>The formula with what the files tell of its columns; null for none.</summary>
     internal Formulas.ModelFormula? Formula { get; private init; }
 
+    /// <summary>The columns of dates and of truth values; null where a model is to store none.</summary>
+    internal IReadOnlyDictionary<string, CellKind>? Kinds { get; private init; }
+
+    /// <summary>How the files write their labels.</summary>
+    internal LabelSpelling Spelling { get; private init; } = LabelSpelling.None;
+
     /// <summary>Reads one file.</summary>
     public static TableSet Read(string path, ColumnOptions options, ReadOptions? reading = null) => Read(new([path], false, ""), null, options, reading);
 
@@ -56,6 +62,12 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
         Table[] training = [.. made.Take(count).SelectMany(tables => tables)], tests = [.. made.Skip(count).SelectMany(tables => tables)];
         if (tests.Length > 0) notes.AddRange(SeenRows.Warnings(training, tests, options));
         return new(training, tests.Length == 0 ? null : HeldOut.Joined(tests, made[0][0]), maker.Categories, notes)
-        { Formula = formula, FirstIndex = files[0].FirstIndex, NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop) };
+        {
+            Formula = formula,
+            FirstIndex = files[0].FirstIndex,
+            NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop),
+            Kinds = CellKinds.Of(files[..count], maker.Roles, options),
+            Spelling = LabelSpelling.Of(files, maker.Roles, options),
+        };
     }
 }

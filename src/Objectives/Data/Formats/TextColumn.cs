@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
@@ -20,6 +21,9 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
 
     /// <summary>Whether rows with gaps are kept.</summary>
     private bool KeepsGaps { get; init; }
+
+    /// <summary>Whether a file declares the column to be a category.</summary>
+    public bool IsDeclared { get; private init; }
 
     /// <inheritdoc cref="RawData.HasOtherMark"/>
     private bool HasOtherMark { get; init; }
@@ -66,6 +70,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
         return new(files[0].FeatureOf(places[0]), [.. texts], hasGaps && keepsGaps, options.TextLimit == 0)
         {
             KeepsGaps = keepsGaps,
+            IsDeclared = files.Zip(places).Any(each => DeclaredCategories.Has(each.First, each.Second, options)),
             HasOtherMark = files[0].HasOtherMark(places[0]) && !options.Factors.Contains(files[0].FeatureOf(places[0])),
         };
     }
@@ -73,7 +78,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
     /// <summary>Refuses a column with so many texts that they tell rows apart and not kinds of rows. One that <paramref name="isNeeded"/> cannot be dropped.</summary>
     public void Check(string source, long rows, int? limit, bool isNeeded)
     {
-        if (limit is { } most ? Texts.Length <= most : AreKinds(Texts.Length, rows)) return;
+        if (limit is { } most ? Texts.Length <= most : AreKinds(Texts.Length, rows, IsDeclared)) return;
         string drop = isNeeded ? "" : $"problem.drop: {Name} removes the column, ";
         string cure =
             HasOtherMark ? "but these are numbers with another decimal mark: save the file with one mark, or correct problem.decimal"
@@ -84,8 +89,9 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
         throw InputException.At(source, found, $"numbers, or fewer texts; {drop}{cure}").In(Name);
     }
 
-    /// <summary>Whether so many texts tell kinds of rows apart, and not single ones.</summary>
-    public static bool AreKinds(int texts, long rows) => texts <= (rows < 2L * texts ? Few : ColumnOptions.MostTexts);
+    /// <summary>Whether so many texts tell kinds of rows apart, and not single ones. A declared category may have many levels.</summary>
+    public static bool AreKinds(int texts, long rows, bool isDeclared = false) =>
+        rows < 2L * texts ? texts <= Few : isDeclared || texts <= ColumnOptions.MostTexts;
 
     /// <summary>The place among all texts of each text of one file.</summary>
     public int[] Places(RawData data, int column) =>

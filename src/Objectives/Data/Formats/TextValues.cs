@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
@@ -12,18 +13,21 @@ internal static class TextValues
         if (data.Found.Count == 0) return data;
         Dictionary<int, string[]> words = data.Words.ToDictionary(), mixed = data.Mixed.ToDictionary();
         double[] values = data.Values;
-        bool hasDates = data.HasDates;
+        Dictionary<int, ColumnType> types = data.Types.ToDictionary();
+        int[] levels = [.. data.Words.Keys.Where(column => DeclaredCategories.Has(data, column, options))];
         if (options.Dates == DateColumns.Days)
         {
             foreach ((int column, string[] texts) in data.Words)
             {
-                if (column == data.Client || DateTexts.Days(texts) is not { } days) continue;
+                if (column == data.Client || levels.Contains(column) || DateTexts.Days(texts) is not { } days) continue;
                 for (int at = column; at < values.Length; at += data.Width)
                     if (!double.IsNaN(values[at])) values[at] = days[(int)values[at]];
-                hasDates |= words.Remove(column);
+                words.Remove(column);
+                types[column] = types.GetValueOrDefault(column) | ColumnType.Days | DateTexts.OrderOf(texts);
             }
         }
-        if (options.Follows(Editions.UnifiedTexts) && !data.HasComma && options.TextLimit is null) ReadQuotedNumbers(data, words, mixed, options.Codes);
+        if (options.Follows(Editions.UnifiedTexts) && !data.HasComma && options.TextLimit is null)
+            ReadQuotedNumbers(data, words, mixed, [.. options.Codes, .. levels]);
         // whoever says how many texts a column may have knows that some of them look like numbers
         if (options.TextLimit is > 0 and var limit)
         {
@@ -41,7 +45,18 @@ internal static class TextValues
                 mixed.Remove(column);
             }
         }
-        return data with { Words = words, Mixed = mixed, HasDates = hasDates };
+        return data with { Words = words, Mixed = mixed, Types = types };
+    }
+
+    /// <summary>The table with numbers in a column whose texts are all numbers, in place. A regression takes such a target.</summary>
+    public static RawData AsAmounts(RawData data, int column)
+    {
+        if (!data.Words.TryGetValue(column, out string[]? texts) || !texts.All(text => double.IsFinite(Number(text)))) return data;
+        double[] numbers = Array.ConvertAll(texts, Number);
+        double[] values = data.Values;
+        for (int at = column; at < values.Length; at += data.Width)
+            if (!double.IsNaN(values[at])) values[at] = numbers[(int)values[at]];
+        return data with { Words = data.Words.Where(each => each.Key != column).ToDictionary() };
     }
 
     /// <summary>Numbers that JSON or Parquet store as text. A few whole numbers in a column of their own stay categories: they are codes.</summary>

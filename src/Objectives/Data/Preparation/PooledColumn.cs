@@ -47,6 +47,21 @@ internal sealed partial class PooledColumn
     /// <summary>The different texts, in ordinal order.</summary>
     public string[] Texts { get; }
 
+    /// <summary>Whether some file declares it to be a category.</summary>
+    public bool IsCategory => _parts.Any(part => part.File.Is(part.Column, ColumnType.Category));
+
+    /// <summary>Whether it has dates that would be no features as texts, or that their file declares to be dates.</summary>
+    public bool NeedsDays =>
+        !IsCategory
+        && Numbers == 0
+        && Texts.Length > 0
+        && (Flaw is not null || _parts.Any(part => part.File.Is(part.Column, ColumnType.Date)))
+        && _parts.All(part => DateTexts.Days(part.Texts) is not null);
+
+    /// <summary>Whether <c>problem.dates: days</c> would refuse it.</summary>
+    public bool HasDoubtfulDates =>
+        !IsCategory && Texts.Length > 0 && _parts.Any(part => DateTexts.Days(part.Texts) is null) && DateTexts.Doubt(Texts) is not null;
+
     /// <summary>Whether some file has no value in it.</summary>
     public bool IsEmptyInSomeFile => Gaps > 0 && _parts.Any(part => part.Cells().All(IsGap));
 
@@ -207,7 +222,7 @@ internal sealed partial class PooledColumn
             return "is empty";
         if (Texts.Length == 0)
             return CountsRows() ? "counts the rows" : null;
-        bool areKinds = _textLimit is { } most ? most == 0 || Texts.Length <= most : TextColumn.AreKinds(Texts.Length, Rows);
+        bool areKinds = _textLimit is { } most ? most == 0 || Texts.Length <= most : TextColumn.AreKinds(Texts.Length, Rows, IsCategory);
         if (Numbers == 0 && areKinds)
             return null;
         if (HasOtherMark)

@@ -26,6 +26,9 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     /// <summary>Texts are NaN until all rows are read, with their number in the low bits; a gap has 0 there.</summary>
     private const long OfText = 0x7FF8_0000_0000_0000;
 
+    /// <summary>So many spellings of a column are kept. More belong to ids, and not to labels.</summary>
+    private const int MostSpellings = 10_000;
+
     private readonly int _width = header.Count;
     private readonly int _client = options.Follows(Editions.UnifiedTexts) ? ClientOf(header, options.ClientColumn) : -1;
     private readonly List<string> _gapWords = [];
@@ -37,6 +40,8 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     /// <summary>The cells that a column's first fields have become, since most texts come again.</summary>
     private readonly Dictionary<int, Dictionary<string, double>> _seen = [];
     private readonly HashSet<int> _padded = [], _truths = [];
+    private readonly Dictionary<int, ColumnType> _types = [];
+    private readonly Dictionary<int, Dictionary<string, string>> _spellings = [];
     private readonly GrowingRows _values = new(header.Count);
     private readonly Lock _gate = new();
     private int _row, _column;
@@ -92,6 +97,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
                 at = column;
             }
             if (double.IsFinite(numbers[k]) && column != _client) rows[at] = numbers[k];
+            else if (double.IsNaN(numbers[k])) (rows[at], _hasGaps) = (double.NaN, true);
             else SetOther(row + k, column, numbers[k]);
         }
     }
@@ -135,6 +141,20 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         lock (_gate) _truths.Add(column);
     }
 
+    /// <summary>Notes what the file says of a column.</summary>
+    public void Mark(int column, ColumnType type)
+    {
+        if (type == ColumnType.None) return;
+        lock (_gate) _types[column] = _types.GetValueOrDefault(column) | type;
+    }
+
+    /// <summary>Adds a text that its file declares to be one.</summary>
+    public void AddDeclaredText(string? text)
+    {
+        Mark(_column, ColumnType.Text);
+        AddText(text);
+    }
+
     /// <summary>Adds false as 0, or true as 1.</summary>
     public void AddTruth(bool truth)
     {
@@ -170,6 +190,13 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         Put(double.IsNaN(number) ? double.NaN : number);
     }
 
+    /// <summary>Adds a number that may be written as 1.0.</summary>
+    public void Add(double number, bool endsWithZeroFraction)
+    {
+        if (endsWithZeroFraction) Mark(_column, ColumnType.Real);
+        Add(number);
+    }
+
     public void AddGap() => Add(double.NaN);
 
     /// <summary>Adds a field of a text file: a number where it is one, and else a text or a gap.</summary>
@@ -177,7 +204,8 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     {
         bool isName = HasNames(_column);
         if (IsPadded(field.TrimStart(" \""))) _padded.Add(_column);
-        if (!isName && !TextNumbers.IsGap(field) && TextNumbers.TryRead(field, hasComma, out double value) && double.IsFinite(value)) Add(value);
+        if (!isName && !TextNumbers.IsGap(field) && TextNumbers.TryRead(field, hasComma, out double value) && double.IsFinite(value))
+            AddWritten(value, field);
         else if (!options.Follows(Editions.UnifiedTexts)) AddText(CsvLines.Plain(field));
         else if (!isName && TextNumbers.TryReadTypeset(field, hasComma, out value)) Add(value);
         // a code is the same at sites with decimal commas and with points
@@ -188,6 +216,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     /// <summary>Adds a text, or a gap where it stands for one.</summary>
     public void AddText(ReadOnlySpan<char> text)
     {
+        ReadOnlySpan<char> written = text;
         if (options.Follows(Editions.UnifiedTexts)) text = Unified(text);
         // NA is also North America
         if (TextNumbers.IsGap(text) && !(IsAtClient && text is "NA" or "None"))
@@ -202,7 +231,11 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             _found[column] = $"{path}, {unit} {(_row < _lines.Count ? _lines[_row] : _row + 1)}: found '{text}'";
         }
         Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> known = texts.GetAlternateLookup<ReadOnlySpan<char>>();
-        if (!known.TryGetValue(text, out int number) && !TryFindTruth(texts, text, out number)) known[text] = number = texts.Count;
+        if (!known.TryGetValue(text, out int number) && !TryFindTruth(texts, text, out number))
+        {
+            known[text] = number = texts.Count;
+            if (!written.SequenceEqual(text)) KeepSpelling(text.ToString(), written);
+        }
         Put(BitConverter.Int64BitsToDouble(OfText + number + 1));
     }
 
@@ -251,7 +284,20 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             (hasNumbers ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
         string[]? names = given is null ? null : !options.Follows(Editions.UnifiedTexts) ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(Unified(name)).ToString())];
-        return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, Unreadable = _unreadable, Padded = _padded, Truths = _truths, HasGaps = _hasGaps, GapWords = _gapWords, Client = _client };
+        return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines)
+        {
+            Words = words,
+            Mixed = mixed,
+            Found = _found,
+            Unreadable = _unreadable,
+            Padded = _padded,
+            Truths = _truths,
+            Types = _types,
+            Spellings = _spellings,
+            HasGaps = _hasGaps,
+            GapWords = _gapWords,
+            Client = _client,
+        };
     }
 
     /// <summary>Whether a field begins with a zero that no number needs.</summary>
@@ -282,6 +328,20 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     private void SetOther(int row, int column, double number)
     {
         lock (_gate) At(row, column).Add(number);
+    }
+
+    /// <summary>Adds the number of a field. A whole one may be a label, which is to come back as 01, +1 or 1.0.</summary>
+    private void AddWritten(double number, ReadOnlySpan<char> field)
+    {
+        if (double.IsInteger(number) && (IsPadded(field) || field is ['+', ..]))
+            KeepSpelling(number.ToString(CultureInfo.InvariantCulture), field);
+        Add(number, endsWithZeroFraction: field is [.., '.' or ',', '0']);
+    }
+
+    private void KeepSpelling(string plain, ReadOnlySpan<char> written)
+    {
+        if (!_spellings.TryGetValue(_column, out Dictionary<string, string>? known)) _spellings[_column] = known = [];
+        if (known.Count < MostSpellings && !known.ContainsKey(plain)) known[plain] = written.ToString();
     }
 
     private void Put(double cell) => _values[_row][_column++] = cell;

@@ -58,6 +58,15 @@ public sealed record ColumnOptions
     /// <summary>Whether the target's numbers are labels, whose spelling may matter.</summary>
     internal bool HasClasses { get; init; }
 
+    /// <summary>Whether the targets are amounts, even if a file stores them as texts.</summary>
+    internal bool HasAmounts { get; init; }
+
+    /// <summary>Whether a line without values is a row of gaps, as it is among new rows.</summary>
+    internal bool KeepsEmptyRows { get; init; }
+
+    /// <summary>With so many fields, a line of text may have more or fewer than its header; null where all lines must be alike.</summary>
+    internal int? LeastFields { get; init; }
+
     /// <summary>The column that says which rows belong together. It is no feature, and only <see cref="RowKeys.Clusters"/> has it.</summary>
     internal string? Cluster { get; init; }
 

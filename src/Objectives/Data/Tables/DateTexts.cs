@@ -6,6 +6,10 @@ namespace Gossip.Objectives.Data.Tables;
 /// <summary>Reads the dates of a column as days since 1970. All dates must fit one order of day, month and year, and no other.</summary>
 internal static partial class DateTexts
 {
+    /// <summary>The places of the two orders that can read one text differently.</summary>
+    private const int DayFirst = 2,
+        MonthFirst = 3;
+
     private static readonly string[][] s_orders =
     [
         WithTimes("yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyy-M", "yyyy/M"),
@@ -22,6 +26,28 @@ internal static partial class DateTexts
     {
         double[][] fitting = Readings(texts);
         return fitting.Length > 0 && fitting.All(days => days.SequenceEqual(fitting[0])) ? fitting[0] : null;
+    }
+
+    /// <summary>Which of day and month comes first in dates that have <see cref="Days(string[])"/>, if they show it.</summary>
+    public static ColumnType OrderOf(string[] texts) =>
+        (Days(texts, s_orders[DayFirst]), Days(texts, s_orders[MonthFirst])) switch
+        {
+            (not null, null) => ColumnType.DayFirst,
+            (null, not null) => ColumnType.MonthFirst,
+            _ => ColumnType.None,
+        };
+
+    /// <summary>The days of one text, if the day comes first in 01/02/2024, and if the month does; NaN where it is no date then.</summary>
+    public static (double DayFirst, double MonthFirst) DaysInBothOrders(string text)
+    {
+        for (int order = 0; order < s_orders.Length; order++)
+        {
+            if (DaysIn(order) is not double.NaN and var days)
+                return order is DayFirst or MonthFirst ? (DaysIn(DayFirst), DaysIn(MonthFirst)) : (days, days);
+        }
+        return (double.NaN, double.NaN);
+
+        double DaysIn(int order) => Days([text], s_orders[order])?[0] ?? double.NaN;
     }
 
     /// <summary>Whether a text looks like a date, even one that cannot be read without doubt.</summary>

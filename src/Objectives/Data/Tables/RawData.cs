@@ -46,6 +46,13 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>The columns whose 0 and 1 stand for false and true. Other columns may have these as <see cref="Words"/>.</summary>
     public IReadOnlyCollection<int> Truths { get; init; } = [];
 
+    /// <summary>What the file says of its columns, where it says anything.</summary>
+    public IReadOnlyDictionary<int, ColumnType> Types { get; init; } = new Dictionary<int, ColumnType>();
+
+    /// <summary>For some columns, how the file writes values that have got another spelling: 01 for the key 1.</summary>
+    public IReadOnlyDictionary<int, Dictionary<string, string>> Spellings { get; init; } =
+        new Dictionary<int, Dictionary<string, string>>();
+
     /// <summary>Whether the first column has the names of the rows, as R's <c>write.table</c> writes them.</summary>
     public bool HasRowNames { get; init; }
 
@@ -65,7 +72,7 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     public string? SheetChoice { get; init; }
 
     /// <summary>Whether some dates became numbers of days.</summary>
-    public bool HasDates { get; init; }
+    public bool HasDates => Types.Values.Any(type => type.HasFlag(ColumnType.Days));
 
     /// <summary>Whether its numbers have decimal commas.</summary>
     public bool HasComma { get; init; }
@@ -93,6 +100,9 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         Words = new Dictionary<int, string[]>(Words) { [column] = words },
         Found = new Dictionary<int, string>(Found) { [column] = Found.GetValueOrDefault(column, $"{Source}: found a factor") },
     };
+
+    /// <summary>Whether the file says that a column has a type.</summary>
+    public bool Is(int column, ColumnType type) => Types.GetValueOrDefault(column).HasFlag(type);
 
     /// <summary>Whether a column has only true and false, as texts or by its type.</summary>
     public bool HasTruths(int column) =>
