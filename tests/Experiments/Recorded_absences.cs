@@ -60,13 +60,34 @@ public sealed class Recorded_absences : IDisposable
         _bench.Run("graph=net.csv").Digest.ShouldNotBe(plain);
     }
 
+    /// <summary>The second absence outlasts the run, as one without an end does.</summary>
     [Theory]
-    [InlineData("0,1,2", "line 1: found '0,1,2', expected the header node,start,end")]
+    [InlineData("trace.csv", "Outages in March\n\nnode;start;end\n1;1,5;7,5\n2;2,25;\nSource: operations\n")]
+    [InlineData("trace.csv", "node,start,end,why\n1.0,1.5,7.5\n2.0,2.25,never,sold,for good\n")]
+    [InlineData("trace.txt", "node start end\n1 1.5 7.5\n2 2.25 inf\n")]
+    [InlineData("trace.jsonl", "{\"node\": 1, \"start\": 1.5, \"end\": 7.5}\n{\"node\": 2, \"start\": 2.25}\n")]
+    public void Are_read_as_other_tables_are_and_may_have_no_end(string file, string text)
+    {
+        _bench.Write("trace.csv", "node,start,end\n1,1.5,7.5\n2,2.25,1000\n");
+        string plain = _bench.Run(Traced).Digest;
+        _bench.Write(file, text);
+        string traced = $"nodes.downtime.file={file}";
+
+        _bench.Run(traced).Digest.ShouldBe(plain);
+        Should.Throw<InputException>(() => _bench.Run(traced, "method.name=d-sgd")).Message.ShouldContain("d-sgd would wait for ever");
+        Should.Throw<InputException>(() => _bench.Run(traced, "stop={ error: 1.0e-9 }")).Message.ShouldContain("an end, or stop.time");
+    }
+
+    [Theory]
+    [InlineData("0,1,2", "trace.csv: found the columns '0,1,2', expected the header node,start,end")]
     [InlineData("node,start,end\n6,1,2", "line 2: found node '6', expected 0 to 5")]
     [InlineData("node,start,end\n0,3,2", "line 2: found the end 2, expected at least the start, 3")]
-    [InlineData("node,start,end\n0,3", "line 2: found '', expected a finite time")]
+    [InlineData("node,start,end\n0,3", "line 2: found 2 fields, expected 3")]
+    [InlineData("node,start,end\n0,,3", "line 2: found '', expected a finite time")]
     [InlineData("node,start,end\n0,-1,2", "line 2: found '-1', expected a finite time")]
-    [InlineData("node,start,end\n0,1,NaN", "line 2: found 'NaN', expected a finite time")]
+    [InlineData("node,start,end\n0,NaN,1", "line 2: found 'NaN', expected a finite time")]
+    [InlineData("node,start,end\n0,1,#REF!", "line 2: found '#REF!', expected a finite time")]
+    [InlineData("node,start,end\n0,1,2\n1,1,soon", "line 3: found 'soon', expected a finite time")]
     public void Are_refused_with_the_line_of_a_mistake(string text, string message)
     {
         _bench.Write("trace.csv", text);

@@ -98,8 +98,10 @@ internal static class Theories
         if (experiment.Method is DecentralizedSgd { Rate: not 0, Momentum: 0, LocalSteps: 1 }
             && experiment.Contrast(Editions.OwnDSgd) is [_, ..] contrast)
             yield return $"d-sgd steps before it averages{contrast}";
-        if (Inputs.DowntimeFile.Read(experiment, graph)?.Means(experiment.Stop.Time) is (0, _))
+        List<string> ofAbsences = [];
+        if (Inputs.DowntimeFile.Read(experiment, graph, ofAbsences)?.Means(experiment.Stop.Time) is (0, _))
             yield return "nodes.downtime has no absence before stop.time; its times count gradients from the start of the run";
+        foreach (string note in ofAbsences) yield return note;
         foreach (string note in SimulatedMachines.BiasNotes(experiment, graph)) yield return note;
     }
 

@@ -32,6 +32,9 @@ internal sealed class AbsenceTrace
     public (double Share, double Duration) Means(double? until)
     {
         double end = Math.Min(until ?? double.PositiveInfinity, All.Select(spell => spell.To).DefaultIfEmpty().Max());
+        // A trace in which a node never returns is taken to last twice as long as its last event.
+        if (double.IsInfinity(end))
+            end = 1 + 2 * All.Max(spell => double.IsFinite(spell.To) ? spell.To : spell.From);
         double[] lengths =
         [
             .. All.Where(spell => spell.From < Math.Min(spell.To, end)).Select(spell => Math.Min(spell.To, end) - spell.From),
