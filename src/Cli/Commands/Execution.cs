@@ -40,7 +40,16 @@ internal static class Execution
     /// <summary>What a rate of convergence measures.</summary>
     public const string RateUnit = "(fall of ln error per unit of time)";
 
-    public static int Run(Experiment experiment, string folder, bool resume, bool json, bool verbose, ClusterLaunch? cluster = null, ServedNodes? services = null, DashboardState? board = null)
+    public static int Run(
+        Experiment experiment,
+        string folder,
+        bool resume,
+        bool json,
+        bool verbose,
+        ClusterLaunch? cluster = null,
+        ServedNodes? services = null,
+        DashboardState? board = null,
+        ReadCache? parsed = null)
     {
         using Signals signals = new();
         using ProgressView view = new();
@@ -52,6 +61,7 @@ internal static class Execution
                 Folder = folder,
                 Resume = resume,
                 Compares = true,
+                Parsed = parsed,
                 Progress = progress => told(ProgressView.Words(progress)),
                 Planning = told,
                 Notice = view.Note,

@@ -31,6 +31,9 @@ internal static class NewCommand
 
     private static readonly Option<string?> Out = new("--out") { Description = "The experiment file. Default: the name of the data with .yaml, in the current folder.", HelpName = "FILE.yaml" };
 
+    /// <summary>For <c>gossip.fit</c> in Python: one process writes the file, runs it into this folder, and prints JSON.</summary>
+    private static readonly Option<string?> RunInto = new("--run-into") { Hidden = true };
+
     public static Command Create()
     {
         Command command = new(
@@ -46,6 +49,7 @@ internal static class NewCommand
             Time,
             Out,
             Execution.Set,
+            RunInto,
         };
         command.SetAction(Run);
         return command;
@@ -70,6 +74,7 @@ internal static class NewCommand
         {
             Method = method,
             Purpose = purpose,
+            IsRunAtOnce = parsed.GetValue(RunInto) is not null,
             Changes = parsed.GetValue(Execution.Set) ?? [],
         };
         DataSource source = first.FindFiles(path);
@@ -78,6 +83,7 @@ internal static class NewCommand
         if (!double.TryParse(time, NumberStyles.Float, CultureInfo.InvariantCulture, out double end) || !(end > 0)) throw InputException.At("--time", $"'{time}'", "a number above 0");
 
         first = first with { Network = network, Time = end, HasUsualTime = parsed.GetValue(Time) is null && time == "1000" };
+        ReadCache? tables = first.IsRunAtOnce ? new() : null;
         FirstProblem problem = Describe();
         while (problem.Question is { } question && Choose(question) is { } change)
         {
@@ -87,17 +93,20 @@ internal static class NewCommand
         if (problem.Question is { Evident: null } open)
             throw open.Refusal(data, change => $"{CommandLine(parsed)} --set {ShellWord.Of(change)}");
         (string text, string[] decisions) = ProgressView.Watch("new", "preparing the rows", (told, stop) =>
-            first.Write(problem, path, new(told, stop))
+            first.Write(problem, path, new(told, stop) { Cache = tables })
         );
         Options.Tell(decisions);
         Directory.CreateDirectory(folder);
         AtomicFile.Write(path, text);
+        if (parsed.GetValue(RunInto) is { } results)
+            return Execution.Run(Experiments.Experiment.Read(path), results, resume: false, json: true, verbose: false, parsed: tables);
         Console.Out.Write($"{text}\nwritten to {path}\n");
         return ExitCode.Done;
 
         string? Given(string key) => changes.Where(change => change.Key == key).Select(change => change.Value.Trim()).LastOrDefault();
 
-        FirstProblem Describe() => ProgressView.Watch("new", "reading the data", (told, stop) => first.Describe(path, new(told, stop)));
+        FirstProblem Describe() =>
+            ProgressView.Watch("new", "reading the data", (told, stop) => first.Describe(path, new(told, stop) { Cache = tables }));
     }
 
     /// <summary>The change that somebody at a terminal chooses; null for an empty answer, and where nobody is there.</summary>
