@@ -23,12 +23,12 @@ many rows a gradient takes on average, and `l2` the weight of a term (l2/2)|x|^2
 Where the loss is expensive and the model cheap, surrogates need `outputs(x, draw)`, `slopes(z, draw)` of each row's loss in its outputs z, and
 `backward(x, draw, slopes)`: the gradient, if these were the slopes.
 
-The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. `load` gives a trained model that predicts new rows.
-With `join`, a PyTorch training loop trains with its peers.
+The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. `load` gives a trained model that predicts new rows,
+and `fit` trains one on a table. With `join`, a PyTorch training loop trains with its peers.
 """
 import collections, contextlib, csv, functools, hashlib, inspect, io, json, math, mmap, os, queue, re, shutil, signal, struct, subprocess, sys, tempfile, threading, time, traceback
-import warnings, weakref
-from typing import TYPE_CHECKING, Any, Dict, Iterable, List, Optional, Tuple, Union
+import contextvars, datetime, decimal, warnings, weakref
+from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Iterator, List, Mapping, NamedTuple, Optional, Tuple, Union
 import numpy as np
 
 if TYPE_CHECKING:
@@ -41,6 +41,7 @@ device = os.environ.get("OBJECTIVE_DEVICE", "cpu")      # of this copy
 PROTOCOL = 1                                            # docs/reference/objective-protocol.md
 # A program that starts with these options hears no Ctrl-C of the terminal.
 _APART: Dict[str, Any] = {"creationflags": subprocess.CREATE_NEW_PROCESS_GROUP} if sys.platform == "win32" else {"start_new_session": True}
+_inputs = contextvars.ContextVar("inputs", default=os.path.join("runs", "inputs"))    # the folder for arrays and graphs
 _REQUEST, _ANSWER = struct.Struct("<IIqII"), struct.Struct("<IId")
 
 
@@ -857,6 +858,8 @@ class Result(dict):
         return f"<{self['name']}: {self['outcome']}\n keys: {', '.join(self)}>"
 
     def _repr_svg_(self):
+        if hasattr(self, "_picture"):
+            return self._picture
         if "folder" in self:
             with open(os.path.join(self.folder, "convergence.svg"), encoding="utf-8") as picture:
                 return picture.read()
@@ -913,7 +916,25 @@ def run(experiment=None, set={}, out=None, resume=None, processes=None):
             said["model"] = json.load(file, object_hook=Result)
     if os.path.exists(parameters):
         said["parameters"] = _arrays(parameters)
+    # A later run may take the folder.
+    said._files = _files_of_model(said.folder)
+    with contextlib.suppress(FileNotFoundError):
+        said._picture = said._repr_svg_()
     return said
+
+
+def fit(X: Any, y: Any, set: Mapping[str, Any] = {}, out: "Union[str, os.PathLike[str], None]" = None) -> "Model":
+    """Trains a model on all rows of X, with the loss and the keys that `gossip new --purpose predictions` chooses.
+
+    X is a DataFrame of pandas or polars, an Arrow table, an array or a sparse matrix, and y has a label or a number for each row.
+    `set` overrides keys: {"problem.l2": 0.1}. Only with `out` are files kept: that folder gets the data, the experiment and its run."""
+    try:
+        import gossip_fit
+    except ModuleNotFoundError as error:
+        if error.name != "gossip_fit":
+            raise
+        raise Error("gossip.fit needs gossip_fit.py beside gossip.py; copy it too, or install the package gossip-optimizer") from None
+    return gossip_fit.fit(X, y, set, out)
 
 
 def sweep(experiment=None, set={}, out=None, resume=None):
@@ -991,33 +1012,61 @@ def audit(experiment, set={}, out=None):
 
 def worth(run, validation=None, retrain=False):
     """What each node of a finished run, or of its folder, contributes. `validation` is a file of rows with checked labels."""
+    if hasattr(run, "_files") and run._files.get("model.json") != _files_of_model(run.folder).get("model.json"):
+        raise Error(f"{run.folder}: found another run than this result's, expected the same; give each run its own out=")
     flags = ([f"--validation={_plain(validation, 'test')}"] if validation is not None else []) + (["--retrain"] if retrain else [])
     return _call("worth", os.fspath(getattr(run, "folder", run)), *flags, "--json")
 
 
 def load(run: Any, plugins: Iterable[Any] = ()) -> "Model":
     """The model of a run: of the result of `run`, of its folder, or of its model.json. `plugins` are the files that bring its loss."""
-    return Model(os.path.abspath(getattr(run, "folder", run)), [os.path.abspath(plugin) for plugin in plugins])
+    path = os.path.abspath(getattr(run, "folder", run))
+    return Model(path, [os.path.abspath(plugin) for plugin in plugins], files=getattr(run, "_files", None))
 
 
 class Model:
-    """A trained model, which gives the numbers of `gossip score`. A process of the command holds it as long as this object lives.
+    """A trained model, which gives the numbers of `gossip score`. It holds the bytes of its files, so it can be pickled and needs no
+    folder. A process of the command computes its predictions as long as this object lives.
 
-    Rows are a DataFrame, a dict of columns or of one row's values, a list of such rows, or an array or sparse matrix with the features
-    in the order of training. A row that cannot be predicted gets NaN, or None among texts, and a warning counts such rows. A model of
-    classes has their sorted labels in `classes_`."""
+    Rows are a DataFrame, an Arrow table, a dict of columns or of one row's values, or a list of such rows. These go by their names.
+    An array or a sparse matrix has the features in the order of training. A row that cannot be predicted gets NaN, or None among
+    texts, and a warning counts such rows. A model of classes has their sorted labels in `classes_`."""
 
-    def __init__(self, path: str, plugins: List[str], digest: str = "") -> None:
-        self._path, self._plugins, self._lock = path, plugins, threading.Lock()
-        self._digest = digest or _digest_of_model(path)
-        description = self._open()
-        self._has_probabilities, self._lists = description["has_probabilities"], description["lists"]
+    def __init__(self, path: str, plugins: List[str], digest: str = "", files: Optional[Dict[str, bytes]] = None) -> None:
+        # A pickle of release 0.7.0 has only a path and a digest.
+        if digest and _digest_of_model(path) != digest:
+            raise Error(f"{path}: found another model than was loaded, or none, expected the same; load it again")
+        self._path, self._plugins = path, plugins
+        self._files = _files_of_model(path) if files is None else files
+        if not self._files and os.path.exists(os.path.join(path, "model.json")):
+            raise Error(f"{path}: found only the model of a later run, expected a result of a run that trained a model on rows")
+        self._predictors: Dict[int, _Predictor] = {}
+        description = self._predictor().describe()
+        self._has_probabilities, self._lists, self._words = description["has_probabilities"], description["lists"], description["words"]
+        self._estimator_type = "classifier" if description["classes"] else "regressor"
         if description["classes"]:
-            self._labels = _labels(description["classes"])
-            self.classes_ = np.sort(self._labels)
+            texts = description["classes"]
+            self._labels = np.array(texts, object) if description["has_text_labels"] else _labels(texts)
+            self._order = np.argsort(self._labels)
+            self.classes_ = self._labels[self._order]
 
-    def __reduce__(self) -> Any:
-        return Model, (self._path, self._plugins, self._digest)
+    def __getstate__(self) -> Dict[str, Any]:
+        return {**vars(self), "_predictors": {}}
+
+    def __repr__(self) -> str:
+        return f"<gossip.Model: {self._estimator_type}>"
+
+    def __sklearn_is_fitted__(self) -> bool:
+        return True
+
+    def __sklearn_tags__(self) -> Any:
+        from sklearn.utils import ClassifierTags, RegressorTags, Tags, TargetTags
+        own = {"classifier_tags": ClassifierTags()} if hasattr(self, "classes_") else {"regressor_tags": RegressorTags()}
+        return Tags(estimator_type=self._estimator_type, target_tags=TargetTags(required=True), **own)
+
+    def fit(self, X: Any = None, y: Any = None) -> "Model":
+        """Refuses: a model never changes. scikit-learn accepts only objects that have this method."""
+        raise Error("this model is trained already; gossip.fit(X, y) trains another")
 
     def predict(self, rows: Any) -> Any:
         """The class or the number of each row; with several targets, a row of numbers."""
@@ -1026,75 +1075,140 @@ class Model:
             return found[:, 0] if found.shape[1] == 1 else found
         is_left_out = np.isnan(found[:, 0])
         labels = self._labels[np.nan_to_num(found[:, 0]).astype(int)]
-        return np.where(is_left_out, np.nan if labels.dtype.kind in "if" else None, labels) if is_left_out.any() else labels
+        return np.where(is_left_out, np.nan if labels.dtype.kind in "iuf" else None, labels) if is_left_out.any() else labels
 
     def predict_proba(self, rows: Any) -> Any:
         """The probabilities of `classes_` in each row."""
         if not self._has_probabilities:
             raise Error(f"{self._path}: found a model without probabilities, expected the loss logistic or softmax; use predict")
         scores = self._ask(rows)[:, 1:]
-        return (np.hstack([1 - scores, scores]) if scores.shape[1] == 1 else scores)[:, np.argsort(self._labels)]
+        return (np.hstack([1 - scores, scores]) if scores.shape[1] == 1 else scores)[:, self._order]
 
-    def _open(self) -> Any:
-        if _digest_of_model(self._path) != self._digest:
-            raise Error(f"{self._path}: found another model than was loaded, expected the same; load it again")
-        words = ["predictor", self._path, *(f"--plugin={plugin}" for plugin in self._plugins)]
-        self._process, self._owner = _start(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE), os.getpid()
-        self._close = weakref.finalize(self, _end, self._process, self._owner)
-        description = self._head()
-        if "error" in description:
-            self._close()
-            raise Error(description["error"])
-        return description
+    def score(self, X: Any, y: Any, sample_weight: Any = None) -> float:
+        """The accuracy of classes, or the R² of numbers, as scikit-learn's models give them."""
+        found = self.predict(X)
+        known = np.asarray(y)
+        if known.size != found.size:
+            raise Error(f"(X, y): found {len(found)} rows and {len(known)} targets, expected a target for each row")
+        known = known.reshape(found.shape)
+        if hasattr(self, "classes_"):
+            return float(np.average(found == known, weights=sample_weight))
+        errors = np.average((known - found) ** 2, 0, sample_weight)
+        spreads = np.average((known - np.average(known, 0, sample_weight)) ** 2, 0, sample_weight)
+        return float(np.mean(1 - errors / spreads))
 
-    def _head(self) -> Any:
-        return json.loads(self._bytes(int.from_bytes(self._bytes(4), "little")))
-
-    def _bytes(self, count: int) -> bytearray:
-        received = bytearray(count)
-        if self._process.stdout.readinto(received) < count:
-            raise Error(f"gossip ended with code {self._process.wait()}")
-        return received
+    def _predictor(self) -> "_Predictor":
+        """That of this process. A fork must share neither the pipes nor the lock of its parent."""
+        return self._predictors.setdefault(os.getpid(), _Predictor(self._path, self._files, self._plugins))
 
     def _ask(self, rows: Any) -> Any:
         if hasattr(rows, "tocsr"):
             with tempfile.TemporaryDirectory() as folder:
                 file = os.path.join(folder, "rows.npz")
                 sys.modules["scipy.sparse"].save_npz(file, rows.tocsr(), compressed=False)
-                head, found = self._exchange({"file": file}, np.empty((0, 1)))
+                head, found = self._predictor().exchange({"file": file}, np.empty((0, 1)))
         else:
-            head, found = self._exchange(*_request(rows, self._lists))
+            head, found = self._predictor().exchange(*_request(rows, self._lists, self._words))
         if "error" in head:
             raise Error(head["error"])
         for note in head["notes"]:
             warnings.warn(note, stacklevel=3)
         return np.frombuffer(found, "<f8").reshape(head["rows"], head["width"])
 
-    def _exchange(self, request: Dict[str, Any], numbers: Any) -> Tuple[Any, bytearray]:
-        """Sends a request as src/Objectives/Models/PipedModel.cs reads it, and returns the head and the numbers of the answer."""
+
+class _Predictor:
+    """The process that computes the predictions of a model, and speaks as src/Objectives/Models/PipedModel.cs. It starts when it is needed.
+    Its pipes have no buffers, since a fork would write the rest of a buffer once more."""
+
+    def __init__(self, path: str, files: Dict[str, bytes], plugins: List[str]) -> None:
+        self.path, self.files, self.plugins = path, files, plugins
+        self.lock = threading.Lock()
+        self.process: Any = None
+
+    def describe(self) -> Any:
+        """Starts the process, and returns what it says of the model. It has read the files by then."""
+        with tempfile.TemporaryDirectory() as folder:
+            for name, content in self.files.items():
+                with open(os.path.join(folder, name), "wb") as file:
+                    file.write(content)
+            # Without files, the command says what the path has instead of a model.
+            source = os.path.join(folder, next(iter(self.files))) if self.files else self.path
+            words = ["predictor", source, *(f"--plugin={plugin}" for plugin in self.plugins)]
+            self.process = _start(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
+            self.close = weakref.finalize(self, _end, self.process, os.getpid())
+            with self.guard():
+                description = self.head()
+                if "error" in description:
+                    origin = self.path if os.path.isdir(self.path) else os.path.dirname(self.path)
+                    raise Error(description["error"].replace(folder, origin))
+        return description
+
+    def exchange(self, request: Dict[str, Any], numbers: Any) -> Tuple[Any, bytearray]:
+        """Sends a request, and returns the head and the numbers of the answer."""
         text, step = json.dumps(request).encode(), 2 ** 15 // numbers.shape[1] + 1
-        with self._lock:
-            # A forked process must not share its parent's pipes.
-            if self._owner != os.getpid() or self._process.poll() is not None:
-                self._open()
-            try:
+        with self.lock:
+            if self.process is None or self.process.poll() is not None:
+                self.describe()
+            with self.guard():
                 with contextlib.suppress(BrokenPipeError):
-                    self._process.stdin.write(len(text).to_bytes(4, "little") + text)
+                    self.write(len(text).to_bytes(4, "little") + text)
                     for first in range(0, len(numbers), step):
-                        self._process.stdin.write(np.ascontiguousarray(numbers[first:first + step], "<f8"))
-                    self._process.stdin.flush()
-                head = self._head()
-                return head, self._bytes(8 * head.get("rows", 0) * head.get("width", 0))
-            except BaseException:
-                # After Ctrl-C, half a message may be left in the pipes.
-                self._close()
-                raise
+                        self.write(np.ascontiguousarray(numbers[first:first + step], "<f8"))
+                head = self.head()
+                return head, self.read(8 * head.get("rows", 0) * head.get("width", 0))
+
+    @contextlib.contextmanager
+    def guard(self) -> Iterator[None]:
+        """Ends the process after an exception. After Ctrl-C, half a message may be left in the pipes."""
+        try:
+            yield
+        except BaseException:
+            self.close()
+            raise
+
+    def head(self) -> Any:
+        return json.loads(self.read(int.from_bytes(self.read(4), "little")))
+
+    def write(self, content: Any) -> None:
+        rest = memoryview(content).cast("B")
+        while rest:
+            rest = rest[self.process.stdin.write(rest):]
+
+    def read(self, count: int) -> bytearray:
+        received = bytearray(count)
+        rest = memoryview(received)
+        while rest:
+            if not (length := self.process.stdout.readinto(rest)):
+                raise Error(f"gossip ended with code {self.process.wait()}")
+            rest = rest[length:]
+        return received
+
+
+def _files_of_model(path: str) -> Dict[str, bytes]:
+    """The files that predictions need, by name: first that of the model, and then those of a network. Empty where there is no model."""
+    model = os.path.join(path, "model.json") if os.path.isdir(path) else path
+    files: Dict[str, bytes] = {}
+
+    def add(name: str, kept_as: str = "") -> None:
+        with contextlib.suppress(OSError), open(os.path.join(os.path.dirname(model), name), "rb") as file:
+            files[kept_as or name] = file.read()
+
+    add(os.path.basename(model))
+    # Only a network names the file of its parameters. Its layers are keys of its experiment.
+    if network := re.search(rb'"loss":\s*"torch",\s*"parameters":\s*"([\w.-]+)"', next(iter(files.values()), b"")):
+        add(network[1].decode())
+        add("experiment.yaml")
+    # The experiment may name a file with the layers, from a folder of its own.
+    keys = files.get("experiment.yaml", b"").decode()
+    if (module := re.search(r"(?m)^  module: (.+)", keys)) and (folder := re.search(r"(?m)^folder: (.+)", keys)):
+        source = os.path.join(*(json.loads(word) if word.startswith('"') else word for word in (folder[1], module[1])))
+        add(source, "module.pt")
+        files["experiment.yaml"] = keys.replace(module[0], "  module: module.pt", 1).replace(folder[0], "folder: .", 1).encode()
+    return files
 
 
 def _digest_of_model(path: str) -> str:
-    """A hash of the files that hold a model. A later run may replace them, while a pickle or a fork knows only their path."""
-    import hashlib
-
+    """A hash of the files that hold a model, as release 0.7.0 has put it into its pickles."""
     files = [path]
     if os.path.isdir(path):
         files = [os.path.join(path, name) for name in sorted(os.listdir(path)) if name.startswith(("model", "parameters"))]
@@ -1120,43 +1234,66 @@ def _labels(texts: List[str]) -> Any:
     """Labels as whole numbers, other numbers or truth values, if all are spelt so; else as texts."""
     for kind in int, float:
         with contextlib.suppress(ValueError):
-            if all(str(kind(text)) in (text, f"{text}.0") for text in texts):
+            if all(str(kind(text)) in (text.lstrip("+"), f"{text}.0") for text in texts):
                 return np.array([kind(text) for text in texts])
     if sorted(text.lower() for text in texts) == ["false", "true"]:
         return np.array([text.lower() == "true" for text in texts])
     return np.array(texts, object)
 
 
-def _request(rows: Any, embeddings: List[str]) -> Tuple[Dict[str, Any], Any]:
-    """New rows as the head of a request and a matrix, in which a text stands as its place among the texts of its column."""
-    if isinstance(rows, list) and rows and all(isinstance(row, dict) for row in rows):
-        rows = {name: [row.get(name) for row in rows] for name in {name: None for row in rows for name in row}}
-    if isinstance(rows, dict):
+def _request(rows: Any, embeddings: List[str], words: List[str]) -> Tuple[Dict[str, Any], Any]:
+    """New rows as the head of a request and a matrix, in which a text stands as its place among the texts of its column.
+    The model has lists in the columns `embeddings`, and levels that are no numbers in the columns `words`."""
+    rows = _by_names(rows)
+    if isinstance(rows, Mapping):
         is_one_row = any(_is_one_cell(cells, name in embeddings) for name, cells in rows.items())
         names, columns = list(rows), [[cells] if is_one_row else cells for cells in rows.values()]
+    elif hasattr(rows, "iloc") and _is_frame(rows) and all(isinstance(kind, np.dtype) and kind.kind in "biuf" for kind in set(rows.dtypes)):
+        return _with_head(np.asarray(rows, float), list(rows.columns), [], [])
+    elif _is_frame(rows):
+        names, columns = _of_frame(rows)
+    elif (matrix := np.asarray(rows)).ndim < 2:
+        raise Error(f"rows: found the shape {matrix.shape}, expected rows and columns; reshape(1, -1) makes one row")
+    elif matrix.dtype.kind in "biuf":
+        return _with_head(matrix.reshape(len(matrix), math.prod(matrix.shape[1:])), [], [], [])
     else:
-        names = list(rows.columns) if _is_frame(rows) else []
-        if _is_frame(rows) and not all(isinstance(kind, np.dtype) and kind.kind in "biuf" for kind in set(rows.dtypes)):
-            columns = [cells for _, cells in rows.items()] if hasattr(rows, "iloc") else [rows[name] for name in names]
-        elif (matrix := np.asarray(rows, float if _is_frame(rows) else None)).ndim < 2:
-            raise Error(f"rows: found the shape {matrix.shape}, expected rows and columns; reshape(1, -1) makes one row")
-        elif matrix.dtype.kind in "biuf":
-            return _with_head(matrix.reshape(len(matrix), math.prod(matrix.shape[1:])), names, [], [])
-        else:
-            columns = list(np.asarray(rows, object).T)
+        names, columns = [], [cells for _, cells in _columns(rows, "x")]
     heads: List[Any] = []
     parts, texts, lists = [], [], []
     for name, cells in zip(names or range(len(columns)), columns):
-        numbers, spellings = _coded(cells, name)
-        if spellings:
-            texts.append([len(heads), spellings])
+        column = _typed(cells)
+        if name in words and column.values.dtype.kind == "f" and column.values.ndim == 1:    # release 0.7.0 made texts of durations
+            column = _typed([str(cell) if isinstance(cell, datetime.timedelta) else cell for cell in _listed(cells)])
+        if name in embeddings and column.values.dtype == object:
+            raise Error(f"rows: found other cells in column {name}, expected equally long lists of numbers")
+        if column.values.dtype.kind in "OM":
+            texts.append([len(heads), [str(value) for value in column.values.tolist()]])
+            column = column._replace(values=np.arange(len(column.values)))
+        numbers = np.asarray(column.values, float)
+        numbers = numbers if column.places is None else np.append(numbers, math.nan)[column.places]
         if numbers.ndim > 1:
             lists.append([str(name), len(heads), numbers.shape[1]])
         heads += [f"{name}{k + 1}" for k in range(numbers.shape[1])] if numbers.ndim > 1 else [name]
         parts.append(numbers.T)
     if len(lengths := sorted({part.shape[-1] for part in parts})) != 1:
         raise Error(f"rows: found columns of the lengths {lengths}, expected one length")
-    return _with_head(np.vstack(parts).T, heads, texts, lists)
+    return _with_head(np.vstack(parts).T, heads if names else [], texts, lists)
+
+
+def _by_names(rows: Any) -> Any:
+    """A row with names as a dict, and a list of such rows as a dict of columns. Other rows stay as they are."""
+    if hasattr(rows, "_asdict"):
+        return rows._asdict()
+    if isinstance(rows, np.void) and rows.dtype.names:
+        return dict(zip(rows.dtype.names, rows.item()))
+    if hasattr(rows, "iloc") and not _is_frame(rows) and all(isinstance(name, str) for name in rows.index):
+        return rows.to_dict()
+    if not isinstance(rows, (list, tuple)) or not rows or not isinstance(_by_names(rows[0]), Mapping):
+        return rows
+    named = [_by_names(row) for row in rows]
+    if not all(isinstance(row, Mapping) for row in named):
+        raise Error("rows: found rows with names and rows without, expected one kind")
+    return {name: [row.get(name) for row in named] for name in {name: None for row in named for name in row}}
 
 
 def _is_one_cell(cells: Any, is_embedding: bool) -> bool:
@@ -1167,29 +1304,12 @@ def _is_one_cell(cells: Any, is_embedding: bool) -> bool:
 
 
 def _with_head(matrix: Any, names: List[Any], texts: List[Any], lists: List[Any]) -> Tuple[Dict[str, Any], Any]:
-    """A matrix with the head of its request. Columns that are only numbered have no names."""
+    """A matrix with the head of its request. The model decides whether 0, 1, 2, … are names."""
     if matrix.size == 0:
         raise Error(f"rows: found the shape {matrix.shape}, expected at least one row and one column")
-    heads = None if names == list(range(len(names))) else [str(name) for name in names]
-    return {"rows": len(matrix), "width": matrix.shape[1], "names": heads, "texts": texts, "lists": lists}, matrix
-
-
-def _coded(column: Any, name: Any) -> Tuple[Any, List[str]]:
-    """A column as numbers, or as the places of its cells among the returned texts. A column of lists becomes a matrix."""
-    kind = getattr(column, "dtype", None)
-    if isinstance(kind, np.dtype) and kind.kind in "biuf" and np.ndim(column) <= 2:
-        return np.asarray(column, float), []
-    cells = [_cell(cell) for cell in column]
-    known = [cell for cell in cells if cell is not None]
-    if all(isinstance(cell, (int, float)) for cell in known):
-        return np.array(cells, float), []
-    if isinstance(known[0], (list, tuple, np.ndarray)):
-        try:
-            return np.array([np.full(len(known[0]), math.nan) if cell is None else cell for cell in cells], float), []
-        except ValueError:
-            raise Error(f"rows: found other cells in column {name}, expected lists of {len(known[0])} numbers as in its first") from None
-    places: Dict[str, int] = {}
-    return np.array([None if cell is None else places.setdefault(str(cell), len(places)) for cell in cells], float), list(places)
+    is_numbered = bool(names) and all(isinstance(name, (int, np.integer)) for name in names) and sorted(names) == list(range(len(names)))
+    head = {"rows": len(matrix), "width": matrix.shape[1], "names": [str(name) for name in names] or None, "numbered": is_numbered}
+    return {**head, "texts": texts, "lists": lists}, matrix
 
 
 def _said(command, experiment, set, out=None, resume=None, processes=None):
@@ -1233,9 +1353,14 @@ def _start(words: List[str], **options: Any) -> Any:
 
 def _call(*words):
     """Runs the command, passes on what it says to people, and returns the JSON that it prints."""
+    return json.loads(_output(list(words), sys.stderr.write), object_hook=Result)
+
+
+def _output(words: List[str], tell: Callable[[str], Any], stdin: Optional[int] = None) -> str:
+    """Runs the command, and returns what it prints. `tell` gets each line that it says to people."""
     with tempfile.TemporaryFile("w+", encoding="utf-8") as output, _interruption() as (variables, interrupt):
         # it hears Ctrl-C from here alone, once
-        process = _start(list(words), env=variables, stdout=output, stderr=subprocess.PIPE, encoding="utf-8", errors="replace")
+        process = _start(words, env=variables, stdin=stdin, stdout=output, stderr=subprocess.PIPE, encoding="utf-8", errors="replace")
         lines = queue.SimpleQueue()
         threading.Thread(target=_queue_lines, args=(process, lines), daemon=True).start()
         mistake, is_stopped, code = "", False, None
@@ -1245,7 +1370,7 @@ def _call(*words):
                     if line.startswith("error: "):
                         mistake = line[len("error: "):].strip()
                     else:
-                        sys.stderr.write(line)
+                        tell(line)
                 code = line
             except KeyboardInterrupt:
                 is_stopped = True
@@ -1255,7 +1380,7 @@ def _call(*words):
         if code:
             raise Error(mistake or f"gossip ended with code {code}")
         output.seek(0)
-        return json.load(output, object_hook=Result)
+        return output.read()
 
 
 def _queue_lines(process: Any, lines: Any) -> None:
@@ -1304,8 +1429,10 @@ def _plain(value, key=""):
         return os.fspath(value)
     if key == "data" and _is_list_of_samples(value):
         return _folder_of_nodes(value)
-    if _is_frame(value) or _is_named_pair(value):
-        return _csv(_samples(value)[0])
+    if _is_named_pair(value) or _is_frame(value) and _names_rows(key):
+        return _keep("arrow", b"".join(_arrow(_samples(value))))
+    if _is_frame(value):
+        return _csv(_columns(value, "x"))
     if _is_series(value):
         is_named = list(value.index) != list(range(len(value)))
         return _plain(dict(zip(value.index.tolist(), value.tolist())) if is_named else value.to_numpy(), key)
@@ -1327,12 +1454,19 @@ def _plain(value, key=""):
             file.seek(0)
             return _keep("npy", file.read())
     if isinstance(value, (list, tuple)):
-        return [_plain(inner) for inner in value]
+        return [_plain(inner, "test" if _names_rows(key) else "") for inner in value]
     return value.item() if isinstance(value, (np.generic, np.ndarray)) else value
 
 
 def _is_frame(value: object) -> bool:
-    return hasattr(value, "columns") and hasattr(value, "dtypes")
+    """Whether a value has named columns: a DataFrame, an Arrow table, or an array of records."""
+    is_of_records = isinstance(value, np.ndarray) and value.dtype.names is not None
+    return hasattr(value, "columns") and (hasattr(value, "dtypes") or hasattr(value, "column_names")) or is_of_records
+
+
+def _names_rows(key: Any) -> bool:
+    """Whether a key names a table of samples. Other tables, such as those of links, are read as text."""
+    return str(key).split(".")[-1] in ("data", "test", "file")
 
 
 def _is_series(value: object) -> bool:
@@ -1344,10 +1478,11 @@ def _is_network(value: object) -> bool:
 
 
 def _is_named_pair(value: object) -> bool:
-    """Whether a pair (X, y) has names or texts, which an array of numbers would lose."""
+    """Whether a pair (X, y) has names, texts or true and false as labels, which an array of numbers would lose."""
     if not isinstance(value, tuple) or len(value) != 2 or not any(hasattr(part, "shape") and np.ndim(part) > 0 for part in value):
         return False
-    return any(_is_frame(part) or _is_series(part) or np.asarray(part).dtype.kind in "OUS" for part in value)
+    has_names = any(_is_frame(part) or _is_series(part) or hasattr(part, "categories") for part in value)
+    return has_names or np.asarray(value[0]).dtype.kind in "OUS" or np.asarray(value[1]).dtype.kind in "OUSb"
 
 
 def _is_list_of_samples(value: object) -> bool:
@@ -1357,36 +1492,63 @@ def _is_list_of_samples(value: object) -> bool:
 
 def _folder_of_nodes(parts: List[Any]) -> str:
     """Keeps a table for each node in one folder, which is named by their contents."""
-    tables = [_csv(_samples(part)[0]) for part in parts]
+    tables = [_keep("arrow", b"".join(_arrow(_samples(part)))) for part in parts]
     folder = os.path.join(os.path.dirname(tables[0]), hashlib.sha256(" ".join(map(os.path.basename, tables)).encode()).hexdigest()[:16])
     os.makedirs(folder, exist_ok=True)
     for node, table in enumerate(tables):
-        shutil.copyfile(table, os.path.join(folder, f"{node}.csv"))
+        shutil.copyfile(table, os.path.join(folder, f"{node}.arrow"))
     return folder
 
 
-def _columns(part: Any, prefix: str) -> List[Tuple[str, list]]:
-    """The named columns of a DataFrame, a Series or an array. Columns without names are called x1, x2, ... or y."""
+def _of_frame(frame: Any) -> Tuple[List[Any], List[Any]]:
+    """The names and the columns of a frame."""
+    if hasattr(frame, "iloc"):
+        return list(frame.columns), [cells for _, cells in frame.items()]
+    if hasattr(frame, "column_names"):
+        return frame.column_names, frame.columns
+    names = list(frame.dtype.names if isinstance(frame, np.ndarray) else frame.columns)
+    return names, [frame[name] for name in names]
+
+
+def _columns(part: Any, prefix: str) -> List[Tuple[str, Any]]:
+    """The named columns of a frame, a dict, a Series or an array. Columns without names are called x1, x2, ... or y."""
+    if isinstance(part, Mapping):
+        return [(str(name), cells) for name, cells in part.items()]
     if _is_frame(part):
-        is_numbered = list(part.columns) == list(range(len(part.columns)))
-        cells = [part.iloc[:, k] for k in range(len(part.columns))] if hasattr(part, "iloc") else [part[name] for name in part.columns]
-        return [(f"{prefix}{k + 1}" if is_numbered else str(name), list(cells[k])) for k, name in enumerate(part.columns)]
-    if np.ndim(part) == 1:
+        names, cells = _of_frame(part)
+        is_numbered = names == list(range(len(names)))
+        return [(f"{prefix}{k + 1}" if is_numbered else str(name), cells[k]) for k, name in enumerate(names)]
+    array = np.asarray(part) if hasattr(part, "__array__") else np.array(part, object)
+    if array.ndim == 0 or array.size == 0:
+        raise Error(f"(X, y): found a {type(part).__name__} of the shape {array.shape}, expected a frame, an array or a list with rows")
+    if array.ndim == 1:
         name = getattr(part, "name", None)
-        return [(name if isinstance(name, str) and name else prefix, list(part))]
-    return [(f"{prefix}{k + 1}", list(column)) for k, column in enumerate(np.asarray(part).reshape(len(part), -1).T)]
+        return [(name if isinstance(name, str) and name else prefix, part)]
+    return [(f"{prefix}{k + 1}", column) for k, column in enumerate(array.reshape(len(array), -1).T)]
 
 
-def _samples(value: Any) -> Tuple[List[Tuple[str, list]], List[str]]:
-    """The columns of a DataFrame or of a pair (X, y), and the names of those of y."""
-    if not isinstance(value, tuple):
-        return _columns(value, "x"), []
-    features, targets = _columns(value[0], "x"), _columns(value[1], "y")
-    if len(value[0]) != len(value[1]):
-        raise Error(f"(X, y): found {len(value[0])} rows and {len(value[1])} targets, expected a target for each row")
+def _targets(features: List[Tuple[str, Any]], y: Any) -> List[Tuple[str, Any]]:
+    """The columns of y, with names that no feature has."""
     taken = {name for name, _ in features}
-    targets = [(f"{name}_target" if name in taken else name, cells) for name, cells in targets]
-    return features + targets, [name for name, _ in targets]
+    return [(f"{name}_target" if name in taken else name, cells) for name, cells in _columns(y, "y")]
+
+
+def _samples(value: Any) -> List[Tuple[str, "_Column"]]:
+    """The columns of a frame or of a pair (X, y)."""
+    features = _columns(value[0] if isinstance(value, tuple) else value, "x")
+    targets = _targets(features, value[1]) if isinstance(value, tuple) else []
+    if len(lengths := sorted({len(cells) for _, cells in features})) != 1 or lengths == [0]:
+        raise Error(f"X: found columns of the lengths {lengths}, expected at least one row and one column, and one length")
+    if targets and len(targets[0][1]) != lengths[0]:
+        raise Error(f"(X, y): found {lengths[0]} rows and {len(targets[0][1])} targets, expected a target for each row")
+    return [(name, _typed(cells)) for name, cells in features] + [(name, _as_target(_typed(cells))) for name, cells in targets]
+
+
+def _as_target(column: "_Column") -> "_Column":
+    """Texts are labels, whatever they look like. So are the fractions of a category, which only texts can be."""
+    if column.is_category and column.values.dtype.kind == "f" and np.any(column.values % 1):
+        column = column._replace(values=np.array([str(level) for level in column.values.tolist()], object))
+    return column._replace(is_category=True) if column.values.dtype == object else column
 
 
 def _with_target(keys: dict, section: str = "") -> dict:
@@ -1396,7 +1558,7 @@ def _with_target(keys: dict, section: str = "") -> dict:
         data = data[0]
     elif not _is_named_pair(data):
         return keys
-    return {f"{section}target": _samples(data)[1], **keys}
+    return {f"{section}target": [name for name, _ in _targets(_columns(data[0], "x"), data[1])], **keys}
 
 
 def _places(table: Any) -> List[Tuple[str, list]]:
@@ -1409,7 +1571,8 @@ def _places(table: Any) -> List[Tuple[str, list]]:
 
 def _cell(value: Any) -> Any:
     """A value as the csv module writes it without loss; None for a missing one."""
-    value = value.item() if isinstance(value, (np.number, np.bool_, np.str_, np.bytes_)) else value
+    value = value.item() if isinstance(value, (np.number, np.bool_, np.str_, np.bytes_)) and value.dtype.kind != "m" else value
+    value = value.astype(f"{value.dtype.kind}8[us]").item() if isinstance(value, (np.datetime64, np.timedelta64)) else value
     if value is None or type(value).__name__ in ("NAType", "NaTType") or isinstance(value, float) and math.isnan(value):
         return None
     return value.decode() if isinstance(value, bytes) else value
@@ -1420,7 +1583,7 @@ def _csv(columns: List[Tuple[str, list]]) -> str:
     text = io.StringIO()
     writer = csv.writer(text, quoting=csv.QUOTE_NONNUMERIC, lineterminator="\n")
     writer.writerow(name for name, _ in columns)
-    writer.writerows([_cell(cell) for cell in row] for row in zip(*(cells for _, cells in columns)))
+    writer.writerows([_cell(cell) for cell in row] for row in zip(*(_listed(cells) for _, cells in columns)))
     return _keep("csv", text.getvalue().encode())
 
 
@@ -1447,10 +1610,12 @@ def _keep(ending, content, name=""):
     """Keeps an input by its content, so that a run can be resumed and replayed. A named input gets a file of that name."""
     digest = hashlib.sha256(content).hexdigest()[:16]
     name = "".join(letter if letter.isalnum() else "-" for letter in str(name)[:60]).strip("-")
-    path = os.path.abspath(os.path.join("runs", "inputs", f"{os.path.join(digest, name) if name else digest}.{ending}"))
+    path = os.path.abspath(os.path.join(_inputs.get(), f"{os.path.join(digest, name) if name else digest}.{ending}"))
     os.makedirs(os.path.dirname(path), exist_ok=True)
-    with open(path, "wb") as file:
+    # Another thread may be reading the same input.
+    with open(part := f"{path}.{os.urandom(4).hex()}.part", "wb") as file:
         file.write(content)
+    os.replace(part, path)
     return path
 
 
@@ -1480,3 +1645,173 @@ def _arrays(path):
     header.pop("__metadata__", None)
     arrays = {name: np.frombuffer(numbers[slice(*of["data_offsets"])], "<f4" if of["dtype"] == "F32" else "<f8").reshape(of["shape"]) for name, of in header.items()}
     return arrays["x"] if list(arrays) == ["x"] else arrays
+
+
+# ---- columns with their types ------------------------------------------------------------------------------------------------------------
+
+class _Column(NamedTuple):
+    """A column of any library, in numpy's terms."""
+    values: Any    # truth values, numbers, dates, or texts as objects; a matrix for a column of lists
+    places: Any = None    # for each row, the place of its value, or -1 for a gap; None if `values` has the rows themselves
+    is_category: bool = False
+
+
+def _typed(column: Any) -> _Column:
+    """A column of pandas, polars, Arrow or numpy, or a list. Durations become days, and times with a zone those of UTC."""
+    declared = str(getattr(column, "dtype", getattr(column, "type", ""))).lower()
+    is_category = declared.startswith(("categor", "enum", "dictionary"))
+    if hasattr(column, "__array__") and not is_category and "str" not in declared:
+        array = np.asarray(column.values if hasattr(column, "iloc") else column)
+        # Libraries turn whole numbers with gaps into real ones.
+        if array.ndim <= 2 and (array.dtype.kind in "biu" or array.dtype.kind == "f" and (array.ndim == 2 or "int" not in declared)):
+            return _Column(array)
+        if array.dtype.kind == "m":
+            return _Column(array / np.timedelta64(1, "D"))
+        if array.dtype.kind == "M":
+            times, places = np.unique(array if array.dtype == "M8[D]" else array.astype("M8[us]"), return_inverse=True)
+            return _Column(times[~np.isnat(times)], np.where(np.isnat(array), -1, places))
+    try:
+        levels, places = _factors(column)
+    except (TypeError, NotImplementedError):    # lists and the like have no hash
+        return _of_lists(_listed(column))
+    if levels and isinstance(levels[0], (tuple, list, np.ndarray)) and not is_category:
+        return _of_lists(_listed(column))
+    return _Column(_array_of(levels), places, is_category) if levels else _Column(np.full(len(places), math.nan))
+
+
+def _listed(column: Any) -> List[Any]:
+    """The cells of a column as Python's objects; None for a gap."""
+    return [_cell(cell) for cell in (column.to_pylist() if hasattr(column, "to_pylist") else column)]
+
+
+def _factors(column: Any) -> Tuple[List[Any], Any]:
+    """The different values of a column, and the place of each row's value among them; -1 for a gap."""
+    cells, rows = column, slice(None)
+    if hasattr(column, "factorize"):    # pandas does most of it faster
+        rows, cells = column.factorize()
+    known: Dict[Any, int] = {}
+    places = [-1 if cell is None else known.setdefault(cell, len(known)) for cell in _listed(cells)]
+    return list(known), np.array([*places, -1], np.int32)[rows][:len(column)]
+
+
+def _array_of(levels: List[Any]) -> Any:
+    """Values as an array of their common type. Those of other or of several types become texts."""
+    kinds = set(map(type, levels))
+
+    def are(*wanted: type) -> bool:
+        return all(issubclass(kind, wanted) for kind in kinds)
+
+    if are(bool):
+        return np.array(levels, bool)
+    if are(int) and max(map(abs, levels)) < 2 ** 63:
+        return np.array(levels, np.int64)
+    if are(int, float, decimal.Decimal):
+        return np.array(levels, float)
+    if are(datetime.timedelta):
+        return np.array([level / datetime.timedelta(1) for level in levels])
+    if are(datetime.date):
+        times = [level.replace(tzinfo=None) - level.utcoffset() if getattr(level, "tzinfo", None) else level for level in levels]
+        return np.array(times, "M8[D]" if kinds == {datetime.date} else "M8[us]")
+    return np.array([str(level) for level in levels], object)
+
+
+def _of_lists(cells: List[Any]) -> _Column:
+    """Equally long lists of numbers as a matrix, in which a missing list is a row of gaps. Other cells become texts."""
+    with contextlib.suppress(TypeError, ValueError):
+        length = len(next(cell for cell in cells if cell is not None))
+        matrix = np.array([np.full(length, math.nan) if cell is None else cell for cell in cells], float)
+        if matrix.ndim == 2 and length > 0:
+            return _Column(matrix)
+    return _typed([None if cell is None else str(cell) for cell in cells])
+
+
+def _arrow(columns: List[Tuple[str, _Column]]) -> Iterator[bytes]:
+    """Columns as a stream of Apache Arrow (arrow.apache.org/docs/format/Columnar.html), for which numpy is enough."""
+    schema, dictionary_batch, record_batch = 1, 2, 3
+    fields = [_arrow_field(name, column.values, k if column.is_category else None) for k, (name, column) in enumerate(columns)]
+    yield _arrow_message(schema, {1: fields}, b"")
+    for k, (_, column) in enumerate(columns):
+        if column.is_category:
+            batch, body = _arrow_batch([(column.values, None)])
+            yield _arrow_message(dictionary_batch, {0: k, 1: batch}, body)
+    count = len(columns[0][1].values if columns[0][1].places is None else columns[0][1].places)
+    step = max(256, 2 ** 18 // sum(math.prod(column.values.shape[1:]) for _, column in columns))
+    for first in range(0, count, step):
+        yield _arrow_message(record_batch, *_arrow_batch([_rows_in(column, slice(first, first + step)) for _, column in columns]))
+    yield struct.pack("<ii", -1, 0)
+
+
+def _rows_in(column: _Column, rows: slice) -> Tuple[Any, Any]:
+    """Some cells of a column, and whether each has a value; None if all do. The cells of a category are places among its levels."""
+    if column.places is None:
+        return column.values[rows], None
+    places = np.maximum(column.places[rows], 0).astype(np.int32)
+    values = column.values if len(column.values) else np.zeros(1, column.values.dtype)
+    return places if column.is_category else values[places], column.places[rows] >= 0
+
+
+def _arrow_field(name: str, values: Any, dictionary: Optional[int] = None) -> Dict[int, Any]:
+    """The table Field of Arrow's Schema.fbs: the name, the number and the table of the type, a dictionary, and the fields within."""
+    whole, real, text, truth, time, fixed_list, microseconds = 2, 3, 5, 6, 10, 16, 2
+    kind, size = values.dtype.kind, values.itemsize
+    types = {"f": (real, {0: 1 if size == 4 else 2}), "O": (text, {}), "b": (truth, {}), "M": (time, {0: microseconds})}
+    number, table = (fixed_list, {0: values.shape[1]}) if values.ndim == 2 else types.get(kind, (whole, {0: 8 * size, 1: int(kind == "i")}))
+    field = {0: name, 1: 1, 2: number, 3: table, 5: [_arrow_field("item", values[:, 0])] if values.ndim == 2 else []}
+    return field if dictionary is None else {**field, 4: {0: dictionary, 1: {0: 32, 1: 1}}}
+
+
+def _arrow_batch(arrays: List[Tuple[Any, Any]]) -> Tuple[Dict[int, Any], bytes]:
+    """The table RecordBatch of Arrow's Message.fbs and its body, from the cells of each column and whether these have values."""
+    nodes, buffers = [], []
+    for cells, has_value in arrays:
+        nodes.append((len(cells), 0 if has_value is None else int(np.sum(~has_value))))
+        buffers.append(b"" if has_value is None else np.packbits(has_value, bitorder="little").tobytes())
+        if cells.ndim == 2:
+            nodes.append((cells.size, 0))
+            buffers.append(b"")
+        buffers += _arrow_buffers(cells.reshape(-1))
+    padded = [buffer + bytes(-len(buffer) % 8) for buffer in buffers]
+    starts = np.cumsum([0, *map(len, padded)]).tolist()
+    return {0: len(arrays[0][0]), 1: nodes, 2: list(zip(starts, map(len, buffers)))}, b"".join(padded)
+
+
+def _arrow_buffers(cells: Any) -> List[bytes]:
+    kind = cells.dtype.kind
+    if kind == "O":
+        texts = [text.encode(errors="replace") for text in cells]
+        return [np.cumsum([0, *map(len, texts)], dtype="<i4").tobytes(), b"".join(texts)]
+    if kind == "b":
+        return [np.packbits(cells, bitorder="little").tobytes()]
+    stored = "<M8[us]" if kind == "M" else "<f8" if kind == "f" and cells.itemsize != 4 else cells.dtype.newbyteorder("<")
+    return [cells.astype(stored, copy=False).tobytes()]
+
+
+def _arrow_message(kind: int, header: Dict[int, Any], body: bytes) -> bytes:
+    version = 4
+    head = bytearray(4)
+    struct.pack_into("<I", head, 0, _flatten({0: version, 1: kind, 2: header, 3: len(body)}, head))
+    head += bytes(-len(head) % 8)
+    return b"".join([struct.pack("<ii", -1, len(head)), head, body])
+
+
+def _flatten(value: Any, to: bytearray) -> int:
+    """Appends a value to a FlatBuffer, and returns its place. A dict is a table by its slots, and a list has tables or pairs of numbers."""
+    to += bytes(-len(to) % 8)
+    if isinstance(value, dict):
+        slots = range(max(value, default=-1) + 1)
+        layout = struct.pack(f"<{2 + len(slots)}H", 4 + 2 * len(slots), 8 + 8 * len(slots), *((8 + 8 * k) * (k in value) for k in slots))
+        layout += bytes(-len(layout) % 8)
+        start = len(to) + len(layout)
+        to += layout + struct.pack("<q", len(layout)) + bytes(8 * len(slots))
+        inner = {start + 8 + 8 * slot: field for slot, field in value.items()}
+    else:
+        items = value.encode(errors="replace") if isinstance(value, str) else value
+        start = len(to) + 4
+        to += struct.pack("<II", 0, len(items))
+        are_tables = not isinstance(value, str) and all(isinstance(item, dict) for item in items)
+        to += items + b"\0" if isinstance(value, str) else bytes(4 * len(items)) if are_tables else np.array(items, "<i8").tobytes()
+        inner = {start + 4 + 4 * k: table for k, table in enumerate(items)} if are_tables else {}
+    for place, field in inner.items():
+        content = struct.pack("<q", field) if isinstance(field, int) else struct.pack("<I", _flatten(field, to) - place)
+        to[place:place + len(content)] = content
+    return start

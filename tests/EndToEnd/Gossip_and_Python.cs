@@ -75,7 +75,9 @@ public sealed class Gossip_and_Python : IDisposable
 
             labelled = pathlib.Path(gossip._plain((np.eye(2), ["cat", "dog"])))
             assert gossip._plain({"data": labelled}) == {"data": str(labelled)}
-            assert labelled.read_text().split() == ['"x1","x2","y"', '1.0,0.0,"cat"', '0.0,1.0,"dog"']
+            problem = {"loss": "logistic", "data": str(labelled), "l2": 1}
+            model = gossip.run({"problem": problem, "graph": "path:2", "method": "newton"}).model
+            assert (list(model.outputs[0].coefficients), model.targets, model.classes) == (["x1", "x2"], ["y"], ["cat", "dog"]), model
 
             plan = gossip.plan(graph)
             assert plan.names == ["north", "south"] and np.isclose(plan.value, 3 * 0.5 ** 0.5), plan    # one edge needs the rate √½

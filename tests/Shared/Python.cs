@@ -12,7 +12,8 @@ internal static class Python
     /// <summary>The program, or a test that is skipped.</summary>
     public static string With(params string[] modules)
     {
-        foreach (string program in (string[])["/usr/bin/python3", "python3", Repository.PathOf("tests/EndToEnd/obj/python/bin/python3")])
+        string ofCi = Repository.PathOf("tests/EndToEnd/obj");
+        foreach (string program in (string[])["/usr/bin/python3", "python3", $"{ofCi}/python/bin/python3", $"{ofCi}/tables/bin/python3"])
             if (s_has.GetOrAdd($"{program} {string.Join(' ', modules)}", _ => Has(program, modules))) return program;
         Assert.Skip($"no python3 here has {string.Join(" and ", modules)}");
         return "";

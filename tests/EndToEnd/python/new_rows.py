@@ -135,15 +135,6 @@ def check_mistakes(run: str) -> None:
         else:
             raise AssertionError(rows)
     assert len(model.predict(row)) == 1
-    # A pickle knows only the path of its model, and must notice another one there.
-    with open(f"{run}/model.json", "a") as file:
-        file.write("\n")
-    try:
-        pickle.loads(pickle.dumps(model))
-    except gossip.Error as error:
-        assert "another model" in str(error), error
-    else:
-        raise AssertionError(run)
 
 
 if sys.argv[1] == "draw":
