@@ -2,13 +2,16 @@ using Gossip.Objectives.Contracts;
 
 namespace Gossip.Objectives.Likelihoods;
 
-/// <summary>A node's part of a pooled loss. It answers requests with sums over its rows, and keeps no state.</summary>
+/// <summary>A node's part of a pooled loss. It answers requests with sums over its rows, one at a time, and keeps no state.</summary>
 /// <param name="family">The loss.</param>
 /// <param name="shape">The size of the model.</param>
 /// <param name="training">The rows that are learned from.</param>
 /// <param name="test">The rows that are only scored; null for none.</param>
 internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows training, FitRows? test)
 {
+    /// <summary>A design has one block in its cache. A pass that a cluster has given up may still run when the next begins.</summary>
+    private readonly Lock _gate = new();
+
     /// <summary>The copies of its rows on a device.</summary>
     public IEnumerable<IFreesRows> Copies => new[] { training.Device, test?.Device }.OfType<IFreesRows>();
 
@@ -17,6 +20,7 @@ internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows tra
     /// <param name="room">An earlier answer to the same request, which may be overwritten; null for none.</param>
     public RowTotals Answer(SumRequest request, RowTotals? room = null)
     {
+        using Lock.Scope alone = _gate.EnterScope();
         Array.Clear(room?.Numbers ?? []);
         RowTotals totals = room ?? new(shape, request.Wanted);
         Sum(training, request, totals);
