@@ -105,7 +105,10 @@ internal sealed class PoolStart
 
     private Task<PoolRun> NewRun() =>
         _platform.OnOwnThread(() =>
-            new PoolRun(new(Plan.Experiment, Hashes), new(NodeCount.Of(Plan.Experiment)!.Value, Plan.Experiment.Profile.IsOnline))
+            new PoolRun(
+                new(Plan.Experiment, Hashes),
+                new(NodeCount.Of(Plan.Experiment)!.Value, AbsenceRules.NeedsEachNode(Plan.Experiment))
+            )
         );
 
     /// <summary>

@@ -61,6 +61,9 @@ internal static class AbsenceRules
         ];
     }
 
+    /// <summary>Whether no node can go on from the checkpoint of another, as a learner cannot in its own stream.</summary>
+    public static bool NeedsEachNode(Experiment experiment) => experiment.Profile.IsOnline;
+
     private static AbsenceMode ModeOf(Experiment experiment, ClusterKind kind, AfterWait afterWait)
     {
         bool awaitsNoClient = experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null };

@@ -178,8 +178,8 @@ internal sealed class ClusterBootstrap : IMembership
     private string Introduce(bool isQuestion) => (_admission.Introduce(isQuestion) with { Phase = Phase }).ToString();
 
     /// <summary>
-    /// A process of a pool has heard one with other inputs. It gives way only before it has trained, and only to a pool that is clearly
-    /// ahead. So a stranger never ends a member that trains.
+    /// A process of a pool has heard one with other inputs. It gives way only before it has trained, and only to a larger pool, or as a
+    /// newcomer to one that trains. So a stranger never ends a member that trains.
     /// </summary>
     private void MeetStranger(JoinProbe other)
     {
@@ -188,7 +188,7 @@ internal sealed class ClusterBootstrap : IMembership
             return;
         string line = $"the process at {other.Self} {_host.Difference(other.Digest)}";
         bool hasBegun = other.Phase is not null || !SharedDigest.IsOfPool(other.Digest);
-        bool isAhead = other.Members >= Math.Max(1, _cluster.State.Members.Count) + (hasBegun ? 0 : 1);
+        bool isAhead = (hasBegun && !IsMember) || other.Members > Math.Max(1, _cluster.State.Members.Count);
         if (Phase is null && isAhead)
             _host.Fail(2, $"{_host.Name}: {line}");
         else if (Phase == PoolPhase.Training && other.Phase == Phase && _strangers.Add(other.Digest))
