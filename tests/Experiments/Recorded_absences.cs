@@ -78,6 +78,14 @@ public sealed class Recorded_absences : IDisposable
         Should.Throw<InputException>(() => _bench.Run(traced, "stop={ error: 1.0e-9 }")).Message.ShouldContain("an end, or stop.time");
     }
 
+    [Fact]
+    public void Leave_a_node_that_can_take_the_gradients_of_the_stop()
+    {
+        _bench.Write("trace.csv", "node,start,end\n" + string.Concat(Enumerable.Range(0, 6).Select(node => $"{node},1,\n")));
+
+        Should.Throw<InputException>(() => _bench.Run(Traced, "stop={ gradients: 500 }")).Message.ShouldContain("no node ever returns");
+    }
+
     [Theory]
     [InlineData("0,1,2", "trace.csv: found the columns '0,1,2', expected the header node,start,end")]
     [InlineData("node,start,end\n6,1,2", "line 2: found node '6', expected 0 to 5")]
@@ -87,6 +95,7 @@ public sealed class Recorded_absences : IDisposable
     [InlineData("node,start,end\n0,-1,2", "line 2: found '-1', expected a finite time")]
     [InlineData("node,start,end\n0,NaN,1", "line 2: found 'NaN', expected a finite time")]
     [InlineData("node,start,end\n0,1,#REF!", "line 2: found '#REF!', expected a finite time")]
+    [InlineData("node,start,end\n0,1,#N/A", "line 2: found '#N/A', expected a finite time")]
     [InlineData("node,start,end\n0,1,2\n1,1,soon", "line 3: found 'soon', expected a finite time")]
     public void Are_refused_with_the_line_of_a_mistake(string text, string message)
     {

@@ -38,9 +38,11 @@ internal static class DowntimeFile
         (RawData table, int[] columns) = ReadTable(experiment.Locate(file));
         double[] cells = table.Values;
         (int Node, double From, double To)[] absences = [.. Enumerable.Range(0, table.Rows).Select(AbsenceOf)];
-        IEnumerable<int> lost = absences.Where(each => double.IsInfinity(each.To)).Select(each => each.Node).Distinct().Order();
+        int[] lost = [.. absences.Where(each => double.IsInfinity(each.To)).Select(each => each.Node).Distinct().Order()];
+        if (lost.Length == graph.Nodes && experiment.Stop.Time is null)
+            throw InputException.At(file, "that no node ever returns", "an end of some absence, or stop.time");
         notes?.AddRange(table.Notes.Select(note => $"{Path.GetFileName(file)}: {note}"));
-        if (lost.Any())
+        if (lost.Length > 0)
             notes?.Add($"nodes that never return, since an absence has no end: {WordList.Of([.. lost.Select(graph.NameOf)])}");
         return new(graph.Nodes, absences);
 
@@ -88,7 +90,7 @@ internal static class DowntimeFile
 
     /// <summary>A failed formula of a spreadsheet, such as #REF!, is a mistake and no missing end.</summary>
     private static double? EndOf(string field) =>
-        (TextNumbers.IsGap(field) && !field.EndsWith('!')) || s_never.Contains(field.ToLowerInvariant())
+        (TextNumbers.IsGap(field) && !field.StartsWith('#')) || s_never.Contains(field.ToLowerInvariant())
             ? double.PositiveInfinity
             : TimeOf(field);
 
