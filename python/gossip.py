@@ -42,6 +42,7 @@ PROTOCOL = 1                                            # docs/reference/objecti
 # A program that starts with these options hears no Ctrl-C of the terminal.
 _APART: Dict[str, Any] = {"creationflags": subprocess.CREATE_NEW_PROCESS_GROUP} if sys.platform == "win32" else {"start_new_session": True}
 _inputs = contextvars.ContextVar("inputs", default=os.path.join("runs", "inputs"))    # the folder for arrays and graphs
+_is_earlier = contextvars.ContextVar("is_earlier", default=False)    # whether the experiment is of an edition without typed frames
 _REQUEST, _ANSWER = struct.Struct("<IIqII"), struct.Struct("<IId")
 
 
@@ -1085,14 +1086,18 @@ class Model:
         return (np.hstack([1 - scores, scores]) if scores.shape[1] == 1 else scores)[:, self._order]
 
     def score(self, X: Any, y: Any, sample_weight: Any = None) -> float:
-        """The accuracy of classes, or the R² of numbers, as scikit-learn's models give them."""
+        """The accuracy of classes, or the R² of numbers, as scikit-learn's models give them. As in training, a row needs its targets."""
         found = self.predict(X)
         known = np.asarray(y)
         if known.size != found.size:
             raise Error(f"(X, y): found {len(found)} rows and {len(known)} targets, expected a target for each row")
-        known = known.reshape(found.shape)
+        is_gap = np.array([cell is None for cell in _listed(known.ravel())]) if known.dtype.kind in "OMm" else known != known
+        rows = ~is_gap.reshape(len(found), -1).any(1)
+        found, known = found[rows], known.reshape(found.shape)[rows]
+        sample_weight = None if sample_weight is None else np.asarray(sample_weight)[rows]
         if hasattr(self, "classes_"):
             return float(np.average(found == known, weights=sample_weight))
+        known = known.astype(float)
         errors = np.average((known - found) ** 2, 0, sample_weight)
         spreads = np.average((known - np.average(known, 0, sample_weight)) ** 2, 0, sample_weight)
         return float(np.mean(1 - errors / spreads))
@@ -1134,7 +1139,9 @@ class _Predictor:
             # Without files, the command says what the path has instead of a model.
             source = os.path.join(folder, next(iter(self.files))) if self.files else self.path
             words = ["predictor", source, *(f"--plugin={plugin}" for plugin in self.plugins)]
-            self.process = _start(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
+            # The process is killed at the end, and would leave the pipes of .NET's debugger behind.
+            variables = {**os.environ, "DOTNET_EnableDiagnostics": "0"}
+            self.process = _start(words, env=variables, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
             self.close = weakref.finalize(self, _end, self.process, os.getpid())
             with self.guard():
                 description = self.head()
@@ -1313,7 +1320,9 @@ def _with_head(matrix: Any, names: List[Any], texts: List[Any], lists: List[Any]
 
 
 def _said(command, experiment, set, out=None, resume=None, processes=None):
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
+        edition = _edition(set) or _edition(experiment) or _edition(resume and os.path.join(resume, "experiment.yaml"))
+        stack.callback(_is_earlier.reset, _is_earlier.set(edition in range(1, 9)))
         if isinstance(experiment, dict):
             name = experiment.get("name", command)
             experiment = {**experiment, "experiment": _here(experiment["experiment"])} if "experiment" in experiment else _here(experiment)
@@ -1326,6 +1335,17 @@ def _said(command, experiment, set, out=None, resume=None, processes=None):
         for option, value in (("--out", out), ("--resume", resume), ("--processes", processes)):
             words += [option, str(value)] if value else []
         return _call(command, *words, "--json")
+
+
+def _edition(keys: Any) -> Optional[int]:
+    """The key `reading` of an experiment or of a sweep's experiment, in a dict or in a file; None without it."""
+    if isinstance(keys, Mapping):
+        given = str(keys.get("reading", keys.get("experiment.reading")))
+        return int(given) if given.isdigit() else _edition(keys.get("experiment"))
+    with contextlib.suppress(OSError, TypeError), open(os.fspath(keys), encoding="utf-8", errors="replace") as file:
+        if found := re.search(r"""(?m)^(?:[^#\n]*[\s{,])?["']?reading["']?\s*:\s*(\d+)""", file.read()):
+            return int(found[1])
+    return None
 
 
 def _here(experiment):
@@ -1430,7 +1450,7 @@ def _plain(value, key=""):
     if key == "data" and _is_list_of_samples(value):
         return _folder_of_nodes(value)
     if _is_named_pair(value) or _is_frame(value) and _names_rows(key):
-        return _keep("arrow", b"".join(_arrow(_samples(value))))
+        return _file_of_samples(value)
     if _is_frame(value):
         return _csv(_columns(value, "x"))
     if _is_series(value):
@@ -1481,8 +1501,29 @@ def _is_named_pair(value: object) -> bool:
     """Whether a pair (X, y) has names, texts or true and false as labels, which an array of numbers would lose."""
     if not isinstance(value, tuple) or len(value) != 2 or not any(hasattr(part, "shape") and np.ndim(part) > 0 for part in value):
         return False
-    has_names = any(_is_frame(part) or _is_series(part) or hasattr(part, "categories") for part in value)
-    return has_names or np.asarray(value[0]).dtype.kind in "OUS" or np.asarray(value[1]).dtype.kind in "OUSb"
+    return _has_words(value) or np.asarray(value[1]).dtype.kind == "b"
+
+
+def _has_words(pair: Tuple[Any, Any]) -> bool:
+    """Whether a pair (X, y) has names or texts."""
+    return any(_is_frame(part) or _is_series(part) or hasattr(part, "categories") or np.asarray(part).dtype.kind in "OUS" for part in pair)
+
+
+def _file_of_samples(value: Any) -> str:
+    """Keeps a frame or a pair (X, y) with its types, or as the CSV file that editions before 9 expect."""
+    columns, is_pair = _samples(value), isinstance(value, tuple)
+    if not is_pair or _has_words(value):
+        if _is_earlier.get():
+            features = _columns(value[0] if is_pair else value, "x")
+            return _csv(features + (_targets(features, value[1]) if is_pair else []))
+        columns = [(name, _with_spelt_truths(column)) for name, column in columns]
+    return _keep("arrow", b"".join(_arrow(columns)))
+
+
+def _with_spelt_truths(column: "_Column") -> "_Column":
+    """The classes of a frame are called False and True, and not 0 and 1. Bytes are words that declare no type."""
+    is_of_truths = column.values.dtype == bool and column.values.ndim == 1
+    return column._replace(values=np.where(column.values, b"True", b"False")) if is_of_truths else column
 
 
 def _is_list_of_samples(value: object) -> bool:
@@ -1492,11 +1533,11 @@ def _is_list_of_samples(value: object) -> bool:
 
 def _folder_of_nodes(parts: List[Any]) -> str:
     """Keeps a table for each node in one folder, which is named by their contents."""
-    tables = [_keep("arrow", b"".join(_arrow(_samples(part)))) for part in parts]
+    tables = [_file_of_samples(part) for part in parts]
     folder = os.path.join(os.path.dirname(tables[0]), hashlib.sha256(" ".join(map(os.path.basename, tables)).encode()).hexdigest()[:16])
     os.makedirs(folder, exist_ok=True)
     for node, table in enumerate(tables):
-        shutil.copyfile(table, os.path.join(folder, f"{node}.arrow"))
+        shutil.copyfile(table, os.path.join(folder, f"{node}{os.path.splitext(table)[1]}"))
     return folder
 
 
@@ -1752,9 +1793,9 @@ def _rows_in(column: _Column, rows: slice) -> Tuple[Any, Any]:
 
 def _arrow_field(name: str, values: Any, dictionary: Optional[int] = None) -> Dict[int, Any]:
     """The table Field of Arrow's Schema.fbs: the name, the number and the table of the type, a dictionary, and the fields within."""
-    whole, real, text, truth, time, fixed_list, microseconds = 2, 3, 5, 6, 10, 16, 2
+    whole, real, binary, text, truth, time, fixed_list, microseconds = 2, 3, 4, 5, 6, 10, 16, 2
     kind, size = values.dtype.kind, values.itemsize
-    types = {"f": (real, {0: 1 if size == 4 else 2}), "O": (text, {}), "b": (truth, {}), "M": (time, {0: microseconds})}
+    types = {"f": (real, {0: 1 if size == 4 else 2}), "S": (binary, {}), "O": (text, {}), "b": (truth, {}), "M": (time, {0: microseconds})}
     number, table = (fixed_list, {0: values.shape[1]}) if values.ndim == 2 else types.get(kind, (whole, {0: 8 * size, 1: int(kind == "i")}))
     field = {0: name, 1: 1, 2: number, 3: table, 5: [_arrow_field("item", values[:, 0])] if values.ndim == 2 else []}
     return field if dictionary is None else {**field, 4: {0: dictionary, 1: {0: 32, 1: 1}}}
@@ -1777,8 +1818,8 @@ def _arrow_batch(arrays: List[Tuple[Any, Any]]) -> Tuple[Dict[int, Any], bytes]:
 
 def _arrow_buffers(cells: Any) -> List[bytes]:
     kind = cells.dtype.kind
-    if kind == "O":
-        texts = [text.encode(errors="replace") for text in cells]
+    if kind in "OS":
+        texts = cells.tolist() if kind == "S" else [text.encode(errors="replace") for text in cells]
         return [np.cumsum([0, *map(len, texts)], dtype="<i4").tobytes(), b"".join(texts)]
     if kind == "b":
         return [np.packbits(cells, bitorder="little").tobytes()]

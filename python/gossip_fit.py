@@ -39,19 +39,20 @@ def fit(X: Any, y: Any, keys: Mapping[str, Any], out: str | os.PathLike[str] | N
             experiment.unlink()  # of an earlier fit; the command refuses to replace any other
         # Each of the usual eight nodes needs a row. A fit is the same on any graph.
         few = {"graph": "path:2"} if len(y) < FEW_ROWS and not any(key.startswith(("method", "graph")) for key in keys) else {}
-        changes = as_options({"problem.test": None, **own, **few, **flat(keys)})
+        given = with_places(flat(keys), words_in(y)) if is_sparse else flat(keys)
+        changes = as_options({"problem.test": None, **own, **few, **given})
         words = ["new", str(data), "--purpose=predictions", f"--out={experiment}", f"--run-into={folder / 'run'}", *changes]
         try:
             summary = json.loads(gossip._output(words, notes.append, stdin=subprocess.DEVNULL))
         except gossip.Error as error:
             raise gossip.Error(in_python(str(error), data)) from None
         if is_sparse:
-            name_classes(folder / "run" / "model.json", y)
+            name_classes(folder / "run" / "model.json", words_in(y))
         model = gossip.load(folder / "run")
     if out is None:
         model._path = "gossip.fit"
     if hasattr(model, "classes_"):
-        model._labels = as_given(model._labels, gossip._columns(y, "y")[0][1])
+        model._labels = as_given(model._labels, gossip._columns(y, "y")[0][1], notes)
         with contextlib.suppress(TypeError):  # not all values have an order
             model._order = np.argsort(model._labels)
         model.classes_ = model._labels[model._order]
@@ -79,7 +80,9 @@ def write_table(X: Any, y: Any, folder: Path) -> tuple[Path, dict[str, Any]]:
     path = folder / "fit-rows.arrow"
     with path.open("wb") as file:
         file.writelines(gossip._arrow(columns))
-    return path, {"problem.target": targets}
+    # New rows without names go by position, so the model must take every column.
+    has_names = [name for name, _ in columns[: -len(targets)]] != [f"x{k + 1}" for k in range(len(columns) - len(targets))]
+    return path, {"problem.target": targets, **({} if has_names else {"problem.drop": []})}
 
 
 def write_sparse(X: Any, y: Any, folder: Path) -> tuple[Path, dict[str, Any]]:
@@ -102,18 +105,41 @@ def numbers_of(column: gossip._Column) -> Any:
     return values.astype(float) if column.places is None else np.append(values, np.nan)[column.places]
 
 
-def name_classes(path: Path, y: Any) -> None:
-    """Gives the model of a sparse matrix the labels that its archive could not hold."""
+def words_in(y: Any) -> list[str]:
+    """The labels that go into the archive of a sparse matrix as their places; none for numbers."""
     values = gossip._as_target(gossip._typed(gossip._columns(y, "y")[0][1])).values
-    if values.dtype.kind not in "OM" or not path.exists():
+    return [str(label) for label in np.unique(values)] if values.dtype.kind in "OM" else []
+
+
+def with_places(keys: Mapping[str, Any], words: list[str]) -> dict[str, Any]:
+    """Keys that name such labels by their places too."""
+
+    def place_of(label: Any, key: str) -> Any:
+        if isinstance(label, (list, tuple)):
+            return [place_of(each, key) for each in label]
+        if str(label) not in words:
+            raise gossip.Error(f"{key}: found {label!r}, expected one of the labels {', '.join(words[:10])}")
+        return words.index(str(label))
+
+    naming = [key for key in ("problem.positive", "problem.classes") if words and keys.get(key) is not None]
+    return {**keys, **{key: place_of(keys[key], key) for key in naming}}
+
+
+def name_classes(path: Path, words: list[str]) -> None:
+    """Gives the model of a sparse matrix the labels that its archive could not hold."""
+    if not words or not path.exists():
         return
     model = json.loads(path.read_text(encoding="utf-8"))
-    labels = {str(place): str(label) for place, label in enumerate(np.unique(values))}
-    model.update(labels=[labels.get(name, name) for name in model.get("classes", [])], labels_are_texts=True)
+    if not model.get("classes"):
+        path.unlink()
+        raise gossip.Error(f"y: found texts such as {words[0]!r}, expected numbers for the loss {model['loss']}")
+    # A class may also be "not 1".
+    labels = [re.sub(r"\d+", lambda place: words[int(place[0])], name) for name in model["classes"]]
+    model.update(labels=labels, labels_are_texts=True)
     path.write_text(json.dumps(model), encoding="utf-8")
 
 
-def as_given(labels: Any, y: Any) -> Any:
+def as_given(labels: Any, y: Any, notes: list[str]) -> Any:
     """The model's labels as the values in y that they stand for. A file knows fewer types than Python does."""
     if getattr(getattr(y, "dtype", None), "kind", "") == "S":
         return np.char.encode(labels.astype(str))
@@ -125,10 +151,15 @@ def as_given(labels: Any, y: Any) -> Any:
     if kind.kind in "iu" and len(places) < len(given):
         raise gossip.Error("y: found whole numbers that differ only beyond 15 digits, expected shorter labels; give them as texts")
     try:
-        return given[[places[label] for label in labels.astype(common).tolist()]]
+        found = [places[label] for label in labels.astype(common).tolist()]
     except (KeyError, ValueError):
         # With problem.positive or problem.classes, a class may be no value of y.
         return labels
+    if kind.kind == "M" and any(getattr(time, "tzinfo", None) for time in gossip._factors(y)[0]):
+        given = np.array(sorted(gossip._factors(y)[0]), object)
+    if kind.kind == "O" and (lost := np.delete(given, found).tolist()):
+        notes.append(f"warning: the model never predicts the labels {lost[:5]}; texts that differ only in spaces or encoding are one label")
+    return given[found]
 
 
 def flat(keys: Mapping[str, Any]) -> dict[str, Any]:

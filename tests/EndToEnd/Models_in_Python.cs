@@ -26,6 +26,12 @@ public sealed class Models_in_Python : IDisposable
     [FullFact]
     public void Go_by_names_and_tell_mistakes_in_the_words_of_Python() => Check(["mistakes"], "pandas");
 
+    [FullFact]
+    public void Keep_what_programs_of_earlier_releases_mean() => Check(["earlier"], "pandas");
+
+    [FullFact]
+    public void Keep_every_column_of_an_array_and_every_label_of_a_sparse_matrix() => Check(["labels"], "pandas", "scipy");
+
     private void Check(string[] words, params string[] modules)
     {
         ProcessStartInfo start = new(Python.With(modules), [Repository.PathOf("tests/EndToEnd/python/frames.py"), .. words])

@@ -257,5 +257,45 @@ def mistakes():
     assert np.allclose(found, numbers @ [1, 2, 3]) and said == "", said
 
 
+def earlier():
+    random = np.random.default_rng(1)
+    frame = pd.DataFrame({"a": random.normal(size=90), "k": random.integers(0, 3, 90).astype(str), "flag": random.random(90) < 0.5})
+    truth = frame.a + random.normal(size=90) > 0
+
+    def model(data, keys=None, **problem):
+        experiment = {"problem": {"loss": "logistic", "data": data, **problem}, "graph": "path:2", "method": "newton"}
+        return gossip.run(experiment, keys or {}).model
+
+    typed, pinned = model((frame, truth), header=True, decimal="point", encoding="utf-8"), model((frame, truth), {"reading": 8})
+    assert typed.classes == pinned.classes == model(frame.assign(y=truth)).classes == ["False", "True"]
+    assert list(pinned.outputs[0].coefficients) == ["a", "k", "flag"], pinned
+    assert list(typed.outputs[0].coefficients) == ["a", "k=0", "k=1", "k=2", "flag"], typed
+    assert model((frame[["a"]].to_numpy(), truth.to_numpy())).classes == ["0", "1"]
+    Path("old.yaml").write_text("reading: 8  # of 0.7.0\ngraph: path:2\nmethod: newton\nproblem: {loss: logistic}")
+    assert gossip.run("old.yaml", {"problem.data": (frame, truth)}).model.outputs == pinned.outputs
+
+
+def labels():
+    import scipy.sparse
+
+    random = np.random.default_rng(1)
+    numbers = np.c_[np.arange(120), random.normal(size=120)]
+    assert gossip.fit(numbers, numbers @ [0.1, 2]).score(numbers, numbers @ [0.1, 2]) > 0.999
+    place = np.digitize(numbers[:, 1], [-0.5, 0.5])
+    assert "never predicts" in warned(gossip.fit, numbers, np.array(["a", "a ", "c"])[place])[1]
+    zoned = pd.Series(pd.date_range("2020", periods=3, tz="Etc/GMT-3")[::-1][place])
+    with_gaps, prices = np.array(["a", "b", None])[place], [decimal.Decimal(f"{number:.3f}") for number in numbers[:, 1]]
+    for y in zoned, with_gaps, prices, np.where(place == 0, np.nan, numbers[:, 1]):
+        assert gossip.fit(numbers[:, 1:], y).score(numbers[:, 1:], y) > 0.9, y
+    hashes = pd.DataFrame({"shop": pd.Categorical(2**60 + place)})
+    assert "16 digits" in refusal(gossip.fit, hashes, numbers[:, 1])
+    assert gossip.fit(hashes.astype(str).astype("category"), numbers[:, 1]).score(hashes.astype(str), numbers[:, 1]) > 0.6
+    sparse, digits = scipy.sparse.csr_matrix(numbers[:, 1:]), np.array(["1", "2", "3"])[place]
+    model = gossip.fit(sparse, digits, {"problem.loss": "logistic", "problem.positive": "1"})
+    assert np.mean(model.predict(sparse) == np.where(digits == "1", "1", "not 1")) > 0.9, model.classes_
+    assert "one of the labels 1, 2, 3" in refusal(gossip.fit, sparse, digits, {"problem.loss": "logistic", "problem.positive": "0"})
+    assert "expected numbers" in refusal(gossip.fit, sparse, digits, {"problem.loss": "least-squares"})
+
+
 warnings.simplefilter("ignore")
 globals()[sys.argv[1]](*map(int, sys.argv[2:]))

@@ -35,8 +35,13 @@ public static class DataFile
             if (Directory.Exists(path)) return TextValues.Of(TableParts.Read(path, options, reading), options);
             string? kind = FileKind.Of(path);
             TextDecoding decoding = new(options.Encoding, "problem.encoding");
-            if (options.Header is { } header && kind is not (FileKind.Csv or FileKind.Excel)) throw InputException.At("problem.header", $"{header}", $"no header: {Path.GetFileName(path)} is not a text file or a sheet");
-            if (options.Decimal != DecimalMark.Auto && kind is not (FileKind.Csv or FileKind.Excel)) throw InputException.At("problem.decimal", $"{options.Decimal}", $"no decimal: {Path.GetFileName(path)} is not a text file");
+            string name = Path.GetFileName(path);
+            // Python hands its frames over as Arrow files, and may say what is true of them anyway.
+            bool isText = kind is FileKind.Csv or FileKind.Excel, isFrame = kind is FileKind.Arrow;
+            if (options.Header is { } header && !isText && !(isFrame && header))
+                throw InputException.At("problem.header", $"{header}", $"no header: {name} is not a text file or a sheet");
+            if (options.Decimal != DecimalMark.Auto && !isText && !(isFrame && options.Decimal == DecimalMark.Point))
+                throw InputException.At("problem.decimal", $"{options.Decimal}", $"no decimal: {name} is not a text file");
             RawData data = TextValues.Of(kind switch
             {
                 FileKind.Csv => CsvFile.Read(path, options, reading, decoding),

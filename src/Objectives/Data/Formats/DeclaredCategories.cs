@@ -28,12 +28,22 @@ internal static class DeclaredCategories
         for (int k = 0; k < files.Length; k++)
         {
             foreach (int column in names.Select(name => Array.IndexOf(files[k].Names ?? [], name)).Where(column => column >= 0))
-                files[k] = files[k].Words.ContainsKey(column) ? files[k] : Codes.AsLevels(files[k], column);
+                files[k] = files[k].Words.ContainsKey(column) ? files[k] : LevelsOf(files[k], column);
             // Whoever lists the words that are no gaps has decided already.
             foreach (int column in options.NotMissing is null ? ColumnsOf(files[k]) : [])
                 files[k] = GapWords.AsTexts(files[k], column, files[k].GapWords.Except([FeatureMap.Gap]));
         }
     }
+
+    /// <summary>Cells are doubles, in which longer whole numbers than 2⁵³ would fall into one level.</summary>
+    private static RawData LevelsOf(RawData file, int column) =>
+        !file.Is(column, ColumnType.Real) && file.CellsOf(column).Any(level => Math.Abs(level) >= 1L << 53)
+            ? throw InputException.At(
+                file.Source,
+                $"whole numbers of 16 digits or more in the category '{file.FeatureOf(column)}'",
+                "shorter ones, or these levels as texts"
+            )
+            : Codes.AsLevels(file, column);
 
     private static IEnumerable<string> FeaturesOf(RawData file, ColumnOptions options) =>
         ColumnsOf(file) is [_, ..] columns ? columns.Except(file.Truths).Except(Codes.TargetsOf(file, options)).Select(file.FeatureOf) : [];

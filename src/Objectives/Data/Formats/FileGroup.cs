@@ -108,11 +108,13 @@ internal static class FileGroup
         string first = Path.GetFileName(paths[0]);
         if (options.Sheet is { } sheet && !paths.Any(path => FileKind.Of(path) == FileKind.Excel))
             throw InputException.At("problem.sheet", sheet, $"no sheet: {first} is not a workbook");
-        if (
-            options.Encoding is { } encoding
-            && !paths.Any(path => FileKind.Of(path) is FileKind.Csv or FileKind.Arff or FileKind.JsonLines or null)
-        )
+        if (options.Encoding is { } encoding && !paths.Any(path => MayHave(encoding, FileKind.Of(path))))
             throw InputException.At("problem.encoding", encoding, $"no encoding: {first} is not a table in text");
+
+        // Python hands its frames over as Arrow files, whose texts are in UTF-8.
+        static bool MayHave(string encoding, string? kind) =>
+            kind is FileKind.Csv or FileKind.Arff or FileKind.JsonLines or null
+            || (kind is FileKind.Arrow && encoding.ToUpperInvariant() is ("UTF-8" or "UTF8"));
     }
 
     /// <summary>A column Age in one file is the column age of the first, where nothing else could be.</summary>
