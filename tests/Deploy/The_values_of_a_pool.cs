@@ -48,10 +48,11 @@ public sealed class The_values_of_a_pool
         job.Spec.Template.Spec.Containers.Single().Resources.Requests["memory"].ToInt64().ShouldBe((256L + nodes * 45 * 4) << 20);
     }
 
-    /// <summary>Four snapshots of the example's eight nodes have 4 × 8 × 16 bytes for each of 2²⁴ parameters, which is 8Gi.</summary>
+    /// <summary>With 2²⁴ parameters, a pod gets 3 × 256Mi and 200 MB: 7.5Gi for the example's 8 nodes, and 29.96Gi for 32.</summary>
     [Theory]
     [InlineData("mode=pool", "1Gi")]
     [InlineData("mode=pool,model.parameters=16777216,pool.mostNodes=2", "9Gi")]
+    [InlineData("mode=pool,model.parameters=16777216,experiment=problem: x\nclients: 100", "31Gi")]
     [InlineData("mode=pool,model.parameters=16777216,checkpoints.size=2Gi", "2Gi")]
     [InlineData("mode=job,model.parameters=16777216", "1Gi")]
     public void Give_the_claim_room_for_the_snapshots(string values, string size) =>

@@ -39,14 +39,18 @@ state is on a GPU.
 {{- end -}}
 
 {{/*
-The size of a claim for checkpoints. A pool keeps about three snapshots of all nodes, and gets room for four. A node's checkpoint has
-up to two vectors in float64. A claim that exists keeps its size, since its class may not be able to change it.
+The size of a claim for checkpoints. Each pod of a pool keeps its snapshots of 20 s, which it writes at up to 10 MB/s, and an older one.
+It gets 200 MB and room for three. The snapshot of a large model holds one node's checkpoint, with up to two vectors in float64.
+Scaling must not change the claim, so it has room for a pod for each node, up to 32.
+A claim that exists keeps its size, since its class may not be able to change it.
 */}}
 {{- define "gossip.claimSize" -}}
 {{- if ne .Values.checkpoints.size "auto" }}{{ .Values.checkpoints.size }}
 {{- else if include "gossip.isPool" . -}}
-{{- $snapshot := mulf ((.Values.model).parameters | default 0) 16 (include "gossip.allNodes" .) -}}
-{{- $needed := printf "%dGi" (add 1 (divf (mulf 4 $snapshot) 1073741824 | ceil | int64)) -}}
+{{- $snapshot := mulf ((.Values.model).parameters | default 0) 16 -}}
+{{- $ofPod := ternary (addf 200000000 (mulf 3 $snapshot)) 0.0 (gt $snapshot 0.0) -}}
+{{- $pods := min 32 (include "gossip.allNodes" .) -}}
+{{- $needed := printf "%dGi" (add 1 (divf (mulf $pods $ofPod) 1073741824 | ceil | int64)) -}}
 {{- $claim := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "checkpoints-%s" (include "gossip.name" .)) -}}
 {{- dig "spec" "resources" "requests" "storage" $needed $claim -}}
 {{- else }}1Gi
