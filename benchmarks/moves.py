@@ -72,7 +72,7 @@ def measure(gossip: str, case: str, folder: Path, rows: int, runs: int) -> None:
     with contextlib.ExitStack() as stack:
 
         def start(name: str) -> subprocess.Popen[bytes]:
-            command = [gossip, "node", "run.yaml", "--nodes", "any", "--name", name, "--out", "out"]
+            command = [gossip, "node", "run.yaml", "--nodes", "any", "--name", name, "--out", "out", "--verbose"]
             lines = stack.enter_context((folder / f"{name}.log").open("a"))
             process = stack.enter_context(subprocess.Popen(command, cwd=folder, stdout=lines, stderr=lines))
             stack.callback(kill, process)

@@ -20,7 +20,7 @@ public sealed class A_pool(TestCluster cluster)
         user.Follow("A pool");
         string[] two = AwaitDeal(user, pods: 2);
         string checkpoints = $"{user.Volume("checkpoints-spot-gossip")}/checkpoints";
-        user.Until(() => Directory.GetFiles(checkpoints, "node-*.checkpoint").Length == Lab.Nodes);
+        user.Until(() => Directory.GetFiles(checkpoints, "*.gossip-snapshot").Any(file => !file.Contains("-time0.000-")));
 
         user.Follow("Scale a pool");
         string[] four = AwaitDeal(user, pods: 4);

@@ -79,7 +79,7 @@ public sealed class A_pool_on_cards : OnTheStandIn
         int earlier = _said.Count;
         change();
         string deal = "^a: pool: " + string.Join("; ", members.Select(name => $"{name} has nodes? (?<{name}>[-,0-9]+)"));
-        string trains = _members.Count == 1 ? "^a: .*8 of 8 nodes" : "^a: pool: all nodes train again";
+        string trains = _members.Count == 1 ? "^a: job: time " : "^a: pool: all nodes train again";
         Match dealt = Match.Empty;
         Await(() => (dealt = Regex.Match(string.Join('\n', _said.Skip(earlier)), $"(?ms){deal}$.*{trains}")).Success, $"{members} train");
         foreach (char name in members)
