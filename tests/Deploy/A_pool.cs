@@ -89,8 +89,9 @@ public sealed class A_pool(TestCluster cluster)
             user.Run($"kubectl patch pod {Pods(user, "Running")[1]} --subresource=status -p '{status}'");
             user.Until(() => Pods(user, "Failed").Length == earlier + 1);
         }
-        user.Run("kubectl wait job/spot-gossip --for=jsonpath='{.status.ready}'=1 --timeout=1h");
-        Pods(user, "Running").ShouldBe([healthy]);
+        // A third pod shows that the Job has seen both failures, and goes on.
+        user.Until(() => Pods(user, "Running").Length == 2);
+        Pods(user, "Running")[0].ShouldBe(healthy);
 
         user.Run($$"""kubectl patch pod {{healthy}} --subresource=status -p '{"status": {"phase": "Succeeded"} }'""");
         user.End("spot-gossip").ShouldBe("Complete");
