@@ -195,8 +195,9 @@ class Pool(Machines):
 
 
 def newcomer(options: argparse.Namespace) -> Figures:
-    """The machines mostly sleep, so the runs overlap. The newcomer gets three nodes, and loads for 24 s in both cases."""
-    cases = {"every start and node loads slowly": ("0 15 3", "0 15 3"), "a newcomer's first load is slow": ("0 0 0", "24 0 0")}
+    """The machines mostly sleep, so the runs overlap. The newcomer gets three nodes, so its program loads for 24 s in both cases."""
+    # The first machine is quicker, to save time. A new start of its program would still miss the goal.
+    cases = {"every start and node loads slowly": ("0 4 1", "0 15 3"), "a newcomer's first load is slow": ("0 0 0", "24 0 0")}
 
     def measure(turn: int, case: str) -> float:
         time.sleep(5 * turn)
@@ -304,7 +305,9 @@ def bucket(options: argparse.Namespace) -> Figures:
 
 
 def simulated(*methods: str) -> Figures:
-    command = ["dotnet", "run", "-c", "Release", "--project", str(ROOT / "tests/Cluster"), "--", "-showLiveOutput"]
+    # With other options than those of ./gossip, everything would be compiled again.
+    options = [] if (ROOT / "src/Cli/obj/analyzed").exists() else ["--property:RunAnalyzers=false"]
+    command = ["dotnet", "run", "-c", "Release", *options, "--project", str(ROOT / "tests/Cluster"), "--", "-showLiveOutput"]
     command += [word for method in methods for word in ("-method", f"Gossip.Cluster.Tests.{method}*")]
     tests = subprocess.run(command, env=os.environ | {"GOSSIP_LONG": "1"}, check=False, capture_output=True, text=True)
     figures = collections.defaultdict(list)
