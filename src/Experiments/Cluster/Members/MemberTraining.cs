@@ -55,6 +55,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     /// <summary>Whether the last measurement lay on the rounding floor. Members may judge that differently, so the pulse tells all.</summary>
     private bool _hasStalled;
+
+    /// <summary>The watch of the latest report. A member that gives its nodes up never returns from the report under way.</summary>
+    private WorkWatch.Watched? _reporting;
     private double _seconds;
 
     /// <summary>When <see cref="_seconds"/> were last brought up to date; null before the first round.</summary>
@@ -215,6 +218,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     public void Dispose()
     {
+        _reporting?.Drop();
         _limiter.Dispose();
         _keeper?.Dispose();
         _record.Dispose();
@@ -379,7 +383,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private async Task<ProcessReport> Report(Detail detail, SumRound round)
     {
         // A device that hangs may block the nodes themselves, and not only their gradients.
-        using IDisposable? watched = _site.Pool?.Work.Begin(WorkKind.OfProcess("report"));
+        using IDisposable? watched = _reporting = _site.Pool?.Work.Begin(WorkKind.OfProcess("report"));
         while (true)
         {
             try
