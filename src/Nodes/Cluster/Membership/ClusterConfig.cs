@@ -12,7 +12,7 @@ internal static class ClusterConfig
     public const double LeastStableAfter = 5;
 
     /// <summary>Seconds without a heartbeat that a member is forgiven. A pool takes one back that it has expelled too soon.</summary>
-    public static int SilenceOf(bool isOfPool) => isOfPool ? 3 : 4;
+    public static double SilenceOf(bool isOfPool) => isOfPool ? 2.5 : 4;
 
     private const string Threads = "Gossip.Nodes.Engines.Events.SleepingThreads, Gossip.Nodes";
 
@@ -70,10 +70,10 @@ internal static class ClusterConfig
             use-dispatcher = "heartbeats"
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
             split-brain-resolver { active-strategy = keep-majority, stable-after = {{(long)Math.Ceiling(1000 * (options.StableAfter ?? LeastStableAfter))}}ms, down-all-when-unstable = off }
-            failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{SilenceOf(roles.IsDealt)}}s }
+            failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{(int)(1000 * SilenceOf(roles.IsDealt))}}ms }
             gossip-interval = 300ms
             leader-actions-interval = 300ms
-            unreachable-nodes-reaper-interval = 500ms
+            unreachable-nodes-reaper-interval = {{(roles.IsDealt ? 200 : 500)}}ms
             retry-unsuccessful-join-after = 3s
             periodic-tasks-initial-delay = 200ms
           }
