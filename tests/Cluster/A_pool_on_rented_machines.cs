@@ -239,6 +239,25 @@ public sealed class A_pool_on_rented_machines
         });
 
     /// <summary><c>benchmarks/pool.py</c> reads the figure.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task Trains_on_when_a_newcomer_has_first_begun_a_pool_of_its_own(bool isShared) => World.Each(10, async world =>
+        {
+            PoolJob job = new(world, nodes: 6, gradientSeconds: 1) { IsShared = isShared };
+            world.LoadSeconds["p0"] = 30;
+            job.Start(1);
+            await job.Trains(1, units: 2);
+            job.GradientTimes.Clear();
+
+            job.Start(0);
+            new Accident(Mishap.Isolate, 0, 9).Strike(world, [job[0]], hang: () => { });
+
+            await world.Run(25);
+            job.LongestPause().ShouldBeLessThan(3);
+            await job.ShouldEndAtOptimum();
+        });
+
     [Fact]
     public Task Keeps_all_clients_at_work_when_their_server_is_built_anew_late_in_the_run() => World.Each(4, async world =>
         {

@@ -55,6 +55,9 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Whether it asks often even as a member, as in a pool that has yet to train.</summary>
     public bool IsEager { get; set; }
 
+    /// <summary>Whether its part of a pool has yet to train. It then joins a part that does, which need not stand still for that.</summary>
+    public bool IsLoading { get; set; }
+
     /// <summary>Whether it may only join others, because it cannot tell yet whether its run is the right one.</summary>
     public bool OnlyJoins { get; set; }
 
@@ -174,7 +177,9 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     private IEnumerable<JoinProbe> Heard(double now) => _heard.Values.Where(h => now < h.At + Fresh).Select(h => h.Greeting);
 
     private bool Yields(JoinProbe other) =>
-        membership.Members < other.Members || (membership.Members == other.Members && string.CompareOrdinal(membership.Leader, other.Leader) > 0);
+        IsLoading != other.IsLoading ? IsLoading
+        : membership.Members != other.Members ? membership.Members < other.Members
+        : string.CompareOrdinal(membership.Leader, other.Leader) > 0;
 
     private void Rejoin(string why)
     {

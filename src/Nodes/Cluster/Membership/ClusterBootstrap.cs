@@ -91,7 +91,8 @@ internal sealed class ClusterBootstrap : IMembership
     public void Beat()
     {
         TellSwitchboard();
-        _admission.IsEager = _host.Options.Pool is not null && Phase is null;
+        _admission.IsLoading = _host.Options.Pool is { IsLoading: true };
+        _admission.IsEager = _host.Options.Pool is not null && (Phase is null || _admission.IsLoading);
         _admission.OnlyJoins = _host.Options.Pool is { HasTrained: false, HasSeenFolder: false };
         if (_host.Port.RelayRefusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
         if (_isHiding || !_admission.Beat(Now)) return;
@@ -175,7 +176,8 @@ internal sealed class ClusterBootstrap : IMembership
         _admission.Hear(greeting, Now);
     }
 
-    private string Introduce(bool isQuestion) => (_admission.Introduce(isQuestion) with { Phase = Phase }).ToString();
+    private string Introduce(bool isQuestion) =>
+        (_admission.Introduce(isQuestion) with { Phase = Phase, IsLoading = _admission.IsLoading }).ToString();
 
     /// <summary>
     /// A process of a pool has heard one with other inputs. It gives way only before it has trained, and only to a larger pool, or as a

@@ -68,6 +68,9 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     /// <summary>Whether its model has been trained with its very inputs. No process with other inputs can then turn it away.</summary>
     public bool HasTrained { get; set; }
 
+    /// <summary>Whether it awaits a pool's first deal or has nodes, and has not trained in this process.</summary>
+    public bool IsLoading => Seconds is null && !Claim.HasResult && (Deal.Hands.IsEmpty || !Hand.Nodes.IsEmpty);
+
     /// <summary>Whether it has compared its inputs with its folder of checkpoints, or has none. Until then, it begins no pool.</summary>
     public bool HasSeenFolder { get; set; }
 
