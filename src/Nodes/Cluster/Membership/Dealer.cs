@@ -27,7 +27,7 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
         GraceOfSpare = 600;
 
     /// <summary>For so long, a member must be unreachable while the dealer is awake.</summary>
-    private const double Doubt = 0.5;
+    private const double Doubt = 0.2;
 
     /// <summary>A dealer that has not looked for so long was stopped itself, and cannot judge the others' silence.</summary>
     private const double Asleep = 2;
