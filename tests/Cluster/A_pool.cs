@@ -163,7 +163,7 @@ public sealed class A_pool
             job.Start(0);
             await world.Until(() => job[0].Time > 0 && job.FractionLeft(job[0]) < 1e-3);
             job.Start(1, 2);
-            await job[1].Measures();
+            await world.Until(() => job[1].Time > 0);
             double left = job.FractionLeft(job[0]);
 
             world.Connects = (_, _) => true;
