@@ -55,7 +55,8 @@ public sealed class Tables_of_every_kind : IDisposable
     {
         string path = TestData.Of("tables/kinds.feather");
         Should.Throw<InputException>(() => TableSet.Read(path, new() { Decimal = DecimalMark.Comma })).Message.ShouldBe("problem.decimal does not apply: kinds.feather is not a text file");
-        Should.Throw<InputException>(() => TableSet.Read(path, new() { Header = true })).Message.ShouldBe("problem.header does not apply: kinds.feather is not a text file or a sheet");
+        Should.Throw<InputException>(() => TableSet.Read(path, new() { Header = false }))
+            .Message.ShouldBe("problem.header does not apply: kinds.feather is not a text file or a sheet");
     }
 
     private static PreparedTables Read(string path) =>

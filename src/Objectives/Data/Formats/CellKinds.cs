@@ -29,11 +29,20 @@ internal static class CellKinds
         ColumnOptions options
     )
     {
-        SortedDictionary<string, CellKind> kinds = Together(
+        IEnumerable<(RawData File, int Column)> features =
             from each in files.Zip(roles)
             where each.First.Content is not SparseRows
             from column in each.Second.Features
-            select (each.First.FeatureOf(column), KindOf(each.First, column))
+            select (each.First, column);
+        // A wide table of plain numbers needs no name for each column.
+        HashSet<string> others =
+        [
+            .. files.SelectMany(file => file.Types.Keys.Union(file.Truths).Union(file.Words.Keys).Select(file.FeatureOf)),
+        ];
+        SortedDictionary<string, CellKind> kinds = Together(
+            from each in features
+            where others.Count > 0 && others.Contains(each.File.FeatureOf(each.Column))
+            select (each.File.FeatureOf(each.Column), KindOf(each.File, each.Column))
         );
         return options.Follows(Editions.StoredKinds) || kinds.Values.Any(kind => kind >= CellKind.Date) ? kinds : null;
     }
