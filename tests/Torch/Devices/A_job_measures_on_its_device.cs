@@ -24,6 +24,7 @@ public sealed class A_job_measures_on_its_device : OnTheStandIn
     public void What_the_CPU_measures(string loss, string device)
     {
         (MemberScore score, Problem problem) = Build($"problem.loss={loss}", $"problem.device={device}");
+        using Releasing cards = new(problem);
         double[] x = Made.Point(problem.Dimension, 0.2);
         (double[] gradient, double[] expected) = (new double[x.Length], new double[x.Length]);
         double[] targets = score.TargetSums(isLast: true);
@@ -56,6 +57,7 @@ public sealed class A_job_measures_on_its_device : OnTheStandIn
     public void And_downloads_a_vector_only_for_a_gradient(string type, int bytes)
     {
         (MemberScore score, Problem problem) = Build("problem.loss=softmax", "problem.device=cuda:0", $"problem.dtype={type}");
+        using Releasing cards = new(problem);
         double[] x = Made.Point(problem.Dimension, 0.2);
         Measure([]);
 
@@ -73,5 +75,11 @@ public sealed class A_job_measures_on_its_device : OnTheStandIn
         Experiment experiment = Experiment.Parse(Yaml, Lab["experiment.yaml"], changes);
         GraphParts parts = GraphParts.Of(experiment, new(), _ => [0, 1]);
         return (new(MemberModel.Of(experiment, parts), parts.Problem), parts.Problem);
+    }
+
+    /// <summary>Nodes keep their places on the process's cards until their rows are freed, and other tests count these places.</summary>
+    private sealed class Releasing(Problem problem) : IDisposable
+    {
+        public void Dispose() => problem.FreeRows(Objectives.Contracts.KeptParts.None);
     }
 }
