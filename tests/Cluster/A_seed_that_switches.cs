@@ -51,6 +51,8 @@ public sealed class A_seed_that_switches : IDisposable
     [Fact]
     public Task Is_given_up_after_ten_seconds_for_all_requests_together() => World.Each(1, async world =>
         {
+            // A lane starts tasks at once. The world would not wait for those that began before it.
+            await world.Run(0);
             HostOptions command = world.Command("seed");
             ClusterInspector visit = ClusterInspector.Through(new(command.Visitor("command")), world.AddressOf("seed"), command);
             (await world.Await(visit.Ask(allRows: false))).ShouldBeEmpty();
