@@ -190,7 +190,7 @@ internal sealed class ClusterBootstrap : IMembership
             return;
         string line = $"the process at {other.Self} {_host.Difference(other.Digest)}";
         bool hasBegun = other.Phase is not null || !SharedDigest.IsOfPool(other.Digest);
-        bool isAhead = (hasBegun && !IsMember) || other.Members > Math.Max(1, _cluster.State.Members.Count);
+        bool isAhead = (hasBegun && !IsMember && !_host.WasMember) || other.Members > Math.Max(1, _cluster.State.Members.Count);
         if (Phase is null && isAhead)
             _host.Fail(2, $"{_host.Name}: {line}");
         else if (Phase == PoolPhase.Training && other.Phase == Phase && _strangers.Add(other.Digest))
