@@ -3,7 +3,7 @@ using Gossip.Nodes.Cluster.Membership;
 
 namespace Gossip.Nodes.Tests;
 
-/// <summary>How a pool shares its nodes out, while members with drawn room and cards come and go.</summary>
+/// <summary>How a pool shares its nodes out, while members with drawn room and speeds come and go.</summary>
 public sealed class A_deal
 {
     [Fact]
@@ -17,19 +17,19 @@ public sealed class A_deal
                 if (members.Count > 1 && random.Next(2) == 0)
                     members.RemoveAt(random.Next(members.Count));
                 else
-                    members.Add((new(Most: random.Next(1, 2 * nodes), Cards: random.GetItems([1, 1, 4], 1)[0]), []));
+                    members.Add((new(Most: random.Next(1, 2 * nodes)) { Speed = random.GetItems([1, 1, 4, 0.3], 1)[0] }, []));
 
                 int[][] hands = Deal.Share(nodes, members);
 
                 int[] dealt = [.. hands.SelectMany(hand => hand)];
                 dealt.ShouldBeUnique();
                 dealt.Length.ShouldBe(Math.Min(nodes, members.Sum(member => member.Claim.Most)));
-                double fullest = members.Zip(hands).Max(each => each.Second.Length / (double)each.First.Claim.Cards);
+                double fullest = members.Zip(hands).Max(each => each.Second.Length / each.First.Claim.Speed!.Value);
                 foreach (((Claim claim, ImmutableArray<int> before), int[] hand) in members.Zip(hands))
                 {
                     hand.Length.ShouldBeLessThanOrEqualTo(claim.Most);
                     hand.Intersect(before).Count().ShouldBe(Math.Min(hand.Length, before.Length), "a member either gives or takes");
-                    (hand.Length == claim.Most || (hand.Length + 1.0) / claim.Cards >= fullest).ShouldBeTrue(
+                    (hand.Length == claim.Most || (hand.Length + 1.0) / claim.Speed >= fullest).ShouldBeTrue(
                         "no move would lower the load"
                     );
                 }
@@ -66,7 +66,7 @@ public sealed class A_deal
             Applicant Draw(int id)
             {
                 ImmutableArray<int> loaded = [.. Enumerable.Range(0, random.Next(2) * nodes)];
-                Claim claim = new(Most: random.Next(1, 2 * nodes + 1), Cards: 1) { Progress = 1, Loaded = loaded };
+                Claim claim = new(Most: random.Next(1, 2 * nodes + 1)) { Progress = 1, Loaded = loaded };
                 return new(claim, [.. Enumerable.Range(0, nodes).Where(node => owners[node] == id)])
                 {
                     IsHung = random.Next(4) == 0,
@@ -79,7 +79,7 @@ public sealed class A_deal
     [Fact]
     public void Gives_the_nodes_of_a_lost_member_to_its_replacement_alone()
     {
-        Claim any = new(Most: 9, Cards: 1);
+        Claim any = new(Most: 9);
 
         Deal.Share(5, [(any, [0, 1]), (any, [4]), (any, [])])
             .ShouldBe([
@@ -92,7 +92,7 @@ public sealed class A_deal
     [Fact]
     public void Gives_a_node_to_a_spare_whose_model_has_come_further()
     {
-        Claim any = new(Most: 9, Cards: 1) { Progress = 10 };
+        Claim any = new(Most: 9) { Progress = 10 };
 
         Deal.Share(2, [(any, [0]), (any, [1]), (any with { Progress = 50 }, [])])
             .ShouldBe([

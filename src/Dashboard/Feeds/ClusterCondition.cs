@@ -28,6 +28,7 @@ internal sealed class ClusterCondition
     {
         _reports = reports;
         Pool = PoolReport.Latest(reports);
+        Speeds = PoolReport.SpeedsIn(reports);
         IEnumerable<ProcessReport[]> parts = reports.Where(r => r.Epoch != 0).GroupBy(r => r.Epoch).Select(part => part.ToArray());
         _part = parts.MaxBy(part => (part.Sum(r => r.Nodes.Length), part.Max(r => r.Away.Count))) ?? [];
         Excluded = [.. reports.SelectMany(r => r.Excluded)];
@@ -41,6 +42,9 @@ internal sealed class ClusterCondition
     }
 
     public PoolReport? Pool { get; }
+
+    /// <inheritdoc cref="PoolReport.SpeedsIn"/>
+    public IReadOnlyDictionary<string, double> Speeds { get; }
 
     public bool HasEpoch => _part.Length > 0;
 

@@ -214,14 +214,18 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
             Words = words,
             Seconds = Timeline.Seconds,
             Absences = [.. Timeline.Bands.Select(band => board.BandOf(band.Words, band.From, band.To))],
-            Pool = condition.Pool is { } pool ? Lines(pool) : null,
+            Pool = condition.Pool is { } pool ? Lines(pool, condition.Speeds) : null,
         };
     }
 
-    private static PoolLines Lines(PoolReport pool)
+    private static PoolLines Lines(PoolReport pool, IReadOnlyDictionary<string, double> speeds)
     {
         IEnumerable<PoolMember> members = pool.Members.OrderBy(member => member.Name, NaturalOrder.Comparer);
-        return new([.. members.Select(member => PoolWords.Holding(member.Name, member.Nodes))], [.. pool.Changes.Select(PoolWords.Change)]);
+        return new([.. members.Select(LineOf)], [.. pool.Changes.Select(PoolWords.Change)]);
+
+        string LineOf(PoolMember member) =>
+            PoolWords.Holding(member.Name, member.Nodes)
+            + (speeds.TryGetValue(member.Name, out double speed) ? $", and can take {PoolWords.Speed(speed)} gradients a second" : "");
     }
 
     private List<Tile> Tiles(IReadOnlyList<ProcessReport> reports, double consensus)

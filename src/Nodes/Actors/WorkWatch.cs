@@ -11,11 +11,15 @@ internal sealed class WorkWatch(TimeProvider wall)
     private readonly ConcurrentDictionary<Watched, long> _began = [];
     private readonly Dictionary<WorkKind, Durations> _ended = [];
 
+    /// <summary>Times the tasks that are gradients.</summary>
+    public SpeedMeter Meter { get; } = new(wall);
+
     /// <summary>The plan of an actor whose work is watched.</summary>
     public ActorPlan Around(ActorPlan plan) =>
         plan with
         {
-            Behave = compute => plan.Behave(work => compute(work with { Watch = () => Begin(work.Kind, work.Gradients, work.Node) })),
+            Behave = compute =>
+                plan.Behave(work => compute(work with { Watch = () => BeginGradients(work.Kind, work.Gradients, work.Node) })),
         };
 
     /// <summary>Watches a task of some size, such as its number of gradients or of nodes, until the result is disposed of.</summary>
@@ -25,6 +29,19 @@ internal sealed class WorkWatch(TimeProvider wall)
         task.Resume();
         return task;
     }
+
+    /// <summary>Watches so many gradients, one after another, which also show the machine's speed.</summary>
+    public Watched BeginGradients(WorkKind kind, int gradients, int? node = null)
+    {
+        Watched task = Begin(kind, gradients, node);
+        task.Served = Meter.Begin();
+        return task;
+    }
+
+    /// <summary>Whether a task of some kind has taken more than so many seconds, and so many times as long as usual.</summary>
+    public bool IsLate(WorkKind kind, double seconds, double factor) =>
+        Running()
+            .Any(work => work.Kind == kind && work.Seconds > Math.Max(seconds, factor * work.Size * Usual().GetValueOrDefault(kind.Name)));
 
     /// <summary>The work of nodes that has taken more than so many seconds for each of its gradients, a sentence each.</summary>
     public IEnumerable<string> Overdue(double timeout) =>
@@ -80,11 +97,18 @@ internal sealed class WorkWatch(TimeProvider wall)
 
         public int? Node => node;
 
+        /// <summary>What the meter has said at its beginning; null for a task that is not timed.</summary>
+        public double? Served { get; set; }
+
         /// <summary>It waits for other processes, which is no fault of this one.</summary>
         public void Pause() => watch.End(this);
 
-        /// <summary>Ends it without a record, since it has only waited.</summary>
-        public void Drop() => watch._began.TryRemove(this, out _);
+        /// <summary>Ends it without a record, since it has only waited or was broken off.</summary>
+        public void Drop()
+        {
+            if (watch._began.TryRemove(this, out _) && Served is { } served)
+                watch.Meter.End(served, gradients: 0);
+        }
 
         public void Resume()
         {
@@ -96,6 +120,8 @@ internal sealed class WorkWatch(TimeProvider wall)
         {
             _isOver = true;
             Pause();
+            if (Served is { } served)
+                watch.Meter.End(served, size);
         }
     }
 

@@ -172,7 +172,7 @@ internal sealed class Life : ICluster
 
         private void Compute(Work work)
         {
-            (double now, double seconds) = (_life.World.Now, _life.World.WorkSeconds(work.Node) / Math.Min(1, work.Speed));
+            (double now, double seconds) = (_life.World.Now, _life.Machine.SecondsOf(work.Node) / Math.Min(1, work.Speed));
             seconds = Math.Max(seconds, _life.World.HangsUntil.GetValueOrDefault(_life.Machine.Name) - now);
             ref double freeAt = ref _life.World.HasOneProcessorEach ? ref _life.Machine.FreeAt : ref _freeAt[work.Node % _freeAt.Length];
             freeAt = Math.Max(now, freeAt) + seconds;
@@ -181,7 +181,7 @@ internal sealed class Life : ICluster
             // The clock of a real gradient runs while it shares the processor.
             double took = _life.World.HasOneProcessorEach ? freeAt - now : seconds;
             // The work itself is done at its end, in no time. So whoever watches longer work is told when it begins.
-            bool isLong = seconds > 1 && work.Watch is not null;
+            bool isLong = seconds > SpeedMeter.Least && work.Watch is not null;
             if (isLong)
                 InTurn(freeAt - seconds - now, () => _life.Machine.After(seconds, work.Watch!().Dispose));
             Work done = work with { Speed = 1, Watch = isLong ? null : work.Watch };

@@ -65,6 +65,20 @@ internal sealed class Machine(World world, string name) : Platform
         base.Wait(task);
     }
 
+    public override async Task<T> Compute<T>(IReadOnlyList<int> nodes, Func<T> work, CancellationToken stop)
+    {
+        foreach (int node in world.ChargesPasses ? nodes : [])
+        {
+            FreeAt = Math.Max(FreeAt, world.Now) + SecondsOf(node);
+            await Task.Delay(TimeSpan.FromSeconds(FreeAt - world.Now), this, CancellationToken.None);
+            stop.ThrowIfCancellationRequested();
+        }
+        return await base.Compute(nodes, work, stop);
+    }
+
+    /// <summary>The seconds of a node's next gradient here.</summary>
+    public double SecondsOf(int node) => world.WorkSeconds(node) * world.Slowness(name);
+
     /// <summary>Does something later, or as soon after that as the process runs.</summary>
     public void After(double seconds, Action action) => At(world.Agenda.Now + TimeSpan.FromSeconds(seconds), action);
 

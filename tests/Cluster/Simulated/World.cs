@@ -56,6 +56,12 @@ internal sealed class World : IDisposable
     /// <summary>The seconds of a node's next gradient or local round.</summary>
     public Func<int, double> WorkSeconds { get; set; } = _ => 1e-3;
 
+    /// <summary>How many times longer the next gradient at a host takes than <see cref="WorkSeconds"/> says.</summary>
+    public Func<string, double> Slowness { get; set; } = _ => 1;
+
+    /// <summary>Whether the pass of a fit takes one gradient's seconds for each node, one after another. Else it takes no time.</summary>
+    public bool ChargesPasses { get; set; }
+
     /// <summary>The seconds that each process at a host takes for building its first nodes.</summary>
     public Dictionary<string, double> LoadSeconds { get; } = [];
 

@@ -75,13 +75,14 @@ internal sealed class PoolStages
         _platform = Platform.Of(_plan.Options.TimeProvider);
         _nodes = NodeCount.Of(_plan.Experiment)!.Value;
         _stages = StagesOf(_plan, hand: null);
-        Claim claim = new(_plan.Options.MostNodes ?? _nodes, CardsOf(_plan.Experiment))
+        Claim claim = new(_plan.Options.MostNodes ?? _nodes)
         {
             Progress = _run.Time,
             // A pod that takes the place of another has a new name and address, but the same host name.
             Machine = InputFile.IsInPod ? Environment.MachineName : _plan.Options.Name ?? PoolOptions.MachineOf(_plan.Address),
         };
         _seat = new(_nodes, claim, _platform, TellNews) { State = _run.State };
+        _seat.Work.Meter.Processors = ProcessorsOf(_plan.Experiment);
         _options = _stages.HostOptions().For(_nodes, _nodes, 0) with { Pool = _seat };
         _keeping = new(start.Folders, start.Keeper, _run, _seat, _options) { Ends = !_plan.Options.IsEndless };
     }
@@ -115,11 +116,16 @@ internal sealed class PoolStages
         }
     }
 
-    /// <summary>The GPUs among which the process would deal its nodes; 1 for any other device.</summary>
-    private static int CardsOf(Experiment experiment)
+    /// <summary>The GPUs among which the process would share its nodes out, or else its cores.</summary>
+    private static int ProcessorsOf(Experiment experiment)
     {
         string? device = experiment.Problem.Program is { } program ? program.Devices?[0] : DeviceChoice.Of(experiment);
-        return device is "round-robin" or AutoChoice.Word && CudaDevices.All() is [_, ..] cards ? LocalRank.Share(cards).Count : 1;
+        return device switch
+        {
+            "round-robin" or AutoChoice.Word when CudaDevices.All() is [_, ..] cards => LocalRank.Share(cards).Count,
+            null or DeviceChoice.Cpu or "round-robin" or AutoChoice.Word => Environment.ProcessorCount,
+            _ => experiment.Problem.Program?.Devices?.Distinct().Count() ?? 1,
+        };
     }
 
     private static bool IsShortage(Exception? cause) =>

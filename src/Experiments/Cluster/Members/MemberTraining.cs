@@ -362,7 +362,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // The timer may come many short units late. The margin keeps rounding from stopping the clock short of the end.
         if (Host is LiveHost)
             Host.Clock.KeepWithin(0, mayStep ? _limit * (1 + 1e-12) : 0);
-        Resume();
+        // The other clients would use up the rounds of the run without its rows.
+        if (_state.Pulse.HasLateRound)
+            Pause("paused: waiting for a local round that is late");
+        else
+            Resume();
         // A process that has just started takes up the others' clock, which step sizes may follow.
         Host.TakeUp(Time + ahead);
         if (end is not null && Host is not LiveHost)

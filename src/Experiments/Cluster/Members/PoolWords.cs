@@ -22,6 +22,12 @@ internal static class PoolWords
                 yield return $"pool: the members can hold only {dealt} of {nodes} nodes; "
                     + $"waiting for a machine with room for {nodes - dealt} more";
         }
+        if (deal.Ratings.Except(before.Ratings).Any(rating => rating.Value.Measured > 0) && deal.Ratings.Count > 1)
+            yield return Speeds(
+                from each in deal.Ratings
+                where each.Value.Measured > 0
+                select KeyValuePair.Create(deal.Hands[each.Key].Name, each.Value.Measured)
+            );
         foreach ((long member, string work) in deal.Hung.ExceptBy(before.Hung.Keys, each => each.Key))
             yield return $"pool: the {work} of {deal.Hands[member].Name} takes far longer than usual, so others get its nodes if they can";
         foreach (
@@ -31,6 +37,17 @@ internal static class PoolWords
         if (before.Version > 0 && deal.Changes is [.., var last] && last != before.Changes.LastOrDefault())
             yield return $"pool: all nodes train again; {Change(last)}";
     }
+
+    /// <summary>The line with the gradients a second of some members, by their names.</summary>
+    public static string Speeds(IEnumerable<KeyValuePair<string, double>> members)
+    {
+        IEnumerable<string> speeds = members
+            .OrderBy(each => each.Key, NaturalOrder.Comparer)
+            .Select(each => $"{each.Key} {Speed(each.Value)}");
+        return $"speeds in gradients a second: {string.Join("; ", speeds)}";
+    }
+
+    public static string Speed(double speed) => speed >= 100 ? $"{speed:0}" : $"{speed:G3}";
 
     public static string Change(PoolChange change) =>
         $"at time {NumberFormat.Number(change.Time)}, {change.Cause}, which cost {change.Seconds:0.0} s";

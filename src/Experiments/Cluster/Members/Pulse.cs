@@ -51,6 +51,9 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 
     public bool HasStalled => Maxima["stalled"] > 0;
 
+    /// <summary>Whether a local round in a pool takes far longer than usual.</summary>
+    public bool HasLateRound => Maxima["late"] > 0;
+
     /// <summary>The estimate of the nodes' stage, where the constants are adaptive.</summary>
     public double ExcessLoss => Maxima["excess"] >= 0 ? Maxima["excess"] : double.NaN;
 
@@ -89,6 +92,8 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
         own.Add("roll", roll.HashOf(report));
         own.Add("minus roll", -roll.HashOf(report));
         own.Add("stalled", hasStalled ? 1 : 0);
+        if (report.Pool is { } pool)
+            own.Add("late", pool.HasLateRound ? 1 : 0);
         if (model.Experiment.IsAdaptive)
             own.Add("excess", report.Nodes.Select(node => node.ExcessLoss ?? 1).DefaultIfEmpty(-1).Max());
         Tally total = await round.Sum(new() { Sums = counts.ToArray(), Maxima = own.ToArray() });

@@ -168,7 +168,7 @@ public sealed record ClusterStatus
         string[] excluded = status.Excluded.IsEmpty ? [] : [$"excluded: {Gossip.Experiments.Processes.NodeList.Text(status.Excluded)}"];
         string[] ordered =
             [.. inIt.Where(r => r.Rates.Length > 0).Take(1).Select(r => $"rates on request: {r.Rates}"), .. excluded,
-                .. ChangesOfPool(second)];
+                .. SpeedsOfPool(second), .. ChangesOfPool(second)];
         bool isHeld = second.Any(r => r.IsHeld);
         return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? [second.Any(r => r.Paused == Trust.Ledger.Spent) ? Trust.Ledger.Spent : "its clocks are paused on request", .. ordered] : [.. ordered] };
     }
@@ -210,6 +210,9 @@ public sealed record ClusterStatus
         foreach (EdgeStatus edge in Edges.Where(e => e.IsShort))
             yield return $"edge {edge.I}-{edge.J} delivers {NumberFormat.Number(edge.RealisedRate)} exchanges per unit of time instead of {NumberFormat.Number(edge.PlannedRate)}";
     }
+
+    private static string[] SpeedsOfPool(IReadOnlyList<ProcessReport> reports) =>
+        PoolReport.SpeedsIn(reports) is { Count: > 0 } speeds ? [Cluster.Members.PoolWords.Speeds(speeds)] : [];
 
     /// <summary>The last changes of a pool, a note each.</summary>
     private static IEnumerable<string> ChangesOfPool(IReadOnlyList<ProcessReport> reports) =>

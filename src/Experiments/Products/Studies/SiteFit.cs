@@ -4,8 +4,10 @@ using Gossip.Core;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Shares;
@@ -16,7 +18,7 @@ namespace Gossip.Experiments.Products.Studies;
 /// A process's part in a fit. Each pass is one sum: answers are added on their way up the tree, the root takes the method's step, and the
 /// next request travels down. Every member keeps the best parameters, so any root of a later round continues from them.
 /// </summary>
-internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, Action<string> progress) : IMemberRun
+internal sealed class SiteFit(FitSetup setup, Platform wall, Action begin, Action<string> progress) : IMemberRun
 {
     private FitProgress _progress = new();
     private double[] _best = [];
@@ -47,6 +49,8 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
     /// <summary>In virtual time the root adds the answers of single nodes in their order, as one process does.</summary>
     private bool IsExact => setup.Experiment.Runtime.IsVirtualCluster;
 
+    private int Threads => setup.Experiment.Runtime.Threads ?? setup.Parts.Threads;
+
     private bool IsMasked => setup.Experiment.Exchange.Secure == true;
 
     /// <summary>Fits with the members of a round. The root returns the result, and the others nothing.</summary>
@@ -65,7 +69,7 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
             request = Hear(heard, request);
             Kept?.Keep(PoolParts.Progress, _progress.Passes, Own().ToBytes, isModel: true);
             Pool?.Advance(round, _progress.Passes, unit: 0);
-            byte[] own = await Task.Run(() => Answer(heard, masks)).WaitAsync(round.Over);
+            byte[] own = await Pass(heard, masks, round.Over).WaitAsync(round.Over);
             message = await round.Fold(own, heard.IsWide ? MaskedSums.AddWide : Add, total => Step(request, total));
         }
         double seconds = wall.GetElapsedTime(began).TotalSeconds;
@@ -137,11 +141,29 @@ internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, A
         return message.Request;
     }
 
-    private byte[] Answer(FitMessage message, MaskedSums? masks)
+    private async Task<byte[]> Pass(FitMessage message, MaskedSums? masks, CancellationToken over)
+    {
+        int turns = (setup.Parts.Own.Count + Threads - 1) / Threads;
+        WorkWatch.Watched? watched = Pool?.Work.BeginGradients(WorkKind.OfProcess($"pass for {message.Request.Wanted}"), turns);
+        try
+        {
+            byte[] answer = await wall.Compute(setup.Parts.Own, () => Answer(message, masks, over), over);
+            watched?.Dispose();
+            return answer;
+        }
+        finally
+        {
+            watched?.Drop();
+        }
+    }
+
+    private byte[] Answer(FitMessage message, MaskedSums? masks, CancellationToken over)
     {
         SumRequest request = message.Request;
-        using IDisposable? watched = Pool?.Work.Begin(Nodes.Actors.WorkKind.OfProcess($"pass for {request.Wanted}"), setup.Parts.Own.Count);
-        IEnumerable<double[]> answers = setup.Parts.Answers(request, setup.Experiment.Runtime.Threads ?? setup.Parts.Threads);
+        // The next members would wait for a pass that nobody needs.
+        IEnumerable<double[]> answers = setup
+            .Parts.Answers(request, Threads)
+            .Select(answer => over.IsCancellationRequested ? throw new OperationCanceledException(over) : answer);
         if (IsExact)
             return Bytes([.. setup.Parts.Own.Zip(answers, (node, answer) => (double[])[node, .. answer]).SelectMany(each => each)]);
         RowTotals own = new(setup.Parts.Problem.Shape, request.Wanted, FitParts.Total(answers));

@@ -22,9 +22,11 @@ internal sealed record Hand(string Name, ImmutableArray<int> Nodes, uint Life)
 
 /// <summary>What a member of a pool tells the dealer of itself.</summary>
 /// <param name="Most">The most nodes that it can hold.</param>
-/// <param name="Cards">Its GPUs, or 1. Nodes are dealt in proportion to these.</param>
-internal sealed record Claim(int Most, int Cards)
+internal sealed record Claim(int Most)
 {
+    /// <inheritdoc cref="SpeedMeter.Speed"/>
+    public double? Speed { get; init; }
+
     /// <summary>The time of the run up to which it has a model.</summary>
     public double Progress { get; init; }
 
@@ -79,6 +81,9 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
     /// <summary>The members whose work hangs, with the kind of that work.</summary>
     public ImmutableSortedDictionary<long, string> Hung { get; init; } = ImmutableSortedDictionary<long, string>.Empty;
 
+    /// <summary>The speeds that the deal follows.</summary>
+    public ImmutableSortedDictionary<long, Rating> Ratings { get; init; } = ImmutableSortedDictionary<long, Rating>.Empty;
+
     /// <summary>The members that have the result. While there is one, no node moves.</summary>
     public ImmutableArray<long> Finished { get; init; } = [];
 
@@ -96,8 +101,10 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
 
     public bool IsLater(uint version, long dealer) => (Version, Dealer).CompareTo((version, dealer)) > 0;
 
+    public double WeightOf(long member) => Ratings.GetValueOrDefault(member)?.Weight ?? 1;
+
     /// <summary>
-    /// Shares nodes out among members, as evenly as their cards and their room allow, and moves as few as that takes.
+    /// Shares nodes out among members, in proportion to their speeds as far as their room allows, and moves as few as that takes.
     /// </summary>
     /// <param name="nodes">The number of all nodes.</param>
     /// <param name="members">What each member claims, and the nodes that it has now; the oldest first.</param>
@@ -140,7 +147,7 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
             Move(Giver(), furthest);
         return counts;
 
-        double Load(int k, int more) => (counts[k] + more) / (double)members[k].Claim.Cards;
+        double Load(int k, int more) => (counts[k] + more) / (members[k].Claim.Speed ?? 1);
 
         bool Stays(int k) => counts[k] > 0 && counts[k] == members[k].Nodes.Length;
 

@@ -35,6 +35,7 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     private const int KeptChanges = 100;
 
     private readonly Dictionary<long, Claim> _claims = [];
+    private readonly SpeedJudge _speeds = new(nodes);
     private Dictionary<long, double> _missedAt = [];
     private long[] _members = [];
     private double _changedAt;
@@ -86,27 +87,31 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
         Hand[] before = [.. _members.Select(id => deal.Hands.GetValueOrDefault(id, Hand.None))];
         Dictionary<long, string> hung = HungMembers(deal);
         record.KeepOnly(_members.Except(hung.Keys), Now);
+        Deal next = After(deal) with
+        {
+            Ratings = _speeds.Rate(deal, _members.Except(hung.Keys).ToDictionary(id => id, id => _claims[id]), Now),
+        };
         Moves moves = Moves.Of(nodes, [.. _members.Zip(before, ApplicantOf)]);
-        int[][] shares = IsDue(moves, deal, [.. before.Select(hand => hand.Nodes.ToArray())]) ? moves.Even : moves.Urgent;
+        // New weights have waited for their evidence already.
+        bool hasNewWeights = next.Ratings.Keys.Any(id => next.WeightOf(id) != deal.WeightOf(id));
+        int[][] shares = IsDue(moves, deal, [.. before.Select(hand => hand.Nodes.ToArray())]) || hasNewWeights ? moves.Even : moves.Urgent;
         Dictionary<long, Offer> offers = [];
         foreach ((int k, long id) in _members.Index())
         {
             if (moves.Wanted[k].Length > 0 && shares[k].Length == 0)
                 offers[id] = new([.. moves.Wanted[k]], record.ProbationOf(_claims[id].Machine));
         }
-        Deal next = After(deal);
         next = next with
         {
             Hands = _members.Zip(shares.Select(HandOf)).ToImmutableSortedDictionary(pair => pair.First, pair => pair.Second),
             Offers = offers.ToImmutableSortedDictionary(),
             Hung = hung.ToImmutableSortedDictionary(),
         };
-        return next.Hands.SequenceEqual(deal.Hands) && next.Offers.SequenceEqual(deal.Offers) && next.Hung.SequenceEqual(deal.Hung)
-            ? null
-            : next;
+        bool hasSameNodes = next.Hands.SequenceEqual(deal.Hands) && next.Offers.SequenceEqual(deal.Offers);
+        return hasSameNodes && next.Hung.SequenceEqual(deal.Hung) && next.Ratings.SequenceEqual(deal.Ratings) ? null : next;
 
         Applicant ApplicantOf(long id, Hand hand) =>
-            new(_claims[id], hand.Nodes)
+            new(_claims[id] with { Speed = next.WeightOf(id) }, hand.Nodes)
             {
                 IsHung = hung.ContainsKey(id),
                 HasFailed = record.HasFailed(_claims[id].Machine),

@@ -125,7 +125,11 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         LanesOf(id => new[] { _beforeMove, Deal }.Any(deal => deal.Hands.GetValueOrDefault(id, Hand.None).Nodes.Intersect(wanted).Any()));
 
     public PoolReport Report() =>
-        new([.. Deal.Hands.Values.Select(hand => new PoolMember(hand.Name, hand.Nodes))], Deal.Changes, Seconds, Claim.HasResult);
+        new([.. Deal.Hands.Values.Select(hand => new PoolMember(hand.Name, hand.Nodes))], Deal.Changes, Seconds, Claim.HasResult)
+        {
+            Speed = Work.Meter.Speed,
+            HasLateRound = Work.IsLate(WorkKind.LocalRound, AbsencePolicy.Hung, AbsencePolicy.HungFactor),
+        };
 
     /// <summary>Whether a host with this hand has no further part in the run.</summary>
     public bool Outdates(Hand hand) => !Claim.HasResult && (hand != Hand || Finisher is not null);
@@ -175,6 +179,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
             Member? oldest = MemberRoles.Present(cluster).FirstOrDefault(MemberRoles.IsOfPool);
             if (cluster.SelfMember.Status != MemberStatus.Up || oldest is null)
                 return;
+            Claim = Claim with { Speed = Work.Meter.Speed };
             bool deals = oldest.UniqueAddress == cluster.SelfUniqueAddress;
             (_deaths ??= new(lane)).Look(cluster, deals ? MemberRoles.Present(cluster).Except([oldest]) : [oldest]);
             if (deals)
@@ -256,6 +261,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         // The others train on, so a spare cannot tell what a later change has cost.
         if (Hand.Nodes.IsEmpty)
             _advanced = null;
+        Work.Meter.Hold(Hand.Nodes.Length);
         heard(before, next);
         Interlocked.Exchange(ref _changed, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
     }

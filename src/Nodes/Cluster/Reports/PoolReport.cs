@@ -10,6 +10,19 @@ namespace Gossip.Nodes.Cluster.Reports;
 /// <param name="HasResult">Whether the member has the result.</param>
 internal sealed record PoolReport(IReadOnlyList<PoolMember> Members, IReadOnlyList<PoolChange> Changes, double? Seconds, bool HasResult)
 {
+    /// <summary>The gradients a second that the member itself can take; null before it has measured that.</summary>
+    public double? Speed { get; init; }
+
+    /// <summary>Whether a local round of the member takes far longer than usual.</summary>
+    public bool HasLateRound { get; init; }
+
+    /// <summary>The speeds that some processes tell, by their names.</summary>
+    public static Dictionary<string, double> SpeedsIn(IEnumerable<ProcessReport> reports) =>
+        reports
+            .Where(report => report.Pool?.Speed is not null)
+            .DistinctBy(report => report.Name)
+            .ToDictionary(report => report.Name, report => report.Pool!.Speed!.Value);
+
     /// <summary>The newest of what some processes say; null outside a pool.</summary>
     public static PoolReport? Latest(IEnumerable<ProcessReport> reports) =>
         reports.Select(report => report.Pool).OfType<PoolReport>().MaxBy(pool => (pool.Seconds, pool.Changes.Count));

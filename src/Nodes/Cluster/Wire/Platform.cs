@@ -43,6 +43,9 @@ internal class Platform : TimeProvider
         return task.Result;
     }
 
+    /// <summary>Computes beside the caller. A simulation charges the time of one gradient for each of some nodes.</summary>
+    public virtual Task<T> Compute<T>(IReadOnlyList<int> nodes, Func<T> work, CancellationToken stop) => Task.Run(work, stop);
+
     /// <summary>Runs blocking work on one of the <see cref="Threads"/>.</summary>
     public Task<T> OnOwnThread<T>(Func<T> work) =>
         Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, Threads);
