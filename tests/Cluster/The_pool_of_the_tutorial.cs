@@ -17,10 +17,12 @@ public sealed partial class The_pool_of_the_tutorial : IDisposable
         Match step = Step().Match(page);
         string[] command = [.. Word().Matches(step.Groups["command"].Value).Select(word => word.Value.Trim('\''))];
         Directory.CreateSymbolicLink(_lab["examples"], Repository.PathOf("examples"));
+        Running writer = _lab.Start(Writing().Match(page).Groups[1].Value.Split(' '));
+        writer.Code().ShouldBe(0, writer.Said);
 
         Running first = _lab.Start(command);
         first.Tells("^pool: a has nodes 0-7");
-        first.Tells("^cluster: time");
+        first.Tells("^rented: time");
         Running second = _lab.Start([.. command.Select(word => word == "a" ? "b" : word)]);
         first.Tells("b came, which cost");
         Running.Signal((int)JsonNode.Parse(second.Prints("^{"))!["pid"]!, Running.Kill);
@@ -47,6 +49,9 @@ public sealed partial class The_pool_of_the_tutorial : IDisposable
 
     [GeneratedRegex("```sh\n./gossip (?<command>node .*--nodes any.*)\n```\n\n.*\n\n```text\n(?<output>[^`]*)```")]
     private static partial Regex Step();
+
+    [GeneratedRegex(@"\./gossip (new .*--network pool.*)")]
+    private static partial Regex Writing();
 
     [GeneratedRegex(@"'[^']*'|\S+")]
     private static partial Regex Word();

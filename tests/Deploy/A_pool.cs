@@ -17,7 +17,7 @@ public sealed class A_pool(TestCluster cluster)
         user.Claim("patients", Directory.GetFiles(user.Files["shards"]), "ReadOnlyMany");
         // The run needs 150 s, and so outlasts the following steps.
         user.Files.Write("my.yaml", A_job.Experiment("{ time: 300 }", unit: 0.5));
-        user.Follow("A pool");
+        user.Follow("Start a pool");
         string[] two = AwaitDeal(user, pods: 2);
         string checkpoints = $"{user.Volume("checkpoints-spot-gossip")}/checkpoints";
         user.Until(() => Directory.GetFiles(checkpoints, "*.gossip-snapshot").Any(file => !file.Contains("-time0.000-")));
@@ -43,6 +43,22 @@ public sealed class A_pool(TestCluster cluster)
         user.Follow("The model of a pool");
         user.Unpack();
         A_job.ShouldBeFitOfNumPy(user, "shards", l2: 4, tolerance: 1e-6);
+    }
+
+    [LongFact]
+    public void Runs_the_file_that_gossip_new_writes_for_it()
+    {
+        using Operator user = new(cluster.Real, "first-file");
+        File.Copy(Repository.PathOf("examples/data/diabetes.csv"), user.Files["patients.csv"]);
+        user.Claim("patients", [user.Files["patients.csv"]], "ReadOnlyMany");
+
+        user.Follow("A pool");
+        user.Follow("Start a pool");
+        user.End("spot-gossip").ShouldBe("Complete");
+        user.Follow("The model of a pool");
+
+        // the residual deviance of R's lm, over the rows
+        user.Unpack()["loss"]!.GetValue<double>().ShouldBe(1263986 / 442.0, tolerance: 0.01);
     }
 
     [FullFact]
@@ -151,7 +167,7 @@ public sealed class A_pool(TestCluster cluster)
         using Operator user = new(cluster.Real, "new-rows");
         user.Claim("patients", Directory.GetFiles(user.Files["shards"]), "ReadOnlyMany");
         user.Files.Write("my.yaml", A_job.Experiment("{ time: 300 }", unit: 0.02));
-        user.Follow("A pool");
+        user.Follow("Start a pool");
         user.End("spot-gossip").ShouldBe("Complete");
         ShouldHaveTheLabelOfItsJob();
 

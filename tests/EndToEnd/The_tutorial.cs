@@ -13,7 +13,7 @@ public sealed partial class The_tutorial : IDisposable
 
     /// <summary>Speeds follow the machine, and all numbers of a cluster follow its clocks, so there only the words are compared.</summary>
     [FullTheory]
-    [InlineData("docs/tutorial.md", 5)]
+    [InlineData("docs/tutorial.md", 6)]
     [InlineData("README.md", 1)]
     public void Shows_what_its_commands_print(string page, int steps)
     {

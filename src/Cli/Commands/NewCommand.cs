@@ -15,7 +15,12 @@ internal static class NewCommand
 
     private static readonly Option<string?> Target = new("--target") { Description = "The column to predict.", HelpName = "COLUMN" };
 
-    private static readonly Option<string?> Network = new("--network") { Description = "A graph such as ring:8 or a graph file, or server:8 for a server with 8 clients.", HelpName = "GRAPH" };
+    private static readonly Option<string?> Network = new("--network")
+    {
+        Description =
+            "A graph such as ring:8 or a graph file, server:8 for a server with 8 clients, or pool for machines that come and go.",
+        HelpName = "GRAPH",
+    };
 
     private static readonly Option<string?> Method = new("--method") { Description = "A method of 'gossip list methods', such as dadao, async-fedavg or sea-omd. Default: the fastest way to the model of the pooled rows.", HelpName = "NAME" };
 
@@ -79,7 +84,9 @@ internal static class NewCommand
         };
         DataSource source = first.FindFiles(path);
         string usual = FirstMethod.UsualNetwork(method, source.PerNode ? source.Files.Count : 8, source.PerNode);
-        string network = parsed.GetValue(Network) ?? Ask("Which graph connects the nodes? server:8 is a server with 8 clients.", () => usual) ?? usual, time = parsed.GetValue(Time) ?? Ask("At what time does the run stop?", () => "1000") ?? "1000";
+        const string OfNetwork = "Which graph connects the nodes? server:8 is a server with 8 clients, and pool is a pool of machines.";
+        string network = parsed.GetValue(Network) ?? Ask(OfNetwork, () => usual) ?? usual;
+        string time = parsed.GetValue(Time) ?? Ask("At what time does the run stop?", () => "1000") ?? "1000";
         if (!double.TryParse(time, NumberStyles.Float, CultureInfo.InvariantCulture, out double end) || !(end > 0)) throw InputException.At("--time", $"'{time}'", "a number above 0");
 
         first = first with { Network = network, Time = end, HasUsualTime = parsed.GetValue(Time) is null && time == "1000" };
@@ -101,6 +108,11 @@ internal static class NewCommand
         if (parsed.GetValue(RunInto) is { } results)
             return Execution.Run(Experiments.Experiment.Read(path), results, resume: false, json: true, verbose: false, parsed: tables);
         Console.Out.Write($"{text}\nwritten to {path}\n");
+        if (first.IsForPool)
+            Console.Out.Write(
+                "With a folder /shared that all machines see, run this once:\n  gossip secret > /shared/secret.txt\n"
+                    + $"Then run this on each machine:\n  {FirstPool.Command(ShellWord.Of(path))}\n"
+            );
         return ExitCode.Done;
 
         string? Given(string key) => changes.Where(change => change.Key == key).Select(change => change.Value.Trim()).LastOrDefault();

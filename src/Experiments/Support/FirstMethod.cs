@@ -32,6 +32,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>Among more nodes, one that is slow or away would too often hold up a sum.</summary>
     private const int MostForSums = 100;
 
+    /// <summary>From so many nodes on, a ring needs twice the exchanges of the exponential graph, and soon far more.</summary>
+    private const int LeastForExponential = 16;
+
     /// <summary>A learner passes over a small table until it has played so many rounds.</summary>
     private const int LeastRounds = 20_000;
 
@@ -67,7 +70,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     public bool SuitsEstimates { get; private init; }
 
     /// <summary>Whether the method is a fit, which alone has reference levels.</summary>
-    private bool IsFit { get; init; }
+    public bool IsFit { get; private init; }
 
     /// <summary>How often a learner passes over the rows; null where they do not come as a stream.</summary>
     public long? Passes { get; private init; }
@@ -104,13 +107,18 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>The same with another number of passes.</summary>
     public FirstMethod InPasses(int passes) => this with { Passes = passes };
 
+    /// <summary>The same for a pool, whose machines set the clients' pace, and which cannot be private.</summary>
+    public FirstMethod InPool() => this with { HasUnevenClients = false, OfRun = [.. OfRun.Where(line => line != s_privacy)] };
+
     /// <summary>The network of somebody who names none. It is empty for a learner of one file, which learns alone.</summary>
     public static string UsualNetwork(string? method, int nodes, bool hasFilePerNode = false) =>
         Find(method) switch
         {
             ServerOptions => $"{Server}{nodes}",
             LearnerOptions when !hasFilePerNode => "",
-            _ => $"{(nodes < 3 ? "complete" : "ring")}:{nodes}",
+            _ when nodes < 3 => $"complete:{nodes}",
+            _ when nodes < LeastForExponential => $"ring:{nodes}",
+            _ => $"exponential:{nodes}",
         };
 
     /// <summary>Whether a method finds its own steps for the Poisson loss, which has no smoothness.</summary>
@@ -185,7 +193,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     private static FirstMethod Of(MethodOptions method, string? loss, long rows, PreparedTables tables, string network, double time)
     {
-        int nodes = tables.Nodes.Count;
+        int nodes = HasServer(network) && int.TryParse(network[Server.Length..], out int clients) ? clients : tables.Nodes.Count;
         const string OfTime = "every node takes about one gradient in a time of 1";
         if (HasServer(network) && method is not ServerOptions)
             throw InputException.At("--network", $"'{network}'", $"a graph such as ring:{nodes}: {method.Name} has no server");

@@ -4,6 +4,7 @@ using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Methods.Peers;
@@ -14,7 +15,10 @@ namespace Gossip.Experiments.Inspection;
 /// <summary>An experiment file for somebody's data, with a comment on every line that they may want to change.</summary>
 /// <param name="Data">A data file, or a folder with one for each node, as the experiment file names it.</param>
 /// <param name="Target">The column to predict; null for the usual one.</param>
-/// <param name="Network">A graph such as ring:8, or <c>server:8</c> for a server with 8 clients. Empty for an online learner that learns alone.</param>
+/// <param name="Network">
+/// A graph such as ring:8, <c>server:8</c> for a server with 8 clients, or <c>pool</c> for as many nodes as suit a pool of machines.
+/// Empty for an online learner that learns alone.
+/// </param>
 /// <param name="Time">When the run stops at the latest.</param>
 public sealed record FirstExperiment(string Data, string? Target, string Network, double Time)
 {
@@ -43,6 +47,13 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// <summary>Whether the file is run at once. That run checks it, and nobody reads the notes on its purpose.</summary>
     internal bool IsRunAtOnce { get; init; }
 
+    /// <summary>Whether the file is for a pool, also once its network has been chosen.</summary>
+    internal bool IsForPool
+    {
+        get => field || Network == FirstPool.Network;
+        private init;
+    }
+
     private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
 
     /// <summary>The file, which is read and checked as a run does. Its folder is that of <paramref name="path"/>, where it will be written.</summary>
@@ -67,6 +78,10 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// </summary>
     internal (string Text, string[] Decisions) Write(FirstProblem problem, string path, ReadOptions reading)
     {
+        if (IsForPool && FirstMethod.Find(Method) is PeerMethod)
+            throw InputException.At("--network", $"'{Network}'", "a graph such as ring:8: the training loops of peers cannot move");
+        if (Network == FirstPool.Network)
+            return InPool(problem.Source.PerNode ? problem.Source.Files.Count : FirstPool.FewestNodes).Write(problem, path, reading);
         // the lines have these already
         Change[] changes = [.. Parsed.Where(change => !FirstProblem.IsOfLoss(change) && change.Key != "problem.drop")];
         Experiment draft = Draft(
@@ -78,6 +93,10 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         string loss = asked is PeerMethod ? "torch" : problem.Loss;
         PreparedTables tables = DataInspection.Read(draft, IsRunAtOnce ? reading with { Advises = false } : reading);
         FirstMethod method = FirstMethod.For(draft, tables, Network, Time, asked);
+        FirstPool? pool = PoolOf(problem, tables, method);
+        FirstExperiment placed = pool is null ? this : InPool(pool.Nodes);
+        if (IsForPool)
+            method = FirstMethod.For(draft, tables, placed.Network, Time, asked).InPool();
         FirstPurpose purpose = Purpose is { } given ? new(given) : FirstPurpose.Usual(problem, tables, method);
         bool hasEstimates = asked is not PeerMethod && method.Passes is null;
         if (purpose.Use == ModelUse.Estimates)
@@ -88,6 +107,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             method = method.ForPredictions(tables.Nodes.Sum(table => (long)table.Rows));
         // Adaptive constants do not go with all keys, such as privacy or a penalty.
         Experiment plain = Experiment.Parse(TextOf(method), path);
+        if (IsForPool)
+            SupportTable.Require(plain, RunsOn.Pool);
         if (plain.IsAdaptive)
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
         // In one pass, new rows count as much as those that a start has learned.
@@ -100,14 +121,32 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                 method = method.InPasses(passes);
         }
         IEnumerable<string> ofPurpose = hasEstimates && !IsRunAtOnce ? purpose.Notes(problem) : [];
-        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose]);
+        string?[] ofNetwork = IsRunAtOnce ? [] : [pool?.Note, CostlyGraph.Note(plain)];
+        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose, .. ofNetwork.OfType<string>()]);
 
         string TextOf(FirstMethod chosen)
         {
-            List<(string, string)> lines = Lines(path, problem, loss, chosen, asked);
+            List<(string, string)> lines = placed.Lines(path, problem, loss, chosen, asked);
             string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
-            return $"# Run it with: gossip run {path}\n{keys}";
+            return $"# Run it with: {(IsForPool ? FirstPool.Command(path) : $"gossip run {path}")}\n{keys}";
         }
+    }
+
+    /// <summary>The same for a pool of so many nodes.</summary>
+    private FirstExperiment InPool(int nodes) =>
+        this with
+        {
+            Network = FirstMethod.UsualNetwork(Method, nodes, hasFilePerNode: true),
+            IsForPool = true,
+        };
+
+    /// <summary>The nodes of a pool; null for another file, and where the user's keys give the nodes.</summary>
+    private FirstPool? PoolOf(FirstProblem problem, PreparedTables tables, FirstMethod method)
+    {
+        string[] ofNodes = ["graph", "clients.count", "problem.client-column"];
+        if (!IsForPool || Parsed.Any(change => ofNodes.Any(change.IsWithin)))
+            return null;
+        return problem.Source.PerNode ? FirstPool.OfFiles(tables.Nodes.Count) : FirstPool.Of(tables, method.IsFit);
     }
 
     /// <summary>
@@ -178,7 +217,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                         : asked is Methods.Online.SeaOmd ? ("  missing: indicator", "the learner knows a gap for what it is; or mean, drop")
                         : ("  missing: mean", "fills gaps; or median, indicator, drop"),
                     ],
-            .. source.PerNode || isStream ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
+            .. source.PerNode || isStream || IsForPool ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
             .. isStream ? [] : ((string, string)[])[test],
             .. Network == "" ? [] : ((string, string)[])[Network.StartsWith(Server, StringComparison.Ordinal)

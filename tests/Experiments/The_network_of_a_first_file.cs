@@ -1,0 +1,118 @@
+using System.Text.RegularExpressions;
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Inspection;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
+
+namespace Gossip.Experiments.Tests;
+
+/// <summary>The graph that <c>gossip new</c> writes, and the nodes that it gives a pool.</summary>
+public sealed class The_network_of_a_first_file : IDisposable
+{
+    private readonly Bench _bench = new("");
+
+    public void Dispose() => _bench.Dispose();
+
+    [Theory]
+    [InlineData(2, "complete:2"), InlineData(15, "ring:15"), InlineData(16, "exponential:16"), InlineData(128, "exponential:128")]
+    public void Is_exponential_from_sixteen_nodes_on(int nodes, string graph) => FirstMethod.UsualNetwork("dadao", nodes).ShouldBe(graph);
+
+    [Fact]
+    public void Gets_a_note_with_the_cost_that_a_run_then_counts()
+    {
+        WriteSorted("rows.csv", rows: 800, columns: 2);
+
+        string note = New("ring:32", "dadao").Notes.Single(note => note.Contains("exponential:32"));
+
+        double told = Reference.Number(Regex.Match(note, @"about (\d+) times").Groups[1].Value);
+        (ExchangesOn("ring:32") / ExchangesOn("exponential:32")).ShouldBe(told, tolerance: 0.2 * told);
+
+        double ExchangesOn(string graph) =>
+            Runner.Run(New(graph, "dadao", "stop={ time: 30 }").File, new() { Folder = _bench["out"], Predicts = false }).Summary.Communications;
+    }
+
+    [Theory]
+    [InlineData("ring:8", "dadao"), InlineData("complete:32", "dadao"), InlineData("ring:32", "newton"), InlineData("server:32", "fedavg")]
+    public void Gets_no_note_where_it_costs_little(string network, string method)
+    {
+        WriteSorted("rows.csv", rows: 800, columns: 2);
+        New(network, method).Notes.ShouldAllBe(note => !note.Contains("exponential"));
+    }
+
+    [Theory]
+    [InlineData("dadao", 40_000, 1, 64), InlineData("async-fedavg", 40_000, 1, 64), InlineData("lbfgs", 15_000, 2, 64)]
+    [InlineData(null, 15_000, 2, 64), InlineData("dadao", 12_000, 4, 24), InlineData("fedbuff", 12_000, 4, 24)]
+    [InlineData("dadao", 1500, 40, 8), InlineData("newton", 400, 2, 8)]
+    public void Has_in_a_pool_as_many_nodes_as_its_rows_bear_and_says_how_many(string? method, int rows, int columns, int nodes)
+    {
+        WriteSorted("rows.csv", rows, columns);
+
+        (Experiment file, string[] notes) = New("pool", method);
+
+        NodeCount.Of(file).ShouldBe(nodes);
+        notes.ShouldContain(note => note.StartsWith($"the pool has {nodes} nodes"));
+        SupportTable.Require(file, RunsOn.Pool);
+        file.Source.Has("clients.round-times").ShouldBeFalse();
+    }
+
+    [Fact]
+    public void Gives_the_nodes_of_a_pool_equal_shares_from_all_over_a_sorted_table()
+    {
+        WriteSorted("rows.csv", rows: 64 * 250, columns: 1);
+
+        var nodes = DataInspection.Read(New("pool", null).File, new()).Nodes;
+
+        nodes.Select(node => node.Rows).ShouldBe(Enumerable.Repeat(250, 64));
+        // The mean of 250 evenly drawn lines has a deviation of 290.
+        nodes.ShouldAllBe(node => Math.Abs(node.Lines!.Average() - 8000) < 1200);
+    }
+
+    [Fact]
+    public void Keeps_in_a_pool_the_nodes_of_a_folder_and_of_the_user()
+    {
+        foreach (int site in Enumerable.Range(0, 3))
+            WriteSorted($"sites/{site}.csv", rows: 50, columns: 2);
+        WriteSorted("rows.csv", rows: 200, columns: 2);
+
+        NodeCount.Of(Write(new("sites", "y", "pool", 100)).File).ShouldBe(3);
+        NodeCount.Of(New("pool", "dadao", "graph=complete:5").File).ShouldBe(5);
+    }
+
+    [Theory]
+    [InlineData("peers", "seed=1", "--network: found 'pool'")]
+    [InlineData("sea-omd", "seed=1", "expected asynchronous")]
+    [InlineData("fedavg", "exchange.secure=true", "each member of a pool can read all rows")]
+    public void Is_no_pool_for_what_cannot_move(string method, string change, string told)
+    {
+        WriteSorted("rows.csv", rows: 200, columns: 2);
+        Should.Throw<InputException>(() => New("pool", method, change)).Message.ShouldContain(told);
+    }
+
+    private (Experiment File, string[] Notes) New(string network, string? method, params string[] changes) =>
+        Write(new("rows.csv", "y", network, 100) { Method = method, Changes = changes });
+
+    private (Experiment File, string[] Notes) Write(FirstExperiment first)
+    {
+        string path = _bench["new.yaml"];
+        (string text, string[] notes) = first.Write(first.Describe(path, new()), path, new());
+        return (Experiment.Parse(text, path), notes);
+    }
+
+    /// <summary>A table in the order of its target.</summary>
+    private void WriteSorted(string file, int rows, int columns)
+    {
+        Random random = new(rows);
+        double[][] table =
+        [
+            .. from row in Enumerable.Range(0, rows)
+            let x = Enumerable.Range(0, columns).Select(_ => random.NextDouble()).ToArray()
+            let y = x.Sum() + random.NextDouble()
+            orderby y
+            select (double[])[.. x, y],
+        ];
+        string header = string.Concat(Enumerable.Range(0, columns).Select(k => $"x{k},")) + "y\n";
+        _bench.Write(file, header + string.Join('\n', table.Select(row => string.Join(',', row.Select(cell => Key.Text(cell))))));
+    }
+}
