@@ -4,6 +4,7 @@ using Gossip.Experiments.Products.Studies;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Experiments.Tests;
 
@@ -133,10 +134,7 @@ public sealed class Fits_among_members : IDisposable
         SiteFit[] members = Members();
         (await Round(members, [0, 1, 2])).Facts.Auc!.Value.ShouldBe(_bench.Run().Fit!.Auc!.Value, 1e-12);
 
-        members[2] = new(FitSetup.Of(_bench.Read(), null, _ => [2]), TimeProvider.System, () => { }, _ => { })
-        {
-            WithholdsHistogram = true,
-        };
+        members[2] = new(FitSetup.Of(_bench.Read(), null, _ => [2]), Platform.Real, () => { }, _ => { }) { WithholdsHistogram = true };
 
         (await Round(members, [0, 1, 2])).Facts.Auc.ShouldBeNull();
     }
@@ -144,7 +142,7 @@ public sealed class Fits_among_members : IDisposable
     private SiteFit[] Members(params string[] changes) =>
         [
             .. s_names.Select(
-                (_, node) => new SiteFit(FitSetup.Of(_bench.Read(changes), null, _ => [node]), TimeProvider.System, () => { }, _ => { })
+                (_, node) => new SiteFit(FitSetup.Of(_bench.Read(changes), null, _ => [node]), Platform.Real, () => { }, _ => { })
             ),
         ];
 
