@@ -177,6 +177,53 @@ public sealed class Rankings : IDisposable
         summary.Notes.ShouldContain(note => note.Text.Contains("only averages") && note.Concerns == "run still");
     }
 
+    /// <summary>Some node is always away for 19 of 20 units. Rounds wait for it, so the same limit gives them a longer race.</summary>
+    [Theory, InlineData("time", 0.8), InlineData("gradients", 0.8), InlineData("time", 1.2)]
+    public void Name_no_best_while_a_rival_was_stopped_below_the_cost_of_the_first(string limit, double share)
+    {
+        File.WriteAllLines(
+            _temp["away.csv"],
+            ["node,start,end", .. Enumerable.Range(0, 400).Select(k => $"{k % 16},{20 * k},{20 * k + 19}")]
+        );
+        SweepSummary Race(string stop, string folder) =>
+            SomeSweep.Run(
+                SomeSweep.Of(
+                    $$"""
+                    experiment:
+                      problem: { data: {{Repository.Data("linear_n16_s0")}} }
+                      graph: complete:16
+                      nodes: { downtime: { file: {{_temp["away.csv"]}} } }
+                      stop: { error: 1.0e-8, {{stop}} }
+                    variants:
+                      method:
+                        dadao: { method: { name: dadao, constants: tuned }, edge-rates.total: 16 }
+                        nesterov: { method: allreduce-nesterov }
+                    seeds: 1
+                    """
+                ),
+                _temp[folder]
+            );
+        SweepSummary whole = Race("time: 2000", "whole");
+        double needed = whole.Groups[0].ToTarget[limit].Center;
+
+        SweepSummary cut = Race($"{limit}: {(int)(share * needed)}", "cut");
+
+        whole.Best!.Values["method"].ShouldBe("dadao");
+        cut.Groups[1].Reached.ShouldBe(1);
+        (cut.Best?.Values["method"]).ShouldBe(share < 1 ? null : "dadao");
+        cut.Verdict()!.Equals($"none, since method dadao was stopped below the cost of the first; raise stop.{limit}").ShouldBe(share < 1);
+        cut.Notes.Any(note => note.Text.Contains($"raise stop.{limit} to see") && note.Concerns == "method dadao").ShouldBe(share < 1);
+    }
+
+    [Fact]
+    public void Name_the_best_beside_a_rival_that_has_spent_more_in_vain()
+    {
+        SweepSummary summary = Run("method: [dadao, ad-psgd]", seeds: 1);
+
+        summary.Groups[1].Reached.ShouldBe(0);
+        summary.Best!.Values["method"].ShouldBe("dadao");
+    }
+
     [Fact]
     public void Have_all_their_bars_sorted_and_the_best_curves()
     {

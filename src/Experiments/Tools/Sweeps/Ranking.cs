@@ -33,6 +33,10 @@ internal sealed class Ranking
         Order = [.. orders.SelectMany(order => order)];
         Leaders = [.. orders.SelectMany(order => order.TakeWhile(group => group == order[0] || Ties(group, order[0])))];
         UnequalCosts = _effort is null ? UnequalCostsOf(orders) : null;
+        StoppedEarly =
+        [
+            .. orders.SelectMany(order => order.Skip(1).Select(rival => EarlyStop.Of(sweep, rival, order[0], _effort))).OfType<EarlyStop>(),
+        ];
 
         SweepGroup[] BestFirst(IEnumerable<SweepGroup> comparable) =>
             TiesFirst([
@@ -65,6 +69,9 @@ internal sealed class Ranking
 
     /// <summary>The first cost that differs among combinations that are ranked by their last values, in words; else null.</summary>
     public string? UnequalCosts { get; }
+
+    /// <summary>The combinations that a higher limit could put first. While there are any, none is the best.</summary>
+    public IReadOnlyList<EarlyStop> StoppedEarly { get; }
 
     /// <summary>What decides the order, such as "exchanges to the target".</summary>
     public string Criterion => _effort is null ? $"{_measure.Title} at the end" : $"{_effort.Title} to the target";

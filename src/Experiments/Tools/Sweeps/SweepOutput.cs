@@ -77,10 +77,12 @@ internal static class SweepOutput
             Concerns = "all cells",
             Values = [.. values.Values],
         };
+        SweepSummary.Note[] early = [.. ranking.StoppedEarly.Select(NoteOf)];
         return summary with
         {
-            Notes = ranking.UnequalCosts is null ? summary.Notes : [.. summary.Notes.Append(unequal)],
-            Best = ranking.Leaders is [var best] ? new(values[best], ranking.Why(best)) : null,
+            Notes = [.. early, .. ranking.UnequalCosts is null ? summary.Notes : summary.Notes.Append(unequal)],
+            Best = ranking is { Leaders: [var best], StoppedEarly: [] } ? new(values[best], ranking.Why(best)) : null,
+            WhyUndecided = early.Length == 0 ? null : Undecided(),
             RankedBy = ranking.Criterion,
             RankedWithin = ranking.Within,
             Ranking =
@@ -95,6 +97,22 @@ internal static class SweepOutput
                 }),
             ],
         };
+
+        SweepSummary.Note NoteOf(EarlyStop stop) =>
+            new()
+            {
+                Kind = SweepSummary.Note.OfRun,
+                Text = $"{stop.Limit} has ended these runs at {stop.Costs}; raise {stop.Limit} to see which is better",
+                Concerns = string.Join(", ", values[stop.Rival].Select(pair => $"{pair.Key} {pair.Value}")),
+                Values = [values[stop.Rival]],
+            };
+
+        string Undecided()
+        {
+            string rivals = early is [var one] ? $"{one.Concerns} was" : $"{early.Length} combinations were";
+            string limits = string.Join(" and ", ranking.StoppedEarly.Select(stop => stop.Limit).Distinct());
+            return $"{rivals} stopped below the cost of the first; raise {limits}";
+        }
     }
 
     private static bool IsDiverged(SweepRow row) => row.Result is { Summary.StopReason: StopReason.Diverged };

@@ -34,8 +34,14 @@ public sealed record SweepSummary
     /// <summary>Every combination.</summary>
     public required IReadOnlyList<Combination> Groups { get; init; }
 
-    /// <summary>The combination that did best; null where there is nothing to choose from, or the seeds cannot tell the first ones apart.</summary>
+    /// <summary>
+    /// The combination that did best. Null where there is nothing to choose from, the seeds cannot tell the first ones apart, or a limit
+    /// has stopped a rival below the cost of the first.
+    /// </summary>
     public Choice? Best { get; init; }
+
+    /// <summary>Which rivals a limit has stopped too early, and what to raise, in words; null for none.</summary>
+    internal string? WhyUndecided { get; init; }
 
     /// <summary>What decides <see cref="Ranking"/>, such as "exchanges to the target"; null where there is no ranking.</summary>
     public string? RankedBy { get; init; }
@@ -70,6 +76,7 @@ public sealed record SweepSummary
     /// <summary>The best combination, or why there is none, in words; null without a ranking.</summary>
     internal string? Verdict()
     {
+        if (WhyUndecided is not null) return $"none, since {WhyUndecided}";
         string axes = string.Join(" and ", RankedWithin);
         if (RankedWithin.Count > 0 && Ranking.DistinctBy(ProblemOf).Count() == Ranking.Count) return $"none, since each value of {axes} is another problem";
         string[] leaders = [.. Ranking.Where(rank => rank.Leads).Select(rank => string.Join(", ", rank.Values.ExceptBy(RankedWithin, pair => pair.Key).Select(pair => $"{pair.Key} {pair.Value}")))];
