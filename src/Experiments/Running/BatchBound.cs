@@ -25,5 +25,8 @@ public sealed record BatchBound(int Batch, double Rate, bool IsExact)
     /// <param name="problem">What it minimised.</param>
     /// <param name="step">The step size that it had.</param>
     /// <param name="otherwise">What may help where batches are not the cause.</param>
-    public static string Advice(Problem problem, double step, string otherwise) => Of(problem) is { } bound && step > bound.Rate ? $" (the largest stable step size is {bound})" : otherwise;
+    public static string Advice(Problem problem, double step, string otherwise) =>
+        Of(problem) is not { } bound || !(step > bound.Rate) ? otherwise
+        : problem.Nodes == 1 ? $" (the largest stable step size is {bound})"
+        : $" (the largest stable step size of a single node is {bound}; nodes that average may bear more)";
 }
