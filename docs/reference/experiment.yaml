@@ -358,6 +358,7 @@ problem:                    # the objective and its data
   free-intercept: null      # true leaves the intercept out of l2, as scikit-learn and glmnet do, and centres a numeric target, so that its zero does
                             #   not matter
   whiten: null              # true runs dadao, async-fedavg or lbfgs on decorrelated columns, often many times faster; the model stays the same
+  decorrelate: null         # (whiten) false lets whiten only scale and centre the columns, which keeps the steps on a sparse table cheap
   offset: null              # for newton and lbfgs: a column that is added to each prediction with the coefficient 1, such as the logarithm of an
                             #   exposure
   row-weights: null         # for newton and lbfgs: a column with the weight of each row, 0 or more, as weights in R's glm

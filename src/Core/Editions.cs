@@ -479,7 +479,7 @@ internal static class Editions
         8,
         "`whiten` on a sparse table, or on more than 4,096 columns",
         "takes the whole Gram matrix up to 4,096 columns, and nothing beyond",
-        "scales and centres each column, and leaves empty ones alone"
+        "scales and centres each column, and leaves empty ones alone; only `reading: 8` does so up to 4,096 columns"
     );
 
     public static readonly EditionRule RowsInFile = new(
@@ -505,6 +505,26 @@ internal static class Editions
         "computes it",
         "leaves it out, with a note"
     );
+
+    public static readonly EditionRule AwaitedNodes = new(
+        9,
+        "`nodes.downtime` with adaptive constants",
+        "takes gradients of absent nodes at the end of each stage",
+        "waits for these nodes, and counts the wait in the simulated time"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule SavedCuts = new(
+        9,
+        "the saved model of plain `sea-omd`, alone on a file",
+        "saves a model that does not cut extreme numbers",
+        "saves the learner's cuts with it"
+    )
+    {
+        IsCorrection = true,
+    };
 
     public static readonly EditionRule RoomOfServices = new(6, "a new service whose full table would not fit", "only warns", "refuses it");
 
@@ -536,6 +556,9 @@ internal sealed record EditionRule(int Since, string Subject, string Before, str
     public bool IsCorrection { get; init; }
 
     public bool HoldsIn(int? edition) => edition is null || edition >= Since;
+
+    /// <summary>Whether an edition is the first with the rule. A part of a rule that has been undone holds only there.</summary>
+    public bool CameWith(int? edition) => edition == Since;
 
     /// <summary>The end of a note that the rule has acted, since a file without an edition may be older than the rule; else empty.</summary>
     public string Contrast(int? edition) => edition is null ? $"; reading: {Since - 1} {Before}, as earlier releases did" : "";

@@ -32,6 +32,7 @@ public sealed class Every_key_counts : IDisposable
         ["problem.split.classes"] = "1", ["problem.split.shares"] = "[0.4, 0.3, 0.2, 0.1]", ["problem.split.kind"] = "sorted", ["problem.split.alpha"] = "7", ["problem.test"] = "0.2", ["problem.scale"] = "3",
         ["problem.free-intercept"] = "true", ["problem.offset"] = "a", ["problem.row-weights"] = "client", ["problem.reference"] = "first", ["method.tolerance"] = "3", ["method.standard-errors"] = "sandwich",
         ["problem.whiten"] = "true",
+        ["problem.decorrelate"] = "false",
         ["models"] = "{ only: { l2: 0.7 } }", ["problem.formula"] = "y ~ I(a^2)", ["problem.codes"] = "[client]", ["problem.time"] = "a", ["method.cluster"] = "client",
         ["problem.standardise"] = "true", ["problem.means"] = "{ a: 1 }", ["problem.deviations"] = "{ a: 3 }", ["problem.bias"] = "true", ["problem.batch"] = "1", ["problem.mu"] = "0.01", ["problem.l"] = "1000",
         ["problem.stream.kind"] = "drift", ["problem.stream.file"] = "other.csv", ["problem.stream.input"] = "stdin", ["problem.stream.loss"] = "linear", ["problem.stream.delta"] = "0.1", ["problem.stream.outputs"] = "2", ["problem.stream.dimension"] = "3",

@@ -41,13 +41,48 @@ public sealed class Whitening_of_sparse_and_wide_tables : IDisposable
 
     [Theory]
     [InlineData(5000, "reading: 7", "has no effect on more than 4096 columns; reading: 8 scales them")]
-    [InlineData(400, "", "reading: 7 takes the whole Gram matrix")]
+    [InlineData(5000, "", "reading: 7 takes the whole Gram matrix")]
     public void Is_named_to_a_file_that_may_be_older(int width, string edition, string words)
     {
         Write(width, 3e7);
         string file = Text("dadao", "logistic").Replace($"reading: {Editions.Latest}", edition);
 
         Train(Read(file, "stop.time=1")).Warnings.ShouldContain(note => note.Contains(words));
+    }
+
+    /// <summary>The file is written by hand, as for release 0.6.0.</summary>
+    [Fact]
+    public void Takes_the_whole_matrix_of_a_narrow_table_unless_a_key_or_the_eighth_edition_only_scales_it()
+    {
+        double[][] rows = Write(400, 3e7);
+        const string File = """
+            problem: { data: rows.svm, loss: logistic, bias: true, free-intercept: true, whiten: true }
+            graph: ring:4
+            method: { name: dadao, constants: adaptive }
+            stop: { excess-loss: 1.0e-9, time: 20000 }
+            """;
+        Summary Run(params string[] changes) => Train(Read(File, changes)).Summary;
+
+        Summary whole = Run();
+        Summary scaled = Run("problem.decorrelate=false");
+
+        whole.Loss!.Value.ShouldBe(LeastLoss(rows, isLogistic: true), 1e-8);
+        whole.Time.ShouldBeLessThan(scaled.Time);
+        Run("reading=9").Digest.ShouldBe(whole.Digest);
+        Run("reading=8").Digest.ShouldBe(scaled.Digest);
+    }
+
+    /// <summary>Each row has 20 of 320 words, so only a tall table has far more entries than its matrix.</summary>
+    [Theory, InlineData(2000, false), InlineData(40_000, null)]
+    public void Is_whole_in_the_file_of_gossip_new_only_where_the_matrix_is_cheap(int count, bool? decorrelates)
+    {
+        Random random = new(1);
+        string Words() => string.Join(' ', Enumerable.Range(0, 20).Select(group => $"{16 * group + random.Next(1, 17)}:1"));
+        _bench.Write("rows.svm", string.Join('\n', Enumerable.Range(0, count).Select(r => $"{r % 2} {Words()}")));
+
+        Experiment first = Read(Text("dadao", "logistic"));
+
+        (first.Problem.Whiten, first.Problem.Decorrelate).ShouldBe((true, decorrelates));
     }
 
     private static TrainingResult Train(Experiment experiment) => Trainer.Run(experiment, stop: TestContext.Current.CancellationToken);

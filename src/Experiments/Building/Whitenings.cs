@@ -92,8 +92,9 @@ internal static class Whitenings
     {
         if (NoteOfNoEffect(experiment, problem.Features?.Width) is { } note)
             yield return note;
-        if (problem.Curvature.Whitening is DiagonalWhitening && experiment.Contrast(Editions.DiagonalWhitening) is [_, ..] contrast)
-            yield return $"problem.whiten only scales the columns of this sparse or wide table{contrast}";
+        bool isUnasked = problem.Curvature.Whitening is DiagonalWhitening && experiment.Problem.Decorrelate != false;
+        if (isUnasked && experiment.Contrast(Editions.DiagonalWhitening) is [_, ..] contrast)
+            yield return $"problem.whiten only scales the columns of this wide table{contrast}";
     }
 
     /// <summary>Says why the key does nothing for so many columns; null where it does, or is not set.</summary>
@@ -115,14 +116,16 @@ internal static class Whitenings
 
     private static string? WhyNotOfFit(Experiment experiment) =>
         !experiment.Follows(Editions.WhitenedFits) ? $"on lbfgs before reading: {Editions.WhitenedFits.Since}"
+        : experiment.Problem.Decorrelate == false ? "with problem.decorrelate: false, since lbfgs scales the columns in any case"
         : experiment.Problem.OfRows is CoxLoss ? "with the loss cox"
         : Terms.KeyOf(experiment) is { } key ? $"with {key}"
         : null;
 
-    /// <summary>Whether the whole matrix would cost far more than a gradient. All sites hold their rows in the same form.</summary>
+    /// <summary>Whether the columns are only scaled and centred. All sites hold their rows in the same form.</summary>
     private static bool IsDiagonal(Experiment experiment, IRowHessians rows) =>
-        experiment.Follows(Editions.DiagonalWhitening)
-        && ((!rows.IsInFile && rows.Features is null) || rows.Width > FullWhitening.MostColumns);
+        experiment.Problem.Decorrelate == false
+        || rows.Width > FullWhitening.MostColumns
+        || (Editions.DiagonalWhitening.CameWith(experiment.Reading) && !rows.IsInFile && rows.Features is null);
 
     /// <summary>A key that measures lengths or noise in the model's own coordinates; null for none.</summary>
     private static string? KeyOfLengths(Experiment e) =>

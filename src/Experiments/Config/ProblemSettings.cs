@@ -54,6 +54,10 @@ public sealed record ProblemSettings(
         Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process", Not = typeof(LearnerOptions))]
     public bool? Whiten { get; init; }
 
+    /// <summary>Whether <see cref="Whiten"/> takes the whole Gram matrix of a table that is narrow enough; null for yes.</summary>
+    [Key("false lets whiten only scale and centre the columns, which keeps the steps on a sparse table cheap", Beside = "whiten")]
+    public bool? Decorrelate { get; init; }
+
     /// <summary>The column that is added to each prediction; null for none.</summary>
     [Key("for newton and lbfgs: a column that is added to each prediction with the coefficient 1, such as the logarithm of an exposure", Not = typeof(LearnerOptions))]
     public string? Offset { get; init; }

@@ -90,7 +90,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             !IsForInference
             && tables.Features.Classes.Count > 0
             && CoefficientsOf(tables) > FitOptions.MostForNewton
-            && WhiteningOf(tables) == s_whiten;
+            && WhiteningOf(tables) is [var only]
+            && only == s_whiten;
         double rows = tables.Nodes.Sum(table => (long)table.Rows);
         double digits =
             isSingle ? 6
@@ -101,7 +102,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{digits}, time: {limit} }}"),
             "ends when this fraction of the first excess loss is left; the time is only a limit"
         );
-        return this with { OfProblem = [.. OfProblem, WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
+        return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
     }
 
     /// <summary>The same with another number of passes.</summary>
@@ -219,7 +220,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             PeerMethod => new(("  model: mlp", "a small neural network"), [], [named, (Stop(time), OfTime)]),
             ServerOptions => new(
                 L2Of(rows),
-                method is AsyncFedAvg ? [s_free, WhiteningOf(tables)] : [s_free],
+                method is AsyncFedAvg ? [s_free, .. WhiteningOf(tables)] : [s_free],
                 [named, (Stop(time), "a local round of the slowest client takes 1")]
             )
             {
@@ -333,10 +334,16 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             ]
         );
 
-    private static Line WhiteningOf(PreparedTables tables) =>
-        tables.Nodes[0].Sparse is null && tables.Features.Width <= FullWhitening.MostColumns
-            ? s_whiten
-            : (s_whiten.Text, "trains on columns of one scale, whatever their units; the model stays the same");
+    private static Line[] WhiteningOf(PreparedTables tables)
+    {
+        Line scaling = (s_whiten.Text, "trains on columns of one scale, whatever their units; the model stays the same");
+        if (tables.Features.Width > FullWhitening.MostColumns)
+            return [scaling];
+        return
+            tables.Nodes[0].Sparse is null || FullWhitening.IsCheap([.. tables.Nodes.Select(node => node.Sparse!)], tables.Features.Width)
+            ? [s_whiten]
+            : [scaling, ("  decorrelate: false", "true takes costlier steps, and far fewer if the columns are correlated")];
+    }
 
     private static Line L2Of(long rows) =>
         (

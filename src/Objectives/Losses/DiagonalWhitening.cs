@@ -3,7 +3,7 @@ using Gossip.Objectives.Data.Tables;
 namespace Gossip.Objectives.Losses;
 
 /// <summary>
-/// The whitening of sparse and very wide tables, whose cost is linear in the columns. It takes out of each column j the multiple mⱼ of
+/// The whitening whose cost is linear in the columns, for sparse and very wide tables. It takes out of each column j the multiple mⱼ of
 /// the last column p that explains it best, and scales the rest. If the last column is the intercept, this centres the others without
 /// filling their zeros. With the squared scales dⱼ, uⱼ = √dⱼ·xⱼ and uₚ = √dₚ·(xₚ + mᵀx).
 /// </summary>

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
@@ -93,6 +94,17 @@ internal sealed unsafe class FullWhitening : Whitening
         return gram;
     }
 
+    /// <summary>
+    /// Whether the matrix of some nodes' sparse rows is so cheap that a run hardly notices it, even if their columns are not correlated.
+    /// A step with it then takes at most half the multiplications of a node's gradient, and making it those of 16 pooled gradients.
+    /// </summary>
+    public static bool IsCheap(IReadOnlyList<SparseRows> nodes, double width)
+    {
+        double entries = nodes.Sum(rows => (double)rows.Values.Length);
+        double products = entries * entries / nodes.Sum(rows => (double)rows.Rows) / 2;
+        return width * width <= entries / nodes.Count && products + Math.Pow(width, 3) / 3 <= 32 * entries;
+    }
+
     /// <summary>S, row after row.</summary>
     public double[] ToArray()
     {
@@ -116,20 +128,14 @@ internal sealed unsafe class FullWhitening : Whitening
 
     private static void AddSparse(IRowHessians node, double scale, double[] gram)
     {
-        double[] row = new double[node.Width];
-        List<int> filled = [];
-        for (int r = 0; r < node.Rows; r++)
+        SparseRows rows = SparseRowsOf(node)!;
+        for (int r = 0; r < rows.Rows; r++)
         {
-            node.CopyRow(r, row);
-            filled.Clear();
-            for (int i = 0; i < row.Length; i++)
-            {
-                if (row[i] == 0)
-                    continue;
-                filled.Add(i);
-                foreach (int j in filled)
-                    gram[Gram.PlaceOf(i, j)] += scale * row[i] * row[j];
-            }
+            ReadOnlySpan<int> columns = rows.ColumnsOf(r);
+            ReadOnlySpan<double> values = rows.ValuesOf(r);
+            for (int i = 0; i < columns.Length; i++)
+            for (int j = 0; j <= i; j++)
+                gram[Gram.PlaceOf(columns[i], columns[j])] += scale * values[i] * values[j];
         }
     }
 

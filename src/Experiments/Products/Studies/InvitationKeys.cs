@@ -46,7 +46,7 @@ internal static class InvitationKeys
         problem: loss delta outputs units target client-column classes positive columns drop categories dates missing header decimal l2
         problem: split test scale standardise bias batch stream mu l model returns hidden shape device dtype mixed-precision devices
         problem: timeout regulariser domain free-intercept offset row-weights reference features perturbation means deviations sheet
-        problem: encoding not-missing deterministic time formula codes rank points low high whiten
+        problem: encoding not-missing deterministic time formula codes rank points low high whiten decorrelate
         problem.split: kind alpha shares classes
         problem.stream: input loss delta outputs units dimension sigma heterogeneity batch order passes label-shift-periods kind
         problem.stream: feature-rotation features classes on-invalid-line devices timeout amplitude corrupted-rounds periods segments

@@ -197,7 +197,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         if (isLive && FileDefaults.NeedsTargetScale(experiment))
             yield return "  the mean or the spread of the targets, rounded to a power of 2";
         if (Whitenings.IsAsked(experiment))
-            yield return "  the mean of the product of every two features, or of only some pairs if the rows are sparse or very wide";
+            yield return "  the mean of the product of every two features, or of only some pairs if the columns are only scaled";
         if (IsExample)
             yield return "  (the held-out rows depend on the node that this site gets; these numbers are those of the first node)";
         if (experiment.Privacy is not null)

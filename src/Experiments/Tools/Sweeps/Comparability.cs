@@ -21,7 +21,7 @@ internal static class Comparability
 
     /// <summary>The keys that only say how a model is trained, or which network it is.</summary>
     private const string OfTraining =
-        "batch mu l whiten model module hidden shape device devices dtype mixed-precision deterministic timeout";
+        "batch mu l whiten decorrelate model module hidden shape device devices dtype mixed-precision deterministic timeout";
 
     /// <summary>The axes whose values are different problems for the sweep's measure.</summary>
     public static int[] AxesOfProblem(Sweep sweep)
