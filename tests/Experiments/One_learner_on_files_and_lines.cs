@@ -37,6 +37,54 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         ofFile[1..].Sum().ShouldBeLessThan(law.LossOfRunningMean(rows));
     }
 
+    /// <summary>
+    /// The model after some rows must predict the next one as the learner does, if that row has faulty numbers and gaps. Earlier faults
+    /// move the mean that fills the gaps far beyond the learner's range.
+    /// </summary>
+    [Theory, MemberData(nameof(Seeds))]
+    public void Saves_a_model_that_predicts_as_it_does(int seed)
+    {
+        Law law = new(seed);
+        Row[] rows = law.Draw(601);
+        string[] numbers = [.. rows[0].X.Keys.Where(name => name[0] == 'x')];
+        foreach ((int k, string name) in numbers.Index())
+        {
+            rows[100 + k].X[name] = 1e12;
+            rows[200 + k].X[name] = null;
+            rows[^1].X[name] =
+                (seed + k) % 3 == 0 ? null
+                : k % 2 == 0 ? 1e9
+                : -1e9;
+        }
+        Write("rows.csv", rows);
+        Write("next.csv", rows[^1..]);
+        string[] keys = [law.OnFile("rows.csv"), $"problem.standardise={seed % 2 == 0}"];
+        _bench.Run([.. keys, "record.predictions=true"]);
+        double ofLearner = _bench.Column("predictions.csv", "loss")[^1];
+
+        _bench.Run([.. keys, "stop.rounds=600"]);
+        TrainingResult inMemory = Trainer.Run(_bench.Read([.. keys, "stop.rounds=600"]), stop: TestContext.Current.CancellationToken);
+
+        LossOf(ModelFile.Read(_bench["out/model.json"]), "next.csv").ShouldBe(ofLearner, 1e-4 * (1 + ofLearner));
+        LossOf(inMemory.Model!, "next.csv").ShouldBe(ofLearner, 1e-4 * (1 + ofLearner));
+    }
+
+    [Theory, InlineData(8), InlineData(9)]
+    public void Is_not_called_far_from_a_fit_of_faulty_numbers_unless_its_edition_forgets_the_cuts(int edition)
+    {
+        Dice dice = new(1);
+        IEnumerable<string> rows =
+            from r in Enumerable.Range(0, 4000)
+            let a = dice.Normal()
+            select $"{Key.Text(r % 1000 == 500 ? 5503 : 1016 + 8 * a)},{Key.Text(a + 2 * dice.Normal())}";
+        _bench.Write("rows.csv", string.Join('\n', rows.Prepend("pressure,y")));
+
+        Summary run = RunFirst("rows.csv", "", $"reading={edition}");
+
+        (run.Advice is null).ShouldBe(edition == 9, run.Advice);
+        File.ReadAllText(_bench["out/model.json"]).Contains("cut_to").ShouldBe(edition == 9);
+    }
+
     /// <summary>So few rows lack some texts of the start, and may have constant columns.</summary>
     [Theory, MemberData(nameof(Seeds))]
     public void Never_wrecks_a_good_start(int seed)

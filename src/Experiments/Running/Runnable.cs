@@ -50,6 +50,9 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>The model that the run reports and saves at this moment, length d. With a penalty or a set, its zeros and bounds are exact.</summary>
     public virtual double[] Result => Model;
 
+    /// <summary>The model of rows, where it has more than the numbers of <see cref="Result"/>; else null.</summary>
+    public virtual Objectives.Models.TrainedModel? ExportedModel => null;
+
     /// <inheritdoc cref="Outcome.Lag"/>
     public virtual Methods.Linear.CoordinateLag? Lag => null;
 

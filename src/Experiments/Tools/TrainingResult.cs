@@ -25,7 +25,7 @@ public sealed class TrainingResult
     public IReadOnlyList<string> Warnings { get; private set; } = [];
 
     internal static TrainingResult Of(Setup setup, Runnable run, Outcome outcome, Summary summary) =>
-        Of(setup, run.Result[..setup.Dimension], outcome, summary);
+        Of(setup, run.Result[..setup.Dimension], outcome, summary, run.ExportedModel);
 
     /// <summary>The result that the members of a study have agreed on, with its summary if one was written. Several models have only that.</summary>
     internal static TrainingResult OfStudy(Setup setup, byte[] agreed, Summary? written)
@@ -50,12 +50,12 @@ public sealed class TrainingResult
         return this;
     }
 
-    private static TrainingResult Of(Setup setup, double[] x, Outcome outcome, Summary summary)
+    private static TrainingResult Of(Setup setup, double[] x, Outcome outcome, Summary summary, TrainedModel? exported = null)
     {
         return new(summary)
         {
             Parameters = x,
-            Model = x.Length > 0 && Array.TrueForAll(x, double.IsFinite) ? setup.LinearModel(x) : null,
+            Model = x.Length > 0 && Array.TrueForAll(x, double.IsFinite) ? exported ?? setup.LinearModel(x) : null,
             Measurements = outcome.Points,
             Warnings = [.. Summaries.Warnings(setup, outcome, summary)],
         };

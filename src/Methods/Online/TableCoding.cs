@@ -106,6 +106,33 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
             iterate == Iterate.Hidden ? model[key].Weights[place].Hidden : model[key].Weights[place].In(predictor);
     }
 
+    /// <summary>The range to which a model cuts the cells of each column that has one.</summary>
+    public IEnumerable<(int Place, double Low, double High)> RangesOf(LiveModel model) =>
+        from k in _all
+        let column = columns[k]
+        where column.Kind == ColumnKind.Number
+        let moments = model[model.NumberKey(k)].Moments
+        where !moments.IsOpen
+        select (k, column.Zero + column.Unit * moments.Low, column.Zero + column.Unit * moments.High);
+
+    /// <summary>Adapts coefficients x to rows whose filled gaps are cut like other numbers, so that a gap still adds nothing.</summary>
+    public void AllowForCutFills(LiveModel model, Span<double> x)
+    {
+        foreach ((int k, CodedColumn column) in columns.Index())
+        {
+            if (column.Gap is not var (gap, fill))
+                continue;
+            double lost = column.Unit * (fill - model[model.NumberKey(k)].Moments.Cut(fill));
+            for (int output = 0; output < model.Outputs; output++)
+            {
+                Span<double> coefficients = x.Slice(output * Width, Width);
+                double change = coefficients[k] * lost / columns[gap].Unit;
+                coefficients[gap] += change;
+                coefficients[^1] -= change * columns[gap].Zero;
+            }
+        }
+    }
+
     /// <summary>Writes the bias and some coefficients x into a model whose numbers all have the mean 0.</summary>
     public void Write(LiveModel model, Iterate iterate, ReadOnlySpan<double> x, ReadOnlySpan<int> places)
     {

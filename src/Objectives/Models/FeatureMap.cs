@@ -56,7 +56,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>Whether names and texts are hashed with composed accents, and not as they are written.</summary>
     internal bool ComposesAccents { get; init; }
 
-    /// <summary>Of a model that a service has learned, the range to which each number is cut, by column; null for other models.</summary>
+    /// <summary>Of a model of plain <c>sea-omd</c>, the range to which each number is cut, by column; null for other models.</summary>
     internal IReadOnlyDictionary<string, (double Low, double High)>? Ranges { get; init; }
 
     /// <summary>What was subtracted from each target for the training, and belongs to its intercept; empty for nothing.</summary>

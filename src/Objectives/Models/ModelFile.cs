@@ -59,6 +59,7 @@ public static class ModelFile
         json["outputs"] = Outputs(model.Terms);
         if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
         if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
+        if (features is { Ranges: not null, Matrix: not null }) json["format"] = WithRanges;
         json["preparation"] = PreparationOf(features, names);
         if (model.Loss is CoxLoss && features.Reading.Follows(Editions.NearTimes)) json["preparation"]![TiesNearTimes] = true;
         return json;

@@ -54,12 +54,13 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
     public double[][] Predict(Table rows)
     {
         // the numbers of hashed features are cut before they are added up in their slots
-        if (Features is { Ranges.Count: > 0, HashBits: null }) rows = Cut(rows);
+        (int Place, double Low, double High)[] ranges = Features is { Ranges.Count: > 0, HashBits: null } ? [.. RangesByPlace()] : [];
         double[][] found = new double[rows.Rows][];
         for (int r = 0; r < found.Length; r++)
         {
             found[r] = new double[Terms.Count];
-            for (int o = 0; o < Terms.Count; o++) found[r][o] = Terms[o].Of(rows, r);
+            double[]? cut = Cut(rows, r, ranges);
+            for (int o = 0; o < Terms.Count; o++) found[r][o] = cut is null ? Terms[o].Of(rows, r) : Terms[o].Of(cut);
             foreach (GatedUnit unit in Units)
                 if (unit.Gate.Of(rows[r]) >= 0)
                     for (int o = 0; o < Terms.Count; o++) found[r][o] += unit.Terms[o].Of(rows[r]);
@@ -102,11 +103,23 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
     /// <summary>What a gate, counted from 1, adds to an output; zeros if it was left out.</summary>
     public LinearOutput TermAt(int gate, int output) => Units.FirstOrDefault(unit => unit.Gate.Name == $"gate{gate}")?.Terms[output] ?? new(Terms[output].Name, 0, new double[Features.Columns.Count]);
 
-    private Table Cut(Table rows)
+    private IEnumerable<(int Place, double Low, double High)> RangesByPlace() =>
+        from column in Features.Columns.Index()
+        where Features.Ranges!.ContainsKey(column.Item)
+        let range = Features.RangeOf(column.Item)
+        select (column.Index, range.Low, range.High);
+
+    /// <summary>A row with its numbers cut to their ranges; null where it has none beyond, so that sparse rows stay sparse.</summary>
+    private double[]? Cut(Table rows, int r, (int Place, double Low, double High)[] ranges)
     {
-        Table cut = rows.With(Features.Columns, 0);
-        foreach ((int k, (double low, double high)) in Features.Columns.Select(Features.RangeOf).Index())
-            for (int r = 0; r < cut.Rows; r++) cut[r][k] = Math.Clamp(cut[r][k], low, high);
+        double[]? cut = null;
+        foreach ((int k, double low, double high) in ranges)
+        {
+            double number = k < rows.Width ? rows.At(r, k) : 0;
+            if (!(number < low || number > high)) continue;
+            if (cut is null) rows.CopyRow(r, (cut = new double[Math.Max(rows.Width, Features.Columns.Count)]).AsSpan(0, rows.Width));
+            cut[k] = Math.Clamp(number, low, high);
+        }
         return cut;
     }
 

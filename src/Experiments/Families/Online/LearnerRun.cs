@@ -5,6 +5,7 @@ using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Methods.Online;
 using Gossip.Nodes.Online;
+using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Online;
@@ -81,6 +82,10 @@ internal sealed class LearnerRun : Runnable
 
     public override double[] Result => _mean?.Value ?? _run.Learner.Point[.._setup.Dimension].ToArray();
 
+    public override TrainedModel? ExportedModel => Export?.Model();
+
+    private TableExport? Export => TableExport.Of(_setup, _run.Learner, Result);
+
     public override void Advance(double until)
     {
         _run.Advance((long)Math.Ceiling(until));
@@ -130,12 +135,14 @@ internal sealed class LearnerRun : Runnable
     }
 
     public override string? LastNote =>
-        _run.Learner is TableLearner { Sparse.Outliers: > 0 } ? SparseLearner.OutlierNote
-        : DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]);
+        _run.Learner is TableLearner { Sparse.Outliers: > 0 }
+            ? SparseLearner.OutlierNote + Editions.SavedCuts.Warning(_setup.Experiment.Reading)
+            : DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]);
 
     public override void Leave(RunFolder folder)
     {
-        _setup.WriteModel(folder, Result);
+        if (ExportedModel is { } model) folder.WriteModel(model);
+        else _setup.WriteModel(folder, Result);
         if (LastNote is { } held) _setup.Notice?.Invoke(held);
         if (_setup.Experiment.Record.State != true) return;
         folder.Write(RunFolder.State, text =>
@@ -166,7 +173,7 @@ internal sealed class LearnerRun : Runnable
             SkippedLines = _live?.Skips,
             AveragedModel = _mean?.Value,
             KeptKeys = _setup.Table is null ? null : KeysOfFiles,
-            Advice = summary.Advice ?? FarFromPooled.Advice(_setup, run, Result, stop),
+            Advice = summary.Advice ?? FarFromPooled.Advice(_setup, run, Result, stop, Export),
         };
     }
 
