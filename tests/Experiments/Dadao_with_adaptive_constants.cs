@@ -141,17 +141,6 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
         run.Time.ShouldBeLessThan(1000);
     }
 
-    [Fact]
-    public void Say_that_their_simulated_sums_reach_absent_nodes()
-    {
-        List<string> notes = [];
-        Experiment experiment = _bench.Read("stop={ time: 5 }", "nodes.downtime={ fraction: 0.2, mean-duration: 3 }");
-
-        Runner.Run(experiment, new() { Folder = _bench["out"], Notice = notes.Add });
-
-        notes.ShouldContain(note => note.Contains("also reach absent nodes; a cluster would wait", StringComparison.Ordinal));
-    }
-
     [Theory]
     [InlineData("always", "whose loss is lower by")]
     [InlineData("never", "of its first excess loss")]

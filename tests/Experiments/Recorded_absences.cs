@@ -11,6 +11,7 @@ namespace Gossip.Experiments.Tests;
 public sealed class Recorded_absences : IDisposable
 {
     private const string Traced = "nodes.downtime.file=trace.csv";
+    private const string Adaptive = "method={ name: dadao, constants: adaptive }";
 
     private readonly Bench _bench = new(
         """
@@ -46,6 +47,53 @@ public sealed class Recorded_absences : IDisposable
         onClocks.Gradients.ShouldBeLessThan(undisturbed.Gradients);
         models.ShouldBe(numpy["models"], 1e-10);
         inRounds.SimulatedTime!.Value.ShouldBe(numpy["simulated_time"][0], 1e-10);
+    }
+
+    /// <summary>All times are multiples of a quarter, so the quarters in which all nodes are there can be counted one by one.</summary>
+    [Theory, InlineData(1, 1), InlineData(2, 1), InlineData(3, 2.5)]
+    public void Only_add_their_waits_to_adaptive_constants(int seed, double unit)
+    {
+        Dice dice = new(seed);
+        (int Node, int From, int To)[] quarters =
+        [
+            .. from _ in Enumerable.Range(0, 25)
+            let start = dice.Between(0, 400)
+            select (dice.Between(0, 5), start, start + dice.Between(0, 30)),
+        ];
+        IEnumerable<string> rows = quarters.Select(each => $"{each.Node},{Key.Text(each.From / 4.0)},{Key.Text(each.To / 4.0)}");
+        _bench.Write("trace.csv", string.Join('\n', rows.Prepend("node,start,end")));
+        int[] whole = [.. Enumerable.Range(0, 1000).Where(k => !quarters.Any(each => each.From <= k && k < each.To))];
+        string latency = $"links.latency={Key.Text(unit / 10)}";
+        Summary quiet = _bench.Run(Adaptive, latency);
+
+        Summary traced = _bench.Run(Adaptive, latency, Traced);
+
+        quiet.SimulatedTime!.Value.ShouldBe(30 * unit, 1e-9);
+        traced.Digest.ShouldBe(quiet.Digest);
+        traced.SimulatedTime!.Value.ShouldBe((whole[(int)(4 * 30 * unit) - 1] + 1) / 4.0, 1e-9);
+    }
+
+    /// <summary>Six independent nodes are all there for 0.8⁶ of the time.</summary>
+    [Fact]
+    public void Stretch_adaptive_constants_like_random_ones_which_must_leave_all_nodes_there_at_times()
+    {
+        Summary run = _bench.Run(Adaptive, "nodes.downtime={ fraction: 0.2, mean-duration: 0.01 }");
+
+        run.SimulatedTime!.Value.ShouldBe(30 / Math.Pow(0.8, 6), 5);
+        Should.Throw<InputException>(() => _bench.Run(Adaptive, "nodes.downtime.fraction=0.7")).Message.ShouldContain("less than 0.68");
+    }
+
+    [Theory]
+    [InlineData("4,0,", 0), InlineData("1,1,3\n2,4,6\n4,5.5,\n3,9,", 2), InlineData("4,1.0e6,", null)]
+    public void End_a_run_with_adaptive_constants_when_a_node_leaves_for_ever(string rows, int? last)
+    {
+        _bench.Write("trace.csv", $"node,start,end\n{rows}");
+
+        Summary run = _bench.Run(Adaptive, Traced, "stop={ error: 1.0e-9 }");
+
+        run.StopReason.ShouldBe(last is null ? StopReason.Error : StopReason.LostQuorum);
+        run.Outcome.StartsWith($"cannot go on after time {last}: node 4 of nodes.downtime never returns").ShouldBe(last is not null);
+        run.SimulatedTime!.Value.ShouldBeLessThan(1e6);
     }
 
     [Fact]

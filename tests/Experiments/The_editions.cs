@@ -46,6 +46,7 @@ public sealed partial class The_editions : IDisposable
     [InlineData(nameof(Editions.RepeatedPings), "net.csv", "source,target,rtt\n0,1,5\n0,1,9\n0,1,9\n1,2,5\n", "graph=net.csv")]
     [InlineData(nameof(Editions.LinkTimes), "net.csv", "source,target,rtt,length\n0,1,300,9\n1,2,300,9\n", Timed)]
     [InlineData(nameof(Editions.LinkTimes), "net.csv", "", "method=gradient-tracking;links={ bandwidth: 0.1, gradient-ms: 20 }")]
+    [InlineData(nameof(Editions.AwaitedNodes), "net.csv", "", "method={ name: dadao, constants: adaptive };nodes.downtime.fraction=0.1")]
     public void Warn_exactly_while_a_wrong_rule_holds(string name, string file, string text, string keys)
     {
         EditionRule rule = (EditionRule)typeof(Editions).GetField(name)!.GetValue(null)!;

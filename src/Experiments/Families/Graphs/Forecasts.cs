@@ -176,7 +176,7 @@ public static class Forecasts
         string subject = setup.Experiment.Links.PredictsSeconds ? "the predicted rate" : "the prediction";
         if (AdaptiveRules.AreNamed(setup.Experiment))
             yield return $"{subject} is for tuned constants without whitening; adaptive constants usually need less time";
-        if (setup.Machines.IsUneven) yield return $"{subject} assumes nodes of speed 1 without downtime";
+        if (setup.Machines.IsUneven || setup.Awaited is not null) yield return $"{subject} assumes nodes of speed 1 without downtime";
         if (setup.Machines.TimesGradients) yield return $"{subject} assumes gradients that take no time";
         if (batches?.IsBelow(setup.Options) == true)
             yield return $"method.step-size is above the largest stable one{(setup.Problem.Nodes > 1 ? " for a single node" : "")}, {batches}: the error may diverge";

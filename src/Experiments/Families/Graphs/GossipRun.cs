@@ -13,6 +13,9 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
     private readonly TimingModel _wall = setup.Wall();
     private readonly long _bytesEach = setup.Experiment.BytesOf(setup.Dimension);
 
+    /// <summary>The time at which the run begins to wait for a node that never returns.</summary>
+    private readonly double _lossOfNode = setup.Awaited?.LastTime(setup.Definition) ?? double.PositiveInfinity;
+
     /// <summary>The rows of all nodes.</summary>
     public StateVectors State => runtime.State;
 
@@ -20,9 +23,14 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override double Time => runtime.Time;
 
-    public override double End => Math.Min(setup.Experiment.Stop.Time ?? double.PositiveInfinity, setup.Recorded is { Events: [.., var last] } ? Math.BitIncrement(last.Time) : double.PositiveInfinity);
+    public override double End => Math.Min(Math.Min(setup.Experiment.Stop.Time ?? double.PositiveInfinity, _lossOfNode), EndOfEvents);
 
-    public override StopReason AtEnd => Time >= setup.Experiment.Stop.Time ? StopReason.Time : StopReason.EventsExhausted;
+    public override StopReason AtEnd =>
+        Time >= setup.Experiment.Stop.Time ? StopReason.Time
+        : Time >= _lossOfNode ? StopReason.LostQuorum
+        : StopReason.EventsExhausted;
+
+    private double EndOfEvents => setup.Recorded is { Events: [.., var last] } ? Math.BitIncrement(last.Time) : double.PositiveInfinity;
 
     public override long Events => runtime.Gradients + runtime.Exchanges;
 

@@ -42,6 +42,8 @@ public sealed class GossipSetup : Setup
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
         (Problem, Schedule, Points, Chi1, Plans) = (problem, schedule, parts.Points, parts.Chi1, parts.Optimal?.Plans ?? []);
         Machines = SimulatedMachines.Of(experiment, parts.Graphs, schedule, problem.Dimension);
+        Awaited = AwaitedNodes.Of(experiment, Machines);
+        Machines = Awaited?.Present ?? Machines;
         _pace = parts.Pace;
         if (_pace is not null && definition!.Method.TakesGradients) Machines = Machines with { TimesGradients = true, Spans = TimingOf(_pace).Spans() };
         (_definition, Rounds) = (definition is not null && Machines.ChangesEvents ? definition with { Machines = Machines } : definition, rounds);
@@ -84,7 +86,11 @@ public sealed class GossipSetup : Setup
 
     /// <summary>The time that it would take there, from the start on.</summary>
     public TimingModel Wall() => _pace is not null ? new ClusterTimingModel(TimingOf(_pace), Experiment.Links.GradientSeconds)
+        : Awaited is not null ? Awaited.Clock(Definition)
         : Rounds is null ? new EventTimingModel(Definition, Machines) : new RoundTimingModel(Rounds, Machines);
+
+    /// <summary>The absences that the run waits for, and that <see cref="Machines"/> therefore lacks; null for none.</summary>
+    internal AwaitedNodes? Awaited { get; }
 
     /// <summary>Recorded events, where they are replayed.</summary>
     internal RecordedClocks? Recorded => _definition?.Recorded;

@@ -16,6 +16,10 @@ internal sealed class GraphDescription(GossipSetup setup) : RunDescription
 
     public override string Ending(Outcome run, Summary summary)
     {
+        if (run.Reason == StopReason.LostQuorum && setup.Awaited?.Lost is { } lost)
+            return $"cannot go on after time {NumberFormat.Number(run.Last.Time)}: "
+                + $"node {setup.Schedule.Graphs[0].Graph.NameOf(lost)} of nodes.downtime never returns, "
+                + "and adaptive constants wait for it; method.constants: tuned goes on without it";
         string advice = BatchBound.Advice(setup.Problem, Method.StepSize ?? double.NaN, CureOfDivergence(Experiment, setup.Problem));
         return Endings.Of(run, summary, Experiment.Stop, advice) + Caveat(run.Last);
     }

@@ -68,8 +68,10 @@ internal static class Theories
         if (setup.Schedule.Graphs.Length > 1) yield return "time-varying graph: the convergence proof does not apply, but the method works in practice";
         if (setup.Machines.IsUneven) yield return "nodes are slow or away: the convergence proof does not apply";
         else if (setup.Machines.TimesGradients) yield return "gradients take time: the convergence proof does not apply";
-        if (dadao.IsAdaptive && setup.Experiment.Nodes.Downtime is not null)
-            yield return "the simulated sums at the end of a stage also reach absent nodes; a cluster would wait for them";
+        if (dadao.IsAdaptive && setup.Machines.HasAbsences)
+            yield return $"a cluster would wait for absent nodes{Editions.AwaitedNodes.Warning(setup.Experiment.Reading)}";
+        if (setup.Awaited is not null && setup.Experiment.Contrast(Editions.AwaitedNodes) is [_, ..] contrast)
+            yield return $"adaptive constants wait while any node is away, which counts in the simulated time{contrast}";
         if (setup.Machines.Stretch is > 1 and var stretch)
             yield return $"{constants} may diverge beside a node below {(dadao.IsTuned ? "half" : "four fifths of")} the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
         if (dadao.IsCertified && setup.Machines.AwayShare > MostCertifiedDowntime) yield return "certified constants may diverge where nodes are away for more than a quarter of the time; take method.constants: tuned or paper";

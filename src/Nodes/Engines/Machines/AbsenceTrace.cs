@@ -24,6 +24,14 @@ internal sealed class AbsenceTrace
 
     private IEnumerable<(double From, double To)> All => _spells.SelectMany(own => own);
 
+    /// <summary>The first node that leaves for ever; null for none.</summary>
+    public int? FirstLost =>
+        Enumerable
+            .Range(0, _spells.Length)
+            .Where(node => _spells[node] is [.., (_, double.PositiveInfinity)])
+            .Cast<int?>()
+            .MinBy(node => _spells[node!.Value][^1].From);
+
     /// <summary>The k-th absence of a node. After its last one, the next never comes.</summary>
     public (double From, double To) Spell(int node, int k) =>
         k < _spells[node].Count ? _spells[node][k] : (double.PositiveInfinity, double.PositiveInfinity);

@@ -37,6 +37,9 @@ internal sealed class OutageModel
         return time >= spell.From ? spell.To : time;
     }
 
+    /// <summary>The first time from <paramref name="time"/> on at which a node is away; infinite for none.</summary>
+    public double Departure(int node, double time) => Back(node, time) > time ? time : _spell[node].From;
+
     /// <summary>When a node ends work that is due at a time. Random absences only delay it; recorded ones also pause it.</summary>
     public double End(int node, double time, double work)
     {
