@@ -90,6 +90,39 @@ public sealed class Bold_upgrade_steps : IDisposable
         notes.Contains("which gives wrong results").ShouldBe(edition < 9, notes);
     }
 
+    [Theory, InlineData(8, 20), InlineData(9, 120)]
+    public void Run_again_counts_the_wait_for_an_absent_node(int edition, double simulatedTime)
+    {
+        _shell.Write("t.csv", "a,y\n1,2\n2,5\n3,5\n4,9\n");
+        _shell.Write("away.csv", "node,start,end\n0,5,105\n");
+        _shell.Write(
+            "t.yaml",
+            "problem: { data: t.csv, loss: least-squares }\ngraph: path:2\nmethod: { name: dadao, constants: auto }\n"
+                + $"nodes: {{ downtime: {{ file: away.csv }} }}\nstop: {{ time: 20 }}\nreading: {edition}"
+        );
+
+        string notes = Succeeds("run", "t.yaml", "--out", "out");
+
+        Number("out/summary.json", "simulated_time").ShouldBe(simulatedTime);
+        notes.Contains("which gives wrong results").ShouldBe(edition < 9, notes);
+    }
+
+    /// <summary>The target is the feature, but for one faulty cell.</summary>
+    [Theory, InlineData(8), InlineData(9)]
+    public void Train_again_gives_a_learners_model_its_cuts(int edition)
+    {
+        _shell.Write("t.csv", "a,y\n" + string.Concat(Enumerable.Range(0, 900).Select(r => $"{(r == 500 ? 9999 : r % 7)},{r % 7}\n")));
+        _shell.Write("new.csv", "a\n9999\n");
+        _shell.Write("t.yaml", "problem: { stream: { file: t.csv, loss: least-squares }, bias: true }\nmethod: sea-omd");
+
+        string notes = Succeeds("run", "t.yaml", "--set", $"reading={edition}", "--out", "out");
+        Succeeds("score", "out", "new.csv", "--out", "scores.csv");
+
+        double prediction = Reference.Number(Reference.Rows(_shell["."], "scores.csv").Single()["prediction"]);
+        (prediction < 30).ShouldBe(edition == 9, $"{prediction}");
+        notes.Contains("which gives wrong results").ShouldBe(edition < 9, notes);
+    }
+
     [FullFact]
     public void A_job_that_trains_anew_for_another_reason_gets_the_latest_edition()
     {
