@@ -24,6 +24,9 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
     private readonly Condition _links = new();
     private readonly Dictionary<WaitCause, double> _namedAt = [];
 
+    /// <summary>Whether it names slow gradients. The nodes of a pool take turns on their machines, whose speeds the deal follows.</summary>
+    public bool NamesGradients { get; init; } = true;
+
     /// <summary>What holds the run back now, in words; null where nothing does.</summary>
     public string? Trouble { get; private set; }
 
@@ -35,7 +38,7 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
     /// <param name="now">Seconds of the wall clock.</param>
     public void NameNodes(IReadOnlyDictionary<int, double> gradients, double unit, DelayTolerance delays, bool shortensSteps, double now)
     {
-        if (gradients.Count == 0)
+        if (gradients.Count == 0 || !NamesGradients)
             return;
         if (shortensSteps && _steps.News(gradients, unit / FairShare, now) is { } slow)
             notice(
@@ -62,7 +65,8 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
     /// <param name="now">Seconds of the wall clock.</param>
     public void NameWaits(IReadOnlyDictionary<int, NodeFigures> nodes, double unit, double otherwise, double now)
     {
-        if (nodes.Values.MaxBy(node => node.Wait?.Seconds)?.Wait is (var cause, >= Lasting and var seconds))
+        IEnumerable<NodeFigures> waiting = nodes.Values.Where(node => NamesGradients || node.Wait?.Cause.Kind != WaitKind.Gradient);
+        if (waiting.MaxBy(node => node.Wait?.Seconds)?.Wait is (var cause, >= Lasting and var seconds))
         {
             Trouble = Invariant($"the clocks wait for {Describe(cause)}, and has held them back for {seconds:0} s");
             if (!(now < _namedAt.GetValueOrDefault(cause, double.NaN) + Forgotten))
