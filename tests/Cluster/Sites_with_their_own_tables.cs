@@ -62,8 +62,8 @@ public class Sites_with_their_own_tables
         });
 
     /// <summary>Each site has a Unix time of another month, so only the pooled sums centre it.</summary>
-    [FullFact]
-    public Task Scale_sparse_columns_by_their_pooled_sums() => World.Each(1, async world =>
+    [FullTheory, InlineData("true"), InlineData("false")]
+    public Task Whiten_sparse_columns_by_their_pooled_sums(string decorrelates) => World.Each(1, async world =>
         {
             Study sites = new(world) { Data = "rows.svm" };
             Directory.CreateDirectory(sites["sparse"]);
@@ -76,7 +76,8 @@ public class Sites_with_their_own_tables
                 File.WriteAllText(sites[$"sparse/{name}.svm"], string.Concat(rows));
             }
             sites.Invite(
-                "problem: { data: sparse, loss: least-squares, l2: 0.01, bias: true, free-intercept: true, whiten: true }\n"
+                "problem: { data: sparse, loss: least-squares, l2: 0.01, bias: true, free-intercept: true, "
+                    + $"whiten: true, decorrelate: {decorrelates} }}\n"
                     + "method: { name: dadao, constants: auto }\ngraph: complete:3\nstop: { excess-loss: 1.0e-9, time: 2000 }"
             );
             sites.Run("run run.yaml --set method=newton --out whole");

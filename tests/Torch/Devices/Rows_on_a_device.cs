@@ -49,8 +49,8 @@ public sealed class Rows_on_a_device : OnTheStandIn
         }
     }
 
-    [Fact]
-    public void Reach_the_optimum_of_a_sparse_table_whose_columns_are_scaled()
+    [Theory, InlineData(true), InlineData(false)]
+    public void Reach_the_optimum_of_a_sparse_table_whose_columns_are_whitened(bool decorrelates)
     {
         IEnumerable<string> rows = Enumerable.Range(0, 60).Select(k => $"{k % 3} 1:{50_000 + 7 * k} {396 + k % 5}:1");
         File.WriteAllLines(Lab["rows.svm"], rows);
@@ -60,7 +60,7 @@ public sealed class Rows_on_a_device : OnTheStandIn
             method: { name: dadao, constants: auto }
             """;
         using GossipSetup setup = SetupOf(Yaml);
-        using LiveRehearsal run = Rehearse(Yaml, "problem.device=round-robin");
+        using LiveRehearsal run = Rehearse(Yaml, "problem.device=round-robin", $"problem.decorrelate={decorrelates}");
 
         run.Advance(400, TestContext.Current.CancellationToken);
 
