@@ -3,6 +3,7 @@
 All fit the logistic regression of the breast-cancer table, with l2 = 0.01, to a relative squared distance of 1e-8. Each node is a process.
 The race `probe` fits 20 classes on correlated embeddings instead, with real gradients. All sides whiten the columns
 alike, and their times include that: DADAO's by the seconds that the opponents take for it.
+In the race `lbfgs`, Gossip's own `lbfgs` takes the place of DADAO.
 Nesterov's method runs with the bound on L, and with measured steps: L follows the last secant, and the momentum restarts uphill.
 A dear gradient is the same function on all sides, which sleeps until its duration is over: so two cores can stand for many machines.
 A cheap one is Gossip's kernel or numpy, and gloo's time leaves numpy out. It needs numpy, pandas, SciPy, PyTorch and Linux.
@@ -44,6 +45,7 @@ class Race:
     slowdown: Callable[[int], float] = lambda node: 1
     constants: str = "adaptive"
     is_probe: bool = False
+    method: str = "dadao"
 
     @property
     def nodes(self) -> int:
@@ -62,6 +64,7 @@ def slow_at_random(node: int) -> float:
 RACES = {
     "cheap": Race("complete:2", 0),
     "equal": Race("complete:4", 0.02),
+    "lbfgs": Race("complete:4", 0.02, method="lbfgs"),
     "probe": Race("complete:2", 0, is_probe=True),
     "tuned": Race("complete:4", 0.02, constants="tuned"),
     "paper": Race("complete:4", 0.02, constants="paper"),
@@ -240,7 +243,7 @@ def run_gloo(name: str, folder: str, opponent: str) -> dict[str, float]:
     return figures[0] | {"busy": busy_fraction(folder, 1) if RACES[name].seconds else 0}
 
 
-def run_dadao(name: str, folder: str, gossip: str) -> dict[str, float]:
+def run_gossip(name: str, folder: str, gossip: str) -> dict[str, float]:
     race = RACES[name]
     Path(folder, "rows").mkdir()
     for node, rows in enumerate(rows_by_node(race)):
@@ -254,12 +257,14 @@ def run_dadao(name: str, folder: str, gossip: str) -> dict[str, float]:
         "stop": {"test-loss" if race.seconds else "error": GOAL, "time": 20000},
         "record": {"every": 20 if race.is_probe else 5, "optimum": "auto" if race.seconds else "always"},
     }
+    if race.method == "lbfgs":
+        experiment |= {"method": "lbfgs", "stop": {"test-loss": GOAL, "excess-loss": 1e-20}, "record": {}}
     Path(folder, "run.yaml").write_text(json.dumps(experiment))
     command = [gossip, "cluster", f"{folder}/run.yaml", "--processes", str(race.nodes), "--out", f"{folder}/out"]
     ended = subprocess.run(command, capture_output=True, text=True)
     summary = json.loads(Path(folder, "out/summary.json").read_text()) if ended.returncode == 0 else sys.exit(ended.stderr)
     if summary["stop_reason"] not in ("error", "goal"):
-        sys.exit(f"{name}: DADAO has not reached the goal\n{ended.stderr}")
+        sys.exit(f"{name}: {race.method} has not reached the goal\n{ended.stderr}")
     unit = 1e3 * summary["seconds"] / summary["time"]
     return {"seconds": summary["seconds"], "steps": summary["time"], "busy": busy_fraction(folder, 1) if race.seconds else 0, "unit": unit}
 
@@ -270,7 +275,7 @@ def report(name: str, runs: int, gossip: str) -> None:
     others: dict[str, list[dict[str, float]]] = {"Nesterov": [], "Nesterov with measured steps": [], "L-BFGS": []}
     for _ in range(runs):
         with tempfile.TemporaryDirectory() as folder:
-            ours.append(run_dadao(name, folder, gossip))
+            ours.append(run_gossip(name, folder, gossip))
         for opponent, theirs in others.items():
             with tempfile.TemporaryDirectory() as folder:
                 theirs.append(run_gloo(name, folder, opponent))
@@ -280,11 +285,11 @@ def report(name: str, runs: int, gossip: str) -> None:
 
 def compare(name: str, ours: list[dict[str, float]], opponent: str, theirs: list[dict[str, float]]) -> None:
     ours = [one | {"seconds": one["seconds"] + other["whitening"]} for one, other in zip(ours, theirs, strict=True)]
-    dadao, gloo = ({key: statistics.median(run[key] for run in side) for key in side[0]} for side in (ours, theirs))
+    own, gloo = ({key: statistics.median(run[key] for run in side) for key in side[0]} for side in (ours, theirs))
     ratios = sorted(one["seconds"] / other["seconds"] for one, other in zip(ours, theirs, strict=True))
-    busy = f"; node 1 is busy for {dadao['busy']:.0%} and {gloo['busy']:.0%}" if RACES[name].seconds else ""
+    busy = f"; node 1 is busy for {own['busy']:.0%} and {gloo['busy']:.0%}" if RACES[name].seconds else ""
     print(
-        f"{name}: DADAO {dadao['seconds']:.2f} s, {dadao['steps']:.0f} units of {dadao['unit']:.2f} ms;",
+        f"{name}: {RACES[name].method} {own['seconds']:.2f} s, {own['steps']:.0f} units of {own['unit']:.2f} ms;",
         f"{opponent} {gloo['seconds']:.2f} s, {gloo['steps']:.0f} rounds;",
         f"ratio {statistics.median(ratios):.2f} ({ratios[0]:.2f} to {ratios[-1]:.2f}){busy}",
         flush=True,

@@ -375,6 +375,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
     """Models of a PyTorch module with loss(outputs, targets). The rows that a DataLoader's sampler allows are dealt out to the nodes; a list has a loader
     for each node. A batch is a pair, or a dict that is given to the module by name. Its targets are then its "labels", and loss may be None for outputs.loss.
 
+    A batch that has room for all rows of a node takes each once, so its gradient is exact.
+
     A batch follows from seed, node and draw. With `training`, so does dropout, and BatchNorm uses the batch; its statistics are then computed from
     batches of all nodes, the same for measuring and for saving. Layers that you keep in evaluation mode stay untouched. The run's folder gets model.pt,
     the module's state_dict. The rows of the loader `test` give test_loss and test_accuracy.
@@ -503,6 +505,9 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
             share = slice(None) if is_own else slice(node, None, nodes)
             self.own, self.weights = rows[share], None if weights is None else weights[share] / weights[share].sum()
             self.rows = len(self.own)
+            self.is_whole = self.batch >= self.rows and weights is None
+            if self.is_whole:    # the measured loss is then that of the gradient, however it combines its rows
+                passes[self.loader] = self.batch
             if self.rows == 0:
                 raise ValueError(f"the loader has {len(rows)} rows, and none is left for this node")
 
@@ -513,6 +518,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
             return batch_of(self.loader, rows)
 
         def drawn(self, draw):
+            if self.is_whole:
+                return self.take(self.own)
             return self.take(np.random.default_rng([seed, self.node, draw]).choice(self.own, self.batch, p=self.weights))
 
         def loss(self, x, draw):
@@ -602,6 +609,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         """How many nodes are trained at once: one where that may come out differently, as where an optimizer of yours looks at all numbers together."""
         is_known = type(optimizer(list(parameters.values()))) in [getattr(torch.optim, name, None) for name in ("SGD", "Adam", "AdamW", "RMSprop", "Adagrad", "NAdam", "RAdam")]
         wanted = min(nodes, together or (nodes if device != "cpu" and is_known else 1))
+        if wanted > 1 and len({model.rows if model.is_whole else model.batch for model in all_nodes()}) > 1:
+            return 1
         return wanted if wanted > 1 and not training and _agree(Trained(0), Trained(1), begin) else 1
 
     return Trained

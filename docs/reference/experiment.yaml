@@ -208,7 +208,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
   window: null              # fzoos: how many of its latest queries a node keeps; default 60
   nugget: null              # fzoos: λ: the noise of values, on the diagonal of the kernel matrix; default 1E-06
   features: null            # fzoos: M: random features of the correction against drift; 0 for no correction; default 200
-  tolerance: null           # lbfgs, newton: the distance to the optimum at which the fit ends, in standard errors
+  tolerance: null           # lbfgs: the distance to the optimum at which a fit of rows ends, in standard errors; default 0.1 | newton: the distance
+                            #   to the optimum at which the fit ends, in standard errors; default 0.0001
   penalty: null             # lv-hba: c in the penalty c(k + 1)^p of round k; more is slower and more exact; default 1
   penalty-growth: null      # lv-hba: p in that penalty; default 0.3
   rank: null                # multitask-bandits: how many features the rewards depend on; default 2

@@ -10,7 +10,7 @@ using Gossip.Topology;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>DADAO's <c>stop.excess-loss</c> on coordinates whose scales lie between 1e-9 and 1e9, with offsets.</summary>
+/// <summary><c>stop.excess-loss</c> of DADAO and of <c>lbfgs</c> on coordinates with scales from 1e-9 to 1e9, with offsets.</summary>
 public sealed class A_goal_that_is_reported : IDisposable
 {
     private const int Sites = 4;
@@ -83,6 +83,64 @@ public sealed class A_goal_that_is_reported : IDisposable
                 rows.FractionLeft(state.Mean(), rows.Sites, [0, 0, 0]).ShouldBeLessThan(Tolerated, $"GOSSIP_SEED={seed}: {rows}");
         }
         claims.Distinct().Count().ShouldBe(2);
+    }
+
+    [Fact]
+    public void Has_been_reached_by_lbfgs_on_own_objectives()
+    {
+        Experiment experiment = Experiment.Parse(
+            $"{{ problem: {{ loss: process, command: given }}, graph: ring:{Sites}, method: lbfgs, stop: {{ time: 600 }} }}",
+            "given.yaml"
+        );
+        List<bool> claims = [];
+        foreach (ulong seed in World.Seeds(3000))
+        {
+            Random random = new((int)CounterStream.Mix(seed));
+            double decades = random.GetItems([0.3, 3, 9], 1)[0];
+            DrawnRows rows = new(random, Sites, decades);
+            string what = $"GOSSIP_SEED={seed}: {rows}";
+
+            TrainingResult run = Trainer.Run(experiment, new() { Objectives = [.. rows.Sites.Select(site => new OwnLoss(rows, site))] });
+
+            claims.Add(run.Summary.StopReason == StopReason.Goal);
+            if (claims[^1])
+            {
+                rows.FractionLeft([.. run.Parameters], rows.Sites, [0, 0, 0]).ShouldBeLessThan(Goal, what);
+                continue;
+            }
+            decades.ShouldBeGreaterThan(1, what);
+            run.Warnings.ShouldContain(warning => warning.Contains("holds the run back"), what);
+        }
+        claims.Distinct().Count().ShouldBe(2);
+    }
+
+    /// <summary>With one column of levels, the best model predicts each level's shares or its mean count.</summary>
+    [Theory]
+    [InlineData("logistic", "", "0011 0 1 01111", "ward=b, ward=c")]
+    [InlineData("logistic", ", standardise: true", "0011 0 001 01111", "ward=b")]
+    [InlineData("softmax", ", standardise: true", "012 01122 12 2", "ward=c, ward=d")]
+    [InlineData("poisson", ", standardise: true", "0123 0 25 114", "ward=b")]
+    public void Is_reached_beside_a_separating_level_which_is_named(string loss, string keys, string targets, string names)
+    {
+        string[] wards = [.. targets.Split(' ').Select(ward => string.Concat(Enumerable.Repeat(ward, 12)))];
+        IEnumerable<string> lines = wards.SelectMany((ward, k) => ward.Select(y => $"{(char)('a' + k)},{y}"));
+        File.WriteAllLines(Path.Combine(_folder, "rows.csv"), lines.Prepend("ward,y"));
+        string problem = $"data: rows.csv, loss: {loss}, bias: true, whiten: true{keys}";
+
+        Summary run = Run(problem, time: 1000);
+        Summary earlier = Run(problem, "reading: 8", time: 100);
+
+        run.StopReason.ShouldBe(StopReason.Goal, run.Outcome);
+        run.Advice!.ShouldStartWith($"no finite estimate exists for {names}:");
+        run.Loss!.Value.ShouldBe(wards.Sum(LeastLoss) / wards.Sum(ward => ward.Length), tolerance: Goal);
+        earlier.StopReason.ShouldBe(StopReason.Time);
+        if (keys != "")
+            earlier.Advice!.ShouldNotContain("problem.standardise");
+
+        double LeastLoss(string ward) =>
+            loss != "poisson" ? ward.CountBy(y => y).Sum(each => each.Value * Math.Log((double)ward.Length / each.Value))
+            : ward.Average(y => y - '0') is > 0 and var mean ? ward.Length * mean * (1 - Math.Log(mean))
+            : 0;
     }
 
     [Fact]

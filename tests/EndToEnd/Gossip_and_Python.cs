@@ -25,6 +25,36 @@ public sealed class Gossip_and_Python : IDisposable
         JsonNode.Parse(finished.Out)![measure]!.GetValue<double>().ShouldBeInRange(least, most);
     }
 
+    /// <summary>Rows (a, 3a + 1 ± 1) have the least squared error 1, at the weight 3.</summary>
+    [FullTheory]
+    [InlineData("cluster", "lbfgs", "reached a local minimum")]
+    [InlineData("run", "{ name: dadao, constants: auto }", "reached relative excess loss")]
+    public void A_module_in_float32_with_whole_batches_ends_at_its_minimum(string command, string method, string outcome)
+    {
+        _shell.Write("line.py", """
+            import torch, gossip
+            torch.manual_seed(1)
+            a = torch.linspace(-1, 1, 25).repeat(2)[:, None]
+            data = torch.utils.data.TensorDataset(a, 3 * a + 1 + torch.tensor([1.0, -1]).repeat_interleave(25)[:, None])
+            loader = torch.utils.data.DataLoader(data, batch_size=len(data))
+            gossip.serve(gossip.from_torch(torch.nn.Linear(1, 1), torch.nn.functional.mse_loss, loader))
+            """);
+        _shell.Write("line.yaml", $$"""
+            problem: { loss: process, command: [{{Python.With("numpy", "torch")}}, line.py] }
+            graph: path:2
+            method: {{method}}
+            stop: { excess-loss: 1.0e-6, time: 1500 }
+            """);
+
+        Finished finished = _shell.Gossip(command, "line.yaml", "--out", "out", "--json");
+
+        finished.Code.ShouldBe(0, finished.Error);
+        JsonNode summary = JsonNode.Parse(finished.Out)!;
+        summary["outcome"]!.GetValue<string>().ShouldStartWith(outcome);
+        summary["loss"]!.GetValue<double>().ShouldBe(1, tolerance: 1e-5);
+        File.Exists(Path.Combine(summary["folder"]!.GetValue<string>(), "model.pt")).ShouldBeTrue();
+    }
+
     [FullFact]
     public void Nodes_of_PyTorch_get_as_far_together_as_alone()
     {

@@ -30,7 +30,9 @@ public sealed class The_network_of_a_first_file : IDisposable
         (ExchangesOn("ring:32") / ExchangesOn("exponential:32")).ShouldBe(told, tolerance: 0.2 * told);
 
         double ExchangesOn(string graph) =>
-            Runner.Run(New(graph, "dadao", "stop={ time: 30 }").File, new() { Folder = _bench["out"], Predicts = false }).Summary.Communications;
+            Runner
+                .Run(New(graph, "dadao", "stop={ time: 30 }").File, new() { Folder = _bench["out"], Predicts = false })
+                .Summary.Communications;
     }
 
     [Theory]

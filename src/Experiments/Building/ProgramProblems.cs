@@ -20,16 +20,23 @@ internal static partial class ProgramProblems
     /// <summary>The problem of so many nodes.</summary>
     public static Problem Build(Experiment experiment, int nodes, SetupOptions setup)
     {
+        if (experiment.Given.Objectives is { } given)
+            return given.Count == nodes ? BuildFor(experiment, nodes, [], needsConstants: false, setup).ToProblem()
+                : throw InputException.At("Objectives", $"{given.Count}", $"{nodes}, one for each node");
         int threads = experiment.Runtime.Kind == RuntimeSettings.Actors ? experiment.Runtime.Threads ?? Environment.ProcessorCount : 1;
         ObjectiveProgram program = Start(experiment, nodes, [.. Enumerable.Range(0, nodes)], threads, setup);
         (double mu, double l) = Constants(experiment, program.Objectives);
-        return new(program.Objectives, mu, l)
+        List<string> faults = setup.Advises ? GradientCheck.Warnings(experiment, program.Objectives, program.Start) : [];
+        return new(program.Objectives, mu, l, curvature: CurvatureOf(program.Objectives, mu, l))
         {
             Start = [.. program.Objectives.Select(_ => program.Start)],
-            Notes = [.. Notes(experiment, program), .. GradientCheck.Warnings(experiment, program.Objectives, program.Start)],
-            Measures = [.. program.MeasureNames.Except(s_shared).Select(name => new ProgramMeasure(name))],
+            Notes = [.. Notes(experiment, program), .. faults],
+            Measures = MeasuresOf(program.MeasureNames),
         };
     }
+
+    /// <summary>The measures of a program that need columns of their own.</summary>
+    public static Measure[] MeasuresOf(IEnumerable<string> names) => [.. names.Except(s_shared).Select(name => new ProgramMeasure(name))];
 
     /// <summary>The part that some nodes need. μ and L of all nodes come from the file, or from the other processes; without these, the program is asked for all nodes.</summary>
     public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions setup)
@@ -40,8 +47,12 @@ internal static partial class ProgramProblems
         // the checkpoints of gossip node name μ and L of all nodes wherever the program states them, also beside a step size
         bool matter = setup.Sites is { IsInvited: true } ? !Problems.HasStepSize(experiment) : mu > 0 || double.IsFinite(l);
         if (!isKnown && matter && setup.Sites is { } sites) (mu, l) = (sites.Min("mu", () => mu), sites.Max("L", () => l));
-        return new(part.Objectives, mu, l, part.Start, [.. part.Notes, .. setup.Advises ? GradientCheck.Warnings(experiment, part.Objectives, part.Start?[0]) : []]);
+        List<string> faults = setup.Advises ? GradientCheck.Warnings(experiment, part.Objectives, part.Start?[0]) : [];
+        return new(part.Objectives, mu, l, part.Start, [.. part.Notes, .. faults]) { Curvature = CurvatureOf(part.Objectives, mu, l) };
     }
+
+    private static Curvature CurvatureOf(IReadOnlyList<IObjective> objectives, double mu, double l) =>
+        new(mu, l) { IsSingle = objectives[0] is ProgramObjective { IsSingle: true } };
 
     private static LocalProblem OfProgram(Experiment experiment, int nodes, IReadOnlyList<int> own, bool asksOnlyOwn, SetupOptions setup)
     {

@@ -63,8 +63,8 @@ internal static class FamilyList
     public static string? Alternative(Experiment experiment, int dimension) =>
         s_all.Select(family => family.Alternative?.Invoke(experiment, dimension)).FirstOrDefault(name => name is not null);
 
-    private static FitSetup FitAlone(Experiment experiment, SetupOptions? options) =>
-        experiment.EachModel.Count > 0 ? throw SeveralModels.NotHere(experiment) : FitSetup.Of(experiment, options);
+    private static SumSetup FitAlone(Experiment experiment, SetupOptions? options) =>
+        experiment.EachModel.Count > 0 ? throw SeveralModels.NotHere(experiment) : SumSetup.For(experiment, options);
 
     private static NodeSetup FitInCluster(Experiment experiment, NodeSetup.OwnOf ownOf, SetupOptions options)
     {
@@ -73,7 +73,7 @@ internal static class FamilyList
             ModelsSetup models = new(experiment, options, all => ownOf(all, null));
             return new(models, models.Own);
         }
-        FitSetup fit = FitSetup.Of(experiment, options, all => ownOf(all, null));
+        SumSetup fit = SumSetup.For(experiment, options, all => ownOf(all, null));
         return new(fit, fit.Parts.Own);
     }
 

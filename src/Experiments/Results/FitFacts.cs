@@ -92,6 +92,9 @@ public sealed record FitFacts
     /// <summary>What was noted of the data before the fit, for the report above several models.</summary>
     internal IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>How a fit of a user's objectives has ended, in words; null for a fit of rows.</summary>
+    internal string? Ending { get; init; }
+
     /// <summary>The first table, for the report.</summary>
     internal IReadOnlyList<Results.DescriptiveRow> Descriptives { get; init; } = [];
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Membership;
@@ -92,6 +93,10 @@ internal static class AgreedResult
 {
     public static byte[] Pack<T>(T facts, ReadOnlySpan<byte> model) =>
         [.. JsonSerializer.SerializeToUtf8Bytes(facts, Folds.Json), (byte)'\n', .. model];
+
+    /// <summary>The model of a result that has it as plain numbers, as that of a fit does.</summary>
+    public static double[] NumbersOf(byte[] bytes) =>
+        [.. MemoryMarshal.Cast<byte, double>(bytes.AsSpan(Array.IndexOf(bytes, (byte)'\n') + 1))];
 
     public static T Unpack<T>(byte[] bytes, out ReadOnlySpan<byte> model)
     {

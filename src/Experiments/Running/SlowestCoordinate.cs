@@ -18,7 +18,7 @@ internal static class SlowestCoordinate
     public static string? AddTo(string? advice, Setup setup, Outcome run)
     {
         Experiment experiment = setup.Experiment;
-        if (experiment.Stop.GoalOf(Column.Of(Columns.ExcessLoss)) is not { } goal)
+        if (experiment.Profile.EndsByItself || experiment.Stop.GoalOf(Column.Of(Columns.ExcessLoss)) is not { } goal)
             return advice;
         string? own =
             run.Last[Columns.ExcessLoss] <= goal ? Doubt(run.Lag, goal, setup)
@@ -42,19 +42,22 @@ internal static class SlowestCoordinate
     private static bool IsWhitened(Setup setup) =>
         setup.Experiment.Problem.Whiten == true && Whitenings.WhyNot(setup.Experiment, setup.Features?.Width) is null;
 
-    private static string Describe(CoordinateLag lag, Setup setup)
+    /// <summary>The coordinate, and what would help it.</summary>
+    public static string Describe(CoordinateLag lag, Setup setup)
     {
         string slowest =
             $"{NameOf(lag.Slowest, setup)} holds the run back, "
             + $"since its pooled gradient is still {NumberFormat.Number(lag.Fraction)} of the nodes' own";
+        bool isStandardised = setup.Experiment.Problem.Standardise;
         if (lag.Dependent is { } dependent)
             return $"{slowest}, and {NameOf(dependent, setup)} is almost a combination of the columns before it: "
-                + "set problem.standardise: true, or drop a column that repeats others";
+                + $"{(isStandardised ? "" : "set problem.standardise: true, or ")}drop a column that repeats others";
         if (lag.RelativeScale * UnlikeScales > 1 || IsWhitened(setup))
             return slowest;
         string cure =
             setup.Features is null ? "give the coordinates similar scales"
             : Whitenings.WhyNot(setup.Experiment, setup.Features.Width) is null ? "set problem.whiten: true"
+            : isStandardised ? "merge or drop rare columns"
             : "set problem.standardise: true";
         return $"{slowest}, and {NameOf(lag.Steepest, setup)} has {NumberFormat.Number(1 / lag.RelativeScale)} times its scale: {cure}";
     }

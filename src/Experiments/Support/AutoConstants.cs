@@ -66,7 +66,7 @@ internal static class AutoConstants
             {
                 Goals = others.Count > 0 ? others : null,
             },
-            $"stop.excess-loss gives way to {end}: only dadao with adaptive constants measures it"
+            $"stop.excess-loss gives way to {end}: only dadao with adaptive constants measures it, and lbfgs on a program"
         );
     }
 }

@@ -92,7 +92,7 @@ internal static class ExperimentReader
             }
         )
             root.Child("method").Fill<double>("server-step-size", rule.UsualRate);
-        if (read.Profile.IsFit)
+        if (read.Profile.IsFit && read.Problem.Program is null)
             root.Child("clients").Fill("weights", ClientSettings.Samples);
         if (read.Messages is not null && read.Cluster.Float32)
             root.Child("cluster").Refuse("float32", "only messages, which replaces it");
@@ -114,7 +114,8 @@ internal static class ExperimentReader
                 "problem.dtype: float32 changes no step here: the CPU computes in float64, and the messages keep their form"
             );
         experiment = AutoConstants.Chosen(experiment);
-        if (!AdaptiveRules.MayApply(experiment) && AutoConstants.WithoutGoal(experiment.Stop) is var (stop, note))
+        bool estimatesExcess = AdaptiveRules.MayApply(experiment) || experiment is { Profile.IsFit: true, Problem.Program: not null };
+        if (!estimatesExcess && AutoConstants.WithoutGoal(experiment.Stop) is var (stop, note))
         {
             experiment = experiment with { Stop = stop };
             document.Notes.Add(note);

@@ -38,6 +38,8 @@ public static class Trainer
                 "sequential or actors: 'gossip cluster' starts the processes of a cluster, and GossipNode is one of them"
             );
         options ??= new();
+        if (options.Objectives is { } objectives)
+            experiment = WithObjectives(experiment, objectives);
         TrainingResult result = options.Folder is { } folder
             ? InFolder(experiment, folder, options, stop)
             : InMemory(experiment, options, stop);
@@ -47,6 +49,16 @@ public static class Trainer
             StopReason.Diverged => throw new RunFailedException($"{experiment.Name}: {result.Summary.Outcome}"),
             _ => result,
         };
+    }
+
+    private static Experiment WithObjectives(Experiment experiment, IReadOnlyList<Objectives.IObjective> objectives)
+    {
+        if (experiment.Problem.Program is null)
+            throw experiment.Refusal("problem", "{ loss: process, command: given }, since this run has Objectives of its own");
+        if (experiment.Privacy is { IsOfRows: true })
+            throw experiment.Refusal("privacy", "none: the Objectives of this run have no rows that could be clipped");
+        Config.GivenObjective[] given = [.. objectives.Select((f, k) => new Config.GivenObjective(f, $"Objectives[{k}]"))];
+        return experiment with { Given = new() { Objectives = given } };
     }
 
     private static TrainingResult InFolder(Experiment experiment, string folder, TrainingOptions options, CancellationToken stop)

@@ -1,14 +1,15 @@
 namespace Gossip.Methods.Fits;
 
 /// <summary>The last steps s and changes y of the gradient, which stand for an inverse Hessian (Nocedal, 1980).</summary>
-internal sealed class CurvaturePairs(int dimension)
+internal sealed class CurvaturePairs(int dimension, int memory)
 {
-    private const int Memory = 10;
-
     private readonly List<(double[] S, double[] Y, double Product)> _pairs = [];
     private readonly double[] _room = new double[dimension];
 
     public int Count => _pairs.Count;
+
+    /// <summary>Whether the last step has shown a curvature, and was kept.</summary>
+    public bool HasLast { get; private set; }
 
     /// <summary>Keeps the pair of two points and their gradients, unless it shows no curvature.</summary>
     /// <param name="from">The earlier point.</param>
@@ -18,8 +19,8 @@ internal sealed class CurvaturePairs(int dimension)
     /// <param name="ofMovingOnly">Whether coordinates that rested are left out, so that the pair belongs to the Hessian of the others.</param>
     public void Add(double[] from, double[] to, ReadOnlySpan<double> before, ReadOnlySpan<double> after, bool ofMovingOnly)
     {
-        (double[] s, double[] y, _) = _pairs.Count == Memory ? _pairs[0] : (new double[dimension], new double[dimension], 0);
-        if (_pairs.Count == Memory)
+        (double[] s, double[] y, _) = _pairs.Count == memory ? _pairs[0] : (new double[dimension], new double[dimension], 0);
+        if (_pairs.Count == memory)
             _pairs.RemoveAt(0);
         to.CopyTo(s, 0);
         Reals.Add(-1, from, s);
@@ -28,7 +29,8 @@ internal sealed class CurvaturePairs(int dimension)
         for (int k = 0; ofMovingOnly && k < dimension; k++)
             y[k] = s[k] == 0 ? 0 : y[k];
         double product = Reals.Dot(s, y);
-        if (product > 0)
+        HasLast = product > 0;
+        if (HasLast)
             _pairs.Add((s, y, product));
     }
 

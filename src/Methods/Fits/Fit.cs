@@ -9,7 +9,7 @@ namespace Gossip.Methods.Fits;
 internal abstract class Fit(FitProblem problem)
 {
     /// <summary>The share of the predicted decrease that a step must achieve (Armijo's rule).</summary>
-    private const double Sufficient = 1e-4;
+    protected const double Sufficient = 1e-4;
 
     /// <summary>The relative error of a sum of losses.</summary>
     private const double Rounding = 1e-13;
@@ -104,8 +104,11 @@ internal abstract class Fit(FitProblem problem)
     protected bool IsRounding(double change) => !(Math.Abs(change) > Rounding * Math.Abs(Value));
 
     /// <summary>The factor for a step that did not suffice: the minimiser of the parabola through what is known, within [0.1, 0.5].</summary>
-    protected double Shortening(double value, double slope) =>
-        double.IsFinite(value) ? Math.Clamp(-slope / (2 * (value - Value - slope)), 0.1, 0.5) : 0.1;
+    protected double Shortening(double value, double slope) => ShorteningOfRise(value - Value, slope);
+
+    /// <summary>The same for a step by which F rises so much.</summary>
+    protected static double ShorteningOfRise(double rise, double slope) =>
+        double.IsFinite(rise) ? Math.Clamp(-slope / (2 * (rise - slope)), 0.1, 0.5) : 0.1;
 
     /// <summary>A model in other units saturates the loss. No curvature is left there, so a fit could stall or seem to have arrived.</summary>
     private IEnumerable<SumRequest> TryGuess()

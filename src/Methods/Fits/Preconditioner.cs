@@ -11,6 +11,9 @@ internal abstract class Preconditioner
     private const long MostFeatures = 2000,
         MostNumbers = 50_000_000;
 
+    /// <summary>For a loss of which nothing is known.</summary>
+    public static Preconditioner Identity { get; } = new Unscaled();
+
     /// <summary>The sums that the preconditioner of a problem is made of.</summary>
     public static Wanted Needs(FitProblem problem) => problem.Whitens || SuitsKronecker(problem) ? Wanted.Kronecker : Wanted.Diagonal;
 
@@ -25,6 +28,15 @@ internal abstract class Preconditioner
     private static bool SuitsKronecker(FitProblem problem) =>
         problem is { Shape: { Outputs: > 1, Width: <= (int)MostFeatures } shape, Penalty.Kinks: null, FarColumns: [] }
         && shape.Outputs * RowTotals.Triangle(shape.Width) <= MostNumbers;
+
+    private sealed class Unscaled : Preconditioner
+    {
+        public override void Solve(double c, double[] v, double[] result)
+        {
+            for (int k = 0; k < v.Length; k++)
+                result[k] = c * v[k];
+        }
+    }
 
     /// <summary>The Hessian's diagonal, in coordinates that centre the far columns.</summary>
     private sealed class Diagonal : Preconditioner

@@ -30,6 +30,9 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     /// <summary>Whether <see cref="ExcessLoss"/> counts each coordinate of the gradient, and not only its length.</summary>
     public bool TestsCoordinates { get; init; } = true;
 
+    /// <inheritdoc cref="Curvature.LeastScales"/>
+    public double[]? LeastScales { get; init; }
+
     /// <summary>The vectors in a <see cref="Tally"/>.</summary>
     public int TallyVectors => Whitening is null ? 1 : 2;
 
@@ -60,7 +63,7 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
         tally[1] = double.IsFinite(value) ? 0 : 1;
         tally[2] = PooledPoint.LengthOf(Turned(gradient));
         for (int c = 0; c < plain.Length; c++)
-            tally[TallyHead + c] = Math.Max(Math.Abs(plain[c]), scales.IsEmpty ? 0 : scales[c]);
+            tally[TallyHead + c] = Math.Max(Math.Abs(plain[c]), Math.Max(scales.IsEmpty ? 0 : scales[c], LeastScales?[c] ?? 0));
         if (Whitening is not null)
             plain.CopyTo(tally.AsSpan(TallyHead + plain.Length));
         return tally;

@@ -14,7 +14,7 @@ namespace Gossip.Methods.Linear;
 internal static class ExcessLoss
 {
     /// <summary>The assumed L/μ, without and with whitening.</summary>
-    private const double HiddenCondition = 1e7,
+    public const double HiddenCondition = 1e7,
         WhitenedCondition = 1e3;
 
     /// <summary>After a very steep start, a small fraction of the first excess loss may still be most of the loss.</summary>
@@ -46,10 +46,14 @@ internal static class ExcessLoss
     /// <param name="bound">The bound.</param>
     /// <param name="stage">The stage.</param>
     /// <param name="counted">A first excess loss up to this size counts in any case.</param>
-    public static double FractionOf(double bound, AdaptiveStage stage, double counted = 0)
+    public static double FractionOf(double bound, AdaptiveStage stage, double counted = 0) =>
+        FractionOf(bound, stage.Gain, stage.Value, counted);
+
+    /// <summary>The same at a point whose loss has fallen by <paramref name="gain"/> to <paramref name="value"/>.</summary>
+    public static double FractionOf(double bound, double gain, double value, double counted)
     {
-        double most = double.IsNaN(stage.Value) ? double.PositiveInfinity : LossesInFirstExcess * (Math.Abs(stage.Value) + bound);
-        return bound == 0 ? 0 : bound / Math.Min(stage.Gain + bound, Math.Max(most, counted));
+        double most = double.IsNaN(value) ? double.PositiveInfinity : LossesInFirstExcess * (Math.Abs(value) + bound);
+        return bound == 0 ? 0 : bound / Math.Min(gain + bound, Math.Max(most, counted));
     }
 
     private static double ByBoth(AdaptiveStage stage, PooledPoint at, double ρ)

@@ -15,6 +15,9 @@ internal sealed record ModelShape(int Width, int Outputs, int Classes)
     /// <summary>Whether the meat of a sandwich sums over clusters of rows.</summary>
     public bool HasClusters { get; init; }
 
+    /// <summary>How many numbers a user's objective measures beside its loss.</summary>
+    public int Measures { get; init; }
+
     /// <summary>d.</summary>
     public int Dimension => Width * Outputs;
 }

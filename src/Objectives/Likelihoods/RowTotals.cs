@@ -30,6 +30,8 @@ internal sealed class RowTotals
             (Wanted.Scores, classes * classes),
             (Wanted.Scores, shape.HasHistogram ? RiskHistogram.Length : 0),
             (Wanted.Meat, shape.HasClusters ? 1 : 0),
+            (Wanted.Gradient, shape.Measures),
+            (Wanted.Gradient, shape.Measures),
         ];
         _ends = new int[parts.Length + 1];
         _ends[0] = Scalars;
@@ -94,6 +96,12 @@ internal sealed class RowTotals
 
     /// <summary>The number of clusters, if the <see cref="Meat"/> has any.</summary>
     public Span<double> Clusters => Part(11);
+
+    /// <summary>The sum of each of the <see cref="ModelShape.Measures"/>.</summary>
+    public Span<double> Measured => Part(12);
+
+    /// <summary>The number of the objectives in each of those sums.</summary>
+    public Span<double> MeasuredWeights => Part(13);
 
     /// <summary>Σ wy and Σ wy² of the held-out rows of least squares, in the two moments that its family leaves free.</summary>
     public Span<double> TestMoments => TargetMoments.IsEmpty ? [] : TargetMoments[^2..];

@@ -28,6 +28,12 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     /// <summary>The coordinates in which the method runs; null for the model's own.</summary>
     internal Whitening? Whitening { get; init; }
 
+    /// <summary>Whether a program computes the gradients in float32.</summary>
+    internal bool IsSingle { get; init; }
+
+    /// <summary>The usual size of the gradient in each coordinate that starts without one, and 0 in the others; or null.</summary>
+    internal double[]? LeastScales { get; private init; }
+
     /// <summary>The pooled Gram matrix and the objectives of all nodes, where their rows stay in a file; else null.</summary>
     internal (Func<double[]> Gram, IRowHessians[] Nodes)? InFile { get; init; }
 
@@ -83,8 +89,13 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     internal Curvature For(Pooling pooling) =>
         new(pooling.LowerBound(mu), pooling.Bound(l), objectives)
         {
-            Sites = Sites, Pooling = pooling, Whitening = Whitening, _noise = _noise, _batch = _batch,
+            Sites = Sites, Pooling = pooling, Whitening = Whitening, _noise = _noise, _batch = _batch, IsSingle = IsSingle,
+            LeastScales = LeastScales,
         };
+
+    /// <summary>The same with <see cref="LeastScales"/>.</summary>
+    internal Curvature WithLeastScales(double[]? scales) =>
+        new(mu, l, objectives) { Sites = Sites, Whitening = Whitening, InFile = InFile, LeastScales = scales };
 
     /// <summary>N, exact where it is more than a method of this tolerance bears.</summary>
     private double Noise(double tolerance) =>

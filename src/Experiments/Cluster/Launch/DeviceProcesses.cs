@@ -28,7 +28,8 @@ internal sealed class DeviceProcesses(ClusterLaunch launch, Action<string>? told
 
     /// <summary>Whether the launcher of an experiment has work for GPUs.</summary>
     public static bool AreWanted(Experiment experiment) =>
-        experiment.Problem is { Network.Device: not DeviceChoice.Cpu } or { Device: AutoChoice.Word } or { Program.Devices: not null }
+        experiment.Problem is { Network.Device: not DeviceChoice.Cpu } or { Device: AutoChoice.Word }
+        || experiment is { Problem.Program.Devices: not null, Profile.EndsByItself: false }
         || Support.PlaceRules.ScoresInProcesses(experiment);
 
     public T Ask<T>(DeviceRequest request, int node, Action<BinaryWriter> write, Func<BinaryReader, T> read)

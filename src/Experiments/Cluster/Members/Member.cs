@@ -130,7 +130,7 @@ internal sealed class Member : IMember, IDisposable
     /// <summary>Compares the built nodes with those of the stored run. Then it takes the seat that a stored set-up has not needed so far.</summary>
     public Verdict CompareNodes(NodeSetup setup)
     {
-        Verdict verdict = Past?.CompareNodes(SetupOf(setup), setup.Model?.Problem, setup.OwnNodes) ?? Verdict.Keep;
+        Verdict verdict = Past?.CompareNodes(SetupOf(setup), setup.Model?.Problem ?? setup.InLobby?.Data, setup.OwnNodes) ?? Verdict.Keep;
         if (!verdict.StartsAgain)
             verdict = CompareConstants(setup.Model?.Problem);
         if (verdict.StartsAgain || WasOver || OnlyLoads)

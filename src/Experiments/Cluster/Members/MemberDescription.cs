@@ -30,7 +30,12 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
     /// <summary>The steps of DADAO follow from L, and only rows can be standardised.</summary>
     private string CureOfDivergence =>
         (Experiment.Method.Name == "dadao" ? "a larger L" : "a smaller step size")
-        + (Experiment.Problem.Program is null ? ", or problem.standardise: true, may help" : " may help, if all gradients are right");
+        + Experiment.Problem switch
+        {
+            { Program: not null } => " may help, if all gradients are right",
+            { Standardise: true } => " may help",
+            _ => ", or problem.standardise: true, may help",
+        };
 
     public override string Ending(Outcome run, Summary summary)
     {

@@ -158,7 +158,7 @@ internal sealed class MemberHistory : IMemberHistory
     {
         if (problem is null || identity.Unknown is not null || IdentityParts.CodeOf(experiment) is not { } key)
             return identity;
-        double[] model = MemberResult.Parse(result).Model;
+        double[] model = experiment.Profile.EndsByItself ? AgreedResult.NumbersOf(result) : MemberResult.Parse(result).Model;
         return model.Length == problem.Dimension
             ? identity with
             {

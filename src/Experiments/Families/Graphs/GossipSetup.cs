@@ -327,7 +327,10 @@ public sealed class GossipSetup : Setup
         if (method.Adaptation is { } adaptation)
         {
             bool testsCoordinates = experiment.Follows(Editions.CoordinatesOfGoal);
+            // Only the test of the coordinates needs to know that a program rounds, so earlier editions keep their steps.
+            isSingle |= testsCoordinates && curvature.IsSingle;
             adaptation = adaptation with { TestsCoordinates = testsCoordinates, IsMuGuessed = experiment.Problem.AssumesMu };
+            adaptation = adaptation with { LeastScales = curvature.LeastScales };
             method = method with { Adaptation = adaptation with { Mu = mu, Whitening = curvature.Whitening, IsSingle = isSingle } };
         }
         facts.RecordStep(options is Methods.Linear.GossipSgd sgd ? sgd.Damping : 1);

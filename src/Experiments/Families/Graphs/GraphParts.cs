@@ -20,6 +20,7 @@ namespace Gossip.Experiments.Families.Graphs;
 internal sealed class GraphParts
 {
     private readonly string[] _ofWhitening;
+    private readonly Separation? _separation;
 
     private GraphParts(Experiment experiment, SetupOptions options, GraphFile[] graphs, Problem problem, IReadOnlyList<int>? own)
     {
@@ -38,6 +39,12 @@ internal sealed class GraphParts
         problem = Whitenings.For(experiment, problem, graph.Nodes, options, Whole);
         _ofWhitening = [.. Whitenings.Notes(experiment, problem)];
         Experiment = experiment = WithConstantsFor(experiment, problem, options);
+        _separation = Separation.Of(experiment, problem, graph.Nodes, options, Whole);
+        if (_separation?.Start is { } far)
+        {
+            Points = [.. Own.Select(_ => far)];
+            problem = problem.WithCurvature(problem.Curvature.WithLeastScales(_separation.LeastScales));
+        }
         Problem = own is null ? Liars.Without(experiment, problem) : problem;
         Account = PrivacyAccount.Of(experiment, graph.Nodes, options);
         IEnumerable<IObjective> smooth = Account is null
@@ -153,6 +160,7 @@ internal sealed class GraphParts
             .. ofMethod,
             .. Problem.Notes,
             .. _ofWhitening,
+            .. _separation is null ? [] : (string[])[_separation.Note],
             .. Optimal?.Notes ?? [],
             .. Graphs.Distinct().SelectMany(graph => EdgeTimes.Notes(Experiment, graph, Problem.Dimension)).Distinct(),
             .. Graphs

@@ -8,14 +8,14 @@ namespace Gossip.Experiments.Products.Studies;
 
 /// <summary>
 /// The root's part of a fit, on every runtime: it hands totals to the method, measures, and obeys <c>stop</c>. When the fit has ended, one
-/// closing pass scores the model. The time counts the passes from 0, without the closing one.
+/// closing pass may score the model. The time counts the passes from 0, without the closing one.
 /// </summary>
 internal sealed class FitLeader
 {
     /// <summary>The column of the distance to the optimum, in standard errors.</summary>
     public const string Distance = "optimum_distance";
 
-    private readonly FitSetup _setup;
+    private readonly SumSetup _setup;
     private readonly FitMembers _members;
     private readonly Fit _fit;
     private StopReason? _reason;
@@ -24,10 +24,10 @@ internal sealed class FitLeader
     /// <param name="members">The members that answer.</param>
     /// <param name="earlier">The progress of earlier attempts.</param>
     /// <param name="start">The best parameters of earlier attempts; null for none.</param>
-    public FitLeader(FitSetup setup, FitMembers members, FitProgress earlier, double[]? start)
+    public FitLeader(SumSetup setup, FitMembers members, FitProgress earlier, double[]? start)
     {
         (_setup, _members, Progress) = (setup, members, earlier);
-        _fit = setup.Method.Begin(setup.Parts.Problem with { Start = start, Guess = start is null ? setup.Parts.Start : null });
+        _fit = setup.BeginFit(start);
         Request = _fit.Request!;
     }
 
@@ -57,7 +57,7 @@ internal sealed class FitLeader
     /// <summary>Takes the total of <see cref="Request"/>. If it did not fit behind narrow masks, the request stays, and wide ones follow.</summary>
     public void Take(double[] total)
     {
-        RowTotals totals = new(_setup.Parts.Problem.Shape, Request.Wanted, total);
+        RowTotals totals = new(_setup.Parts.Shape, Request.Wanted, total);
         Count(total.Length);
         if (_members.IsMasked && !IsWide && double.IsNaN(totals.Weight))
         {
@@ -67,7 +67,7 @@ internal sealed class FitLeader
         if (_reason is { } reason)
         {
             Progress = Progress with { Rows = [.. Progress.Rows.SkipLast(1), Measure(Progress.Rows.Count - 1)] };
-            Result = new FitStatistics(_setup, _fit, totals).Result(reason, Progress, _members);
+            Result = _setup.ResultOf(_fit, totals, reason, Progress, _members);
             return;
         }
         bool isHopeless = _fit.At is null && !(totals.Weight > 0 && Array.TrueForAll(total, double.IsFinite));
@@ -85,14 +85,16 @@ internal sealed class FitLeader
     /// <summary>Ends the fit at its best parameters so far.</summary>
     public void Close(StopReason reason)
     {
-        bool needsMeat = _fit.HasConverged && (_setup.StandardErrors == StandardErrors.Sandwich || _setup.ErrorsFollowWeights);
-        (_reason, Request) = (reason, new(_fit.X, needsMeat ? Wanted.Scores | Wanted.Meat : Wanted.Scores));
+        (_reason, Request) = (reason, new(_fit.X, _setup.Closing(_fit)));
+        if (Request.Wanted == Wanted.None)
+            Result = _setup.ResultOf(_fit, _fit.At, reason, Progress, _members);
     }
 
     private StopReason? Ending() =>
-        _fit.HasConverged ? StopReason.Error
+        _fit.HasConverged ? _setup.EndOf(_fit)
         : _setup.Experiment.Stop.IsReached(Last) ? StopReason.Goal
-        : _fit.Request is null || Last.Time + 1 > _setup.Experiment.Stop.Time ? StopReason.Time
+        : _fit.Request is null ? _setup.EndOf(_fit)
+        : Last.Time + 1 > _setup.Experiment.Stop.Time ? StopReason.Time
         : null;
 
     private void Count(int numbers) =>
@@ -107,19 +109,15 @@ internal sealed class FitLeader
 
     private double[] Measure(int time)
     {
-        RowTotals at = _fit.At ?? new(_setup.Parts.Problem.Shape, Wanted.None);
-        double ofClasses = _setup.Parts.Problem.Shape.Classes > 0 ? 1 : double.NaN;
-        Row row = _setup.Columns.Row(
+        RowTotals at = _fit.At ?? new(_setup.Parts.Shape, Wanted.Gradient);
+        Row row = _setup.Columns.Row([
             ("time", time),
             ("gradients", (double)Progress.Gradients * _members.Nodes),
             ("exchanges", (double)Progress.Passes * _members.Links),
             ("bytes", Progress.Bytes),
             ("loss", _fit.Value / at.Weight),
-            ("accuracy", ofClasses * at.Right / at.Weight),
-            ("test_loss", at.TestLoss / at.TestWeight),
-            ("test_accuracy", ofClasses * at.TestRight / at.TestWeight),
-            (Distance, _fit.Distance)
-        );
+            .. _setup.Measured(_fit, at),
+        ]);
         return [.. row.Values];
     }
 }

@@ -18,7 +18,7 @@ internal sealed record FitMembers(IReadOnlyList<FitSite> Sites, int Nodes)
     public int Links => Sites.Count - 1;
 
     /// <summary>Members with these names and nodes, whose sums follow a tree.</summary>
-    public static FitMembers Of(FitParts parts, IReadOnlyList<string> names, IReadOnlyList<IReadOnlyList<int>> nodes, MemberTree tree)
+    public static FitMembers Of(IFitNodes parts, IReadOnlyList<string> names, IReadOnlyList<IReadOnlyList<int>> nodes, MemberTree tree)
     {
         IEnumerable<FitSite> sites = names.Select(
             (name, member) =>

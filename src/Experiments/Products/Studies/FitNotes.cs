@@ -15,23 +15,25 @@ internal static class FitNotes
 
     public static IEnumerable<string> Before(Experiment experiment)
     {
+        bool isOfRows = experiment.Problem.Program is null;
+        string way = isOfRows ? "all rows and ends by method.tolerance" : "all nodes and ends by stop.excess-loss";
         // These keys only steer other methods to the same optimum, so one file can serve both.
         (string Key, bool IsGiven)[] steering =
         [
             ("stop.error", experiment.Stop.Error is not null),
             ("problem.batch", experiment.Problem.Batch is not null),
-            ("problem.mu", experiment.Problem.Mu is not null),
+            ("problem.mu", experiment.Problem is { Mu: not null, Program: null }),
             ("problem.l", experiment.Problem.L is not null),
             ("record.optimum", experiment.Source.Has("record.optimum")),
             ("edge-rates", experiment.Rates != new RateSettings()),
             (
                 "start",
-                experiment.Start
-                    is not ({ Kind: StartSettings.Zero } and ({ From: StartSettings.Auto or StartSettings.Origin } or { IsModel: true }))
+                experiment.Start.Kind != StartSettings.Zero
+                    || (isOfRows && experiment.Start is not ({ From: StartSettings.Auto or StartSettings.Origin } or { IsModel: true }))
             ),
         ];
         if (steering.Where(each => each.IsGiven).Select(each => each.Key).ToArray() is [_, ..] unused)
-            yield return $"{experiment.Method.Name} sums over all rows and ends by method.tolerance, so it does not use {string.Join(", ", unused)}";
+            yield return $"{experiment.Method.Name} sums over {way}, so it does not use {string.Join(", ", unused)}";
     }
 
     public static IEnumerable<string> After(FitSetup setup, FitResult result)

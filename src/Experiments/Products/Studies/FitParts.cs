@@ -19,7 +19,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Products.Studies;
 
 /// <summary>The builder of all fits. One process builds all nodes; a process of a cluster builds its own.</summary>
-internal sealed class FitParts
+internal sealed class FitParts : IFitNodes
 {
     private readonly Likelihood[] _nodes;
     private readonly IReadOnlyList<NodeShare<FirstTable>> _described;
@@ -112,7 +112,6 @@ internal sealed class FitParts
 
     public Graph Graph { get; }
 
-    /// <summary>The nodes that were built, ascending.</summary>
     public IReadOnlyList<int> Own { get; }
 
     public RowsLoss Loss { get; }
@@ -120,6 +119,8 @@ internal sealed class FitParts
     public FitColumns Columns { get; }
 
     public FitProblem Problem { get; }
+
+    public ModelShape Shape => Problem.Shape;
 
     /// <summary>The parameters of the model in <c>start.from</c>; null for none.</summary>
     public double[]? Start { get; }
@@ -130,10 +131,8 @@ internal sealed class FitParts
     /// <summary>A hash of the own rows.</summary>
     public string DataHash => _dataHash ??= HashOf(_nodes);
 
-    /// <summary>The training rows of all nodes that take part.</summary>
     public IReadOnlyDictionary<int, long> RowsByNode { get; }
 
-    /// <summary>The name of each node in the data; empty or null where it has none.</summary>
     public IReadOnlyList<string?> Owners { get; }
 
     /// <summary>Whether the nodes are parts of one file that no column names.</summary>
@@ -148,7 +147,6 @@ internal sealed class FitParts
     /// <inheritdoc cref="PreparedTables.OwnFirstTable"/>
     public FirstTable? OwnFirstTable { get; }
 
-    /// <summary>How many nodes are worth computing at the same time.</summary>
     public int Threads { get; }
 
     public IReadOnlyList<string> Notes { get; private set; }
@@ -232,9 +230,6 @@ internal sealed class FitParts
     /// <summary>The parameters of the prepared features, given those that the method fits.</summary>
     public double[] Uncentred(double[] x) => Centres?.Uncentred(x) ?? x;
 
-    /// <summary>The answers of the own nodes, in their order. An answer is valid until the next one is taken.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="threads">How many nodes compute at the same time.</param>
     public IEnumerable<double[]> Answers(SumRequest request, int threads)
     {
         RowTotals?[] rooms = new RowTotals?[Math.Min(threads, _nodes.Length)];

@@ -27,6 +27,10 @@ internal sealed record FitResult(StopReason Reason, FitProgress Progress, FitFac
     /// <summary>The sums of the first table, where sites were lost after the set-up had added up those of all; else null.</summary>
     public IReadOnlyDictionary<string, Objectives.ColumnSums>? Described { get; init; }
 
+    /// <summary>What a fit of a user's objectives knows; null for a fit of rows.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ObjectiveEnd? OfObjective { get; init; }
+
     /// <summary>The seconds of all passes of the last attempt.</summary>
     public double Seconds { get; init; }
 

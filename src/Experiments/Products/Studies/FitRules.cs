@@ -13,6 +13,7 @@ namespace Gossip.Experiments.Products.Studies;
 internal static class FitRules
 {
     private const string Losses = "logistic, softmax, poisson, cox, least-squares, multi-output-least-squares, huber or squared-hinge";
+    private const string OfProgram = "problem={ loss: process, command: [python3, loss.py] }";
 
     public static Rule[] All => [.. Rule.At(Moment.Keys, [.. OfTrust(), .. OfProblem(), .. OfRun()]), .. Rule.At(Moment.Start, OfStart())];
 
@@ -96,6 +97,11 @@ internal static class FitRules
                     ? new(key, $"l1, elastic-net, nonnegative, box or bounds in problem: {method.Name} takes no other term; dadao does")
                     : null
             ),
+            Fit("term-in-fit-of-program", Reason.NotBuilt, [OfProgram, "method=lbfgs", "problem.regulariser={ l1: 0.1 }"], (e, _) =>
+                e.Problem.Program is not null && Constraints.Terms.KeyOf(e) is { } key
+                    ? new(key, "none, or dadao: lbfgs takes a program's loss only as it is, and that must be smooth")
+                    : null
+            ),
             Fit("fit-of-changed-rows", Reason.NotBuilt, ["problem.features.gates=2"], (e, method) =>
                 Rule.FirstGiven(
                     ("problem.features", e.Problem.Features?.Gates is not null),
@@ -109,8 +115,18 @@ internal static class FitRules
 
     private static Rule[] OfRun() =>
         [
+            Fit("weights-in-fit-of-program", Reason.NotBuilt, [OfProgram, "method=lbfgs", "clients.weights=samples"], (e, _) =>
+                e.Problem.Program is not null && e.Clients is { Given: not null } or { CountsRows: true }
+                    ? new("clients.weights", "no weights: multiply the loss of each node in your program")
+                    : null
+            ),
+            Fit("tolerance-in-fit-of-program", Reason.NoEffect, [OfProgram, "method={ name: lbfgs, tolerance: 0.5 }"], (e, method) =>
+                e.Problem.Program is not null && method is LbfgsOptions && method != new LbfgsOptions()
+                    ? new("method.tolerance", "none: a program's loss has no standard errors; stop.excess-loss ends its fit")
+                    : null
+            ),
             Fit("fit-with-weights-of-nodes", Reason.NotBuilt, ["clients.weights=uniform"], (e, method) =>
-                e.Source.Has("clients.weights") && !e.Clients.CountsRows
+                e.Problem.Program is null && e.Source.Has("clients.weights") && !e.Clients.CountsRows
                     ? new("clients.weights", $"samples: {method.Name} pools the rows; problem.row-weights weighs them")
                     : null
             ),
@@ -191,7 +207,12 @@ internal static class FitRules
     private static Rule[] OfStart() =>
         [
             Fit("fit-of-other-loss", Reason.NotBuilt, ["problem={ loss: quadratic, data: terms.csv }"], (e, method) =>
-                GlmFamily.Of(e.Problem.OfRows) is null ? new("problem.loss", $"{Losses}: {method.Name} fits smooth linear models") : null
+                e.Problem.Program is null && GlmFamily.Of(e.Problem.OfRows) is null
+                    ? new("problem.loss", $"{Losses}: {method.Name} fits smooth linear models")
+                    : null
+            ),
+            Fit("newton-of-program", Reason.NotBuilt, [OfProgram], (e, method) =>
+                e.Problem.Program is not null && method is NewtonOptions ? new("method.name", "lbfgs: a program gives no Hessians") : null
             ),
             Fit("secure-fit-of-two", Reason.Unsound, ["exchange.secure=true", "graph=path:2"], (e, _) =>
                 e.Exchange.Secure == true && Running.Networks.Graphs(e)[0].Graph.Nodes < 3

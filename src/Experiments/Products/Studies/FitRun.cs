@@ -6,7 +6,7 @@ using Gossip.Experiments.Settings;
 namespace Gossip.Experiments.Products.Studies;
 
 /// <summary>A fit within one process, one pass in each unit of time. Its checkpoint is its time: a resumed fit repeats its passes.</summary>
-internal sealed class FitRun(FitSetup setup) : Runnable
+internal sealed class FitRun(SumSetup setup) : Runnable
 {
     private readonly FitLeader _leader = new(setup, setup.Members, new(), null);
     private readonly Stopwatch _watch = new();
@@ -67,13 +67,12 @@ internal sealed class FitRun(FitSetup setup) : Runnable
     }
 
     /// <summary>An interrupted fit is closed where it stands.</summary>
-    private FitWitness Witness()
+    private IWitness Witness()
     {
         if (!IsOver)
-        {
             _leader.Close(StopReason.Interrupted);
+        if (_leader.IsClosing)
             Pass();
-        }
-        return new(setup, _leader.Result! with { Seconds = _watch.Elapsed.TotalSeconds });
+        return setup.WitnessOf(_leader.Result! with { Seconds = _watch.Elapsed.TotalSeconds });
     }
 }

@@ -1,21 +1,20 @@
+using Gossip.Core;
 using Gossip.Experiments.Constraints;
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
-using Gossip.Nodes.Cluster.Sums;
+using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Experiments.Products.Studies;
 
 /// <summary>An experiment that fits the pooled rows by sums, made ready.</summary>
-internal sealed class FitSetup : Setup
+internal sealed class FitSetup : SumSetup
 {
-    private const string Measured = $"time,gradients,exchanges,bytes,loss,accuracy,test_loss,test_accuracy,{FitLeader.Distance}";
-
     private readonly int? _minCount;
 
     private FitSetup(Experiment experiment, FitParts parts, int? minCount)
-        : base(experiment, Measured)
+        : base(experiment, FitLeader.Distance)
     {
         (Parts, _minCount) = (parts, minCount);
         bool isClassical = parts.Problem is { Family.IsLikelihood: true, Shape.HasClusters: false };
@@ -26,7 +25,7 @@ internal sealed class FitSetup : Setup
         Warnings = [.. parts.Notes, .. FitNotes.Before(experiment)];
     }
 
-    public FitParts Parts { get; }
+    public override FitParts Parts { get; }
 
     public FitOptions Method => (FitOptions)Experiment.Method;
 
@@ -38,16 +37,6 @@ internal sealed class FitSetup : Setup
         StandardErrors == StandardErrors.Classical
         && Experiment is { Method: NewtonOptions { StandardErrors: null }, Problem: { OfRows: Objectives.CoxLoss, RowWeights: not null } };
 
-    /// <summary>All nodes, each a member of its own.</summary>
-    public FitMembers Members
-    {
-        get
-        {
-            int[][] nodes = [.. Enumerable.Range(0, Nodes).Select(node => (int[])[node])];
-            return FitMembers.Of(Parts, [.. nodes.Select(node => NameOfNode(node[0]))], nodes, MemberTree.Along(nodes, Parts.Graph));
-        }
-    }
-
     public override IReadOnlyList<string> Warnings { get; }
 
     public override Fingerprint Fingerprint => new(Parts.DataHash, "", $"{Nodes}", "");
@@ -58,35 +47,43 @@ internal sealed class FitSetup : Setup
 
     internal override RunDescription Description => new FitDescription(this);
 
-    internal override RunWords Words => new("pass", "loss", "gradients", "node");
-
-    internal override int Nodes => Parts.Graph.Nodes;
-
-    internal override int Dimension => Parts.Problem.Shape.Dimension;
+    protected override bool WithholdsHistogram => _minCount > 1;
 
     /// <inheritdoc cref="FitParts.Of"/>
     public static FitSetup Of(Experiment experiment, SetupOptions? options, Func<int, IReadOnlyList<int>>? ownOf = null) =>
         new(experiment, FitParts.Of(experiment, options ?? new(), ownOf), options?.Guards?.MinCount);
 
-    internal override IMemberRun AsMember(IMemberContext site) =>
-        new SiteFit(this, site.Platform, site.BeginOutput, line => site.Progress(site.State.Standing = line))
-        {
-            WithholdsHistogram = _minCount > 1,
-            Show = site.Show,
-            Pool = site.Pool,
-            Kept = site.Kept,
-        };
+    public override Fit BeginFit(double[]? best) =>
+        Method.Begin(Parts.Problem with { Start = best, Guess = best is null ? Parts.Start : null });
 
-    internal override Outcome OutcomeOf(byte[] result)
+    public override IEnumerable<(string Column, double Value)> Measured(Fit fit, RowTotals at)
     {
-        FitResult fit = FitResult.Parse(result);
-        Measures.Row[] rows = [.. fit.Progress.Rows.Select(values => new Measures.Row(Columns, values))];
-        return Outcome.Agreed(new FitWitness(this, fit), fit.Reason, rows, fit.Seconds) with { Model = () => fit.X };
+        double ofClasses = Parts.Shape.Classes > 0 ? 1 : double.NaN;
+        return
+        [
+            ("accuracy", ofClasses * at.Right / at.Weight),
+            ("test_loss", at.TestLoss / at.TestWeight),
+            ("test_accuracy", ofClasses * at.TestRight / at.TestWeight),
+            (FitLeader.Distance, fit.Distance),
+        ];
     }
 
-    internal override void FreeRows() => Parts.FreeRows();
+    public override string Remaining(Row row) =>
+        double.IsNaN(row[FitLeader.Distance]) ? "" : $", {NumberFormat.Number(row[FitLeader.Distance])} standard errors from the optimum";
 
-    internal override Runnable Begin(IProcesses? processes = null) => new FitRun(this);
+    public override StopReason EndOf(Fit fit) => fit.HasConverged ? StopReason.Error : StopReason.Time;
+
+    public override Wanted Closing(Fit fit) =>
+        fit.HasConverged && (StandardErrors == StandardErrors.Sandwich || ErrorsFollowWeights)
+            ? Wanted.Scores | Wanted.Meat
+            : Wanted.Scores;
+
+    public override FitResult ResultOf(Fit fit, RowTotals closing, StopReason reason, FitProgress progress, FitMembers members) =>
+        new FitStatistics(this, fit, closing).Result(reason, progress, members);
+
+    public override IWitness WitnessOf(FitResult result) => new FitWitness(this, result);
+
+    internal override void FreeRows() => Parts.FreeRows();
 
     internal override TrainedModel LinearModel(ReadOnlySpan<double> x) => Parts.Columns.ModelOf(Parts.Loss, x.ToArray());
 
@@ -97,7 +94,4 @@ internal sealed class FitSetup : Setup
         Coefficient[] all = Coefficient.Of(Parts.Loss, columns.Features, columns.Spread(x));
         return [.. all.Where((_, k) => columns.HasEstimate(k % width))];
     }
-
-    private string NameOfNode(int node) =>
-        Parts.Graph.Names.IsEmpty ? Parts.Owners.ElementAtOrDefault(node) ?? $"node {node}" : Parts.Graph.NameOf(node);
 }

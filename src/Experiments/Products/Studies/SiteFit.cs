@@ -18,7 +18,7 @@ namespace Gossip.Experiments.Products.Studies;
 /// A process's part in a fit. Each pass is one sum: answers are added on their way up the tree, the root takes the method's step, and the
 /// next request travels down. Every member keeps the best parameters, so any root of a later round continues from them.
 /// </summary>
-internal sealed class SiteFit(FitSetup setup, Platform wall, Action begin, Action<string> progress) : IMemberRun
+internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Action<string> progress) : IMemberRun
 {
     private FitProgress _progress = new();
     private double[] _best = [];
@@ -133,9 +133,7 @@ internal sealed class SiteFit(FitSetup setup, Platform wall, Action begin, Actio
             : _best;
         if (_progress.Rows is [.., var values] && new Row(setup.Columns, values) is var row)
         {
-            double distance = row[FitLeader.Distance];
-            string away = double.IsNaN(distance) ? "" : $", {NumberFormat.Number(distance)} standard errors from the optimum";
-            progress($"pass {_progress.Passes}: loss {NumberFormat.Number(row["loss"])}{away}");
+            progress($"pass {_progress.Passes}: loss {NumberFormat.Number(row["loss"])}{setup.Remaining(row)}");
             Show?.Invoke(row, _best);
         }
         return message.Request;
@@ -166,7 +164,7 @@ internal sealed class SiteFit(FitSetup setup, Platform wall, Action begin, Actio
             .Select(answer => over.IsCancellationRequested ? throw new OperationCanceledException(over) : answer);
         if (IsExact)
             return Bytes([.. setup.Parts.Own.Zip(answers, (node, answer) => (double[])[node, .. answer]).SelectMany(each => each)]);
-        RowTotals own = new(setup.Parts.Problem.Shape, request.Wanted, FitParts.Total(answers));
+        RowTotals own = new(setup.Parts.Shape, request.Wanted, FitParts.Total(answers));
         if (WithholdsHistogram)
             own.Histogram.Clear();
         return masks is null ? Bytes(own.Numbers)
@@ -183,7 +181,7 @@ internal sealed class SiteFit(FitSetup setup, Platform wall, Action begin, Actio
     {
         if (!IsExact)
             return IsMasked ? MaskedSums.Total(sum) : Numbers(sum);
-        int length = new RowTotals(setup.Parts.Problem.Shape, request.Wanted).Numbers.Length;
+        int length = new RowTotals(setup.Parts.Shape, request.Wanted).Numbers.Length;
         return FitParts.Total(Numbers(sum).Chunk(1 + length).OrderBy(answer => answer[0]).Select(answer => answer[1..]));
     }
 }
