@@ -72,6 +72,22 @@ public sealed class Whitening_of_sparse_and_wide_tables : IDisposable
         Run("reading=8").Digest.ShouldBe(scaled.Digest);
     }
 
+    /// <summary>Nodes with different whitenings would pull towards no optimum.</summary>
+    [Theory, InlineData(400, false), InlineData(5000, true)]
+    public void Lets_members_of_two_editions_meet_only_if_it_is_the_same(int width, bool mayMeet)
+    {
+        Write(width, 3e7);
+        string file = Text("dadao", "logistic").Replace("decorrelate: false", "");
+
+        DigestOf(8).SequenceEqual(DigestOf(9)).ShouldBe(mayMeet);
+
+        byte[] DigestOf(int edition)
+        {
+            using Setup setup = Setup.Of(Read(file, $"reading={edition}"));
+            return setup.Digest.ToArray();
+        }
+    }
+
     /// <summary>Each row has 20 of 320 words, so only a tall table has far more entries than its matrix.</summary>
     [Theory, InlineData(2000, false), InlineData(40_000, null)]
     public void Is_whole_in_the_file_of_gossip_new_only_where_the_matrix_is_cheap(int count, bool? decorrelates)

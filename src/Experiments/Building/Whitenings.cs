@@ -77,6 +77,14 @@ internal static class Whitenings
         double Steepest() => here.Max(whitening.SmoothnessOf);
     }
 
+    /// <summary>Whether only its edition keeps a run from the whole matrix. Members that differ in this cannot train together.</summary>
+    public static bool IsScaledByEdition(Experiment experiment, Problem problem) =>
+        Editions.DiagonalWhitening.CameWith(experiment.Reading)
+        && experiment.Problem.Decorrelate != false
+        && IsAsked(experiment)
+        && problem.Features?.Width <= FullWhitening.MostColumns
+        && problem.Objectives.Any(objective => WeightedRows.Split(objective).Plain is SparseModel);
+
     /// <summary>Whether this is a launcher that needs no whitening, since it takes no steps and no constant follows from it.</summary>
     public static bool IsLeftToProcesses(Experiment experiment) =>
         experiment is { OnlyMeasures: true, Runtime.IsReal: true, IsAdaptive: true };

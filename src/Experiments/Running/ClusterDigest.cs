@@ -75,7 +75,8 @@ public static class ClusterDigest
     /// <summary>With secret noise, nothing that follows from the rows may leave a process.</summary>
     private static string Constants(Experiment experiment, Problem problem) =>
         experiment.HasSecretNoise ? Constants(experiment.Problem.Mu ?? 0, experiment.Problem.L ?? 0)
-        : Constants(problem.Mu, problem.L) + (double.IsFinite(problem.L) ? null : problem.Features?.HashOfRows);
+        : Constants(problem.Mu, problem.L) + (double.IsFinite(problem.L) ? null : problem.Features?.HashOfRows)
+            + (Building.Whitenings.IsScaledByEdition(experiment, problem) ? "scaled" : null);
 
     private static string Constants(double mu, double l) => Invariant($"mu={mu:E8}\nl={l:E8}\n");
 
