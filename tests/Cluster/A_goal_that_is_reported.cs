@@ -99,8 +99,9 @@ public sealed class A_goal_that_is_reported : IDisposable
             double decades = random.GetItems([0.3, 3, 9], 1)[0];
             DrawnRows rows = new(random, Sites, decades);
             string what = $"GOSSIP_SEED={seed}: {rows}";
+            IObjective[] objectives = [.. rows.Sites.Select(site => new OwnLoss(rows, site))];
 
-            TrainingResult run = Trainer.Run(experiment, new() { Objectives = [.. rows.Sites.Select(site => new OwnLoss(rows, site))] });
+            TrainingResult run = Trainer.Run(experiment, new() { Objectives = objectives }, TestContext.Current.CancellationToken);
 
             claims.Add(run.Summary.StopReason == StopReason.Goal);
             if (claims[^1])

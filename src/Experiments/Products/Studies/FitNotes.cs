@@ -86,6 +86,13 @@ internal static class FitNotes
         string matrix = experiment.Method is NewtonOptions ? "its Hessian" : "in the first and last passes a summary of its curvature";
         string receiver =
             experiment.Exchange.Secure == true ? "the first site would get, only in the total of all sites," : "a neighbour would get";
+        if (experiment.Problem.Program is not null)
+        {
+            yield return $"In each pass, {receiver} the program's loss, its gradient, and all else that it measures.";
+            yield return "It would also get the program's mu, and once the absolute values of its gradient at the start.";
+            yield return "Gradients can reveal the data behind them.";
+            yield break;
+        }
         yield return $"In each pass, {receiver} this site's loss, accuracy and gradient, and {matrix}.";
         yield return "These are weighted sums of features and of their products. For a rare category, they can reveal its rows.";
         yield return "At the end, it would get the confusion matrix or sums of the targets; for sandwich errors, one more sum of products.";

@@ -161,6 +161,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         string masked = experiment.Exchange.Secure == true ? "masked: " : "";
         const string Measures = "losses, accuracies, and a confusion matrix or sums of squares";
         return experiment.Privacy is not null ? "vectors with the noise of 'privacy', counts of steps, and the epsilon spent"
+            : experiment is { Profile.IsFit: true, Problem.Program: not null } ? $"{masked}gradients, and what the program measures"
             : experiment.Profile.IsFit ? $"{masked}gradients, sums of products of features, {FitNotes.FurtherSums(experiment)}{Measures}"
             : experiment.Profile.IsOfPeers ? $"weights, BatchNorm's statistics, {Measures}"
             : $"{masked}models or updates, gradients, {Measures}";
