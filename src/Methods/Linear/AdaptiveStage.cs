@@ -19,6 +19,10 @@ namespace Gossip.Methods.Linear;
 ///     L    ← max(Margin·secant, Wariness·L)                                         momentum or rest excuses the factor Wariness
 ///     and, if no secant was above L, Margin ← Wariness·Margin and Mu ← Wariness²·Mu.
 ///
+/// A stage that a change of the nodes has disturbed may fail, or seem steep, for that reason. It then leaves L alone, and only
+///     Mu   ← Wariness²·Mu                                                           if it has failed after half of its length
+/// Any such stage takes Margin ← Margin/Wariness, since the delays that asked for the margin may have gone with the change.
+///
 /// IsAtRest where |∇F| ≤ ε·(mean |∇fᵢ| + LeastL·|x|). Each such stage lasts twice as long as the one before.
 /// A change of a gradient below GradientNoise = 100·ε·(mean |∇fᵢ| + L·|x|) shows no secant.
 /// A change of F below LossNoise = 10·ε·(|F| + L·|x|²) is judged by the slopes at x₀ and x₁ instead.
@@ -153,12 +157,14 @@ internal sealed record AdaptiveStage
     /// <param name="momentum">The mean of x̃ − x, in the coordinates of the points.</param>
     /// <param name="secant">The largest <see cref="SteepnessOf"/> at any node.</param>
     /// <param name="time">The time now.</param>
+    /// <param name="isDisturbed">Whether nodes have come, gone or moved during the stage.</param>
     public (AdaptiveStage Stage, bool IsUndone) Next(
         PooledPoint start,
         PooledPoint end,
         ReadOnlyMemory<double> momentum,
         double secant,
-        double time
+        double time,
+        bool isDisturbed
     )
     {
         double slopeAtEnd = end.SlopeAlong(start, end);
@@ -172,9 +178,15 @@ internal sealed record AdaptiveStage
         // Far from the optimum, the trapezoid rule may be wrong. But a convex loss rises by the slope at the end at most.
         bool isDoubtful = double.IsNaN(end.Value) && slopeAtEnd > Doubt * Gain;
         // A change of members may end a stage before it has shown anything.
-        bool isTelling = IsCutBy(secant) || time - Start > Length / 2;
+        bool isTelling = IsCutBy(secant) ? !isDisturbed : time - Start > Length / 2;
         if (hasOverflown || isDoubtful || !(rise < 0))
-            return ((isTelling ? AfterFailure(secant) : this).From(start, time), true);
+        {
+            AdaptiveStage again =
+                !isTelling ? this
+                : isDisturbed ? this with { Mu = Wariness * Wariness * Mu }
+                : AfterFailure(secant);
+            return (again.From(start, time), true);
+        }
 
         double length = end.DistanceFrom(start);
         double curvature = (slopeAtEnd - slopeAtStart) / length / length;
@@ -185,6 +197,9 @@ internal sealed record AdaptiveStage
         bool keepsMomentum = !IsProbe && end.SlopeAlong(momentum) < 0;
         return (next with { Gap = gap, HasMomentum = keepsMomentum }, false);
     }
+
+    /// <summary>The same after a change of the nodes.</summary>
+    public AdaptiveStage Disturbed() => this with { Margin = Math.Max(FirstMargin, Margin / Wariness) };
 
     /// <summary>A stage with these constants, which starts at rest from a point.</summary>
     /// <param name="at">The point.</param>

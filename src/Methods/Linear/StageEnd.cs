@@ -43,6 +43,9 @@ internal sealed class StageEnd(Adaptation adaptation, AdaptiveStage? stage)
     /// <summary>Whether the fallback is the first point of the stage, whose loss is known. After an accident, it may not be.</summary>
     public bool FallsBackToStart { get; init; } = true;
 
+    /// <summary>Whether nodes have come, gone or moved during the stage.</summary>
+    public bool IsDisturbed { get; init; }
+
     /// <summary>The point whose sums are needed next; null once all are known.</summary>
     public StagePoint? Awaited =>
         _atMean is null ? StagePoint.Mean
@@ -70,9 +73,17 @@ internal sealed class StageEnd(Adaptation adaptation, AdaptiveStage? stage)
     /// <summary>The next stage, which begins at a time.</summary>
     public NextStage Decide(double time)
     {
+        AdaptiveStage? ended = IsDisturbed ? stage?.Disturbed() : stage;
         (AdaptiveStage next, bool isUndone) = HasFallback
-            ? stage!.Next(_atFallback ?? adaptation.Remembered(Fallback, stage), _atMean!, adaptation.Turned(Momentum), Secant, time)
-            : (stage?.From(_atMean!, time) ?? AdaptiveStage.First(_atMean!, time), false);
+            ? ended!.Next(
+                _atFallback ?? adaptation.Remembered(Fallback, ended),
+                _atMean!,
+                adaptation.Turned(Momentum),
+                Secant,
+                time,
+                IsDisturbed
+            )
+            : (ended?.From(_atMean!, time) ?? AdaptiveStage.First(_atMean!, time), false);
         PooledPoint at = isUndone ? _atFallback! : _atMean!;
         double[] scales = LongVectors.Copy(at.Scales.Span);
         // A point that has overflown would spoil all later sums.

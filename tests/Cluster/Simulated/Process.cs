@@ -23,6 +23,7 @@ internal sealed class Process
     private readonly List<string> _said = [];
     private int _measurements;
     private MemberSight? _sight;
+    private ClusterHost? _host;
 
     public Process(World world, GossipNodeOptions options, Func<GossipNodeOptions, GossipNode> make)
     {
@@ -57,6 +58,9 @@ internal sealed class Process
     /// <summary>The same in the units of the data, with its intercept last.</summary>
     public double[] Coefficients => _sight!.Model is { } model ? [.. model.Terms[0].Coefficients, model.Terms[0].Intercept] : [];
 
+    /// <inheritdoc cref="LiveHost.Stage"/>
+    public Methods.Linear.AdaptiveStage? Stage => (_host as LiveHost)?.Stage;
+
     /// <summary>Called after each measurement that has a model.</summary>
     public Action? Measured { get; set; }
 
@@ -68,6 +72,9 @@ internal sealed class Process
 
     /// <summary>A file on the disk of its host.</summary>
     public string this[string file] => Path.Combine(_world.Folder, Name, file);
+
+    /// <summary>The last line that it has said with some beginning.</summary>
+    public string LastLine(string beginning) => _said.FindLast(line => line.StartsWith(beginning, StringComparison.Ordinal))!;
 
     /// <summary>Lets time pass until it has said a line that matches a pattern.</summary>
     public async Task Tells(string pattern)
@@ -202,6 +209,7 @@ internal sealed class Process
 
         public override IAsyncDisposable? Watch(NodeSetup setup, HostOptions options, ClusterHost host)
         {
+            process._host = host;
             process.Digest = setup.Live?.Digest ?? default;
             return null;
         }

@@ -104,6 +104,9 @@ public sealed class LiveHost : ProcessHost
 
     internal MembershipView? Epoch => _epoch;
 
+    /// <inheritdoc cref="LiveNode.Stage"/>
+    internal AdaptiveStage? Stage => _nodes[0].Stage;
+
     internal override int AllNodes => _definition.Graph.Nodes;
 
     private protected override bool IsReady => _epoch is { } epoch && WhyToWait(epoch) is null;

@@ -180,6 +180,7 @@ internal sealed class StageRestart(EraMeans means, LiveRows rows, MembershipView
         {
             Mean = PointOf(EraMean.Present),
             Momentum = present.Mean.IsEmpty ? new double[Dimension] : present.HeldMean[Dimension..],
+            IsDisturbed = !stages.IsCommon,
             Secant = means[EraMean.Secant].Maximum,
             Fallback = allHaveAnchor ? stages.AnchorOf(epoch) : saved.HeldMean,
             FallsBackToStart = allHaveAnchor || saved.Rank == (int)SecondPoint.StartOfStage,
