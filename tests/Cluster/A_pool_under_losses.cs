@@ -1,144 +1,185 @@
 using Gossip.Cluster.Tests.Simulated;
 using MathNet.Numerics.Distributions;
 using MathNet.Numerics.LinearAlgebra;
+using MathNet.Numerics.Statistics;
 
 namespace Gossip.Cluster.Tests;
 
 /// <summary>
-/// What losses cost a pool of DADAO. Each machine has one processor, a gradient takes 2 s, and a loss lasts 30 to 120 s.
-/// All seconds are simulated. <c>benchmarks/pool.py</c> holds the figures against their goals.
+/// What slow and lost machines cost the job of <c>gossip new --network pool</c>. Each machine has one processor, which takes 16 s for a
+/// pass over all rows. All seconds are simulated. <c>benchmarks/pool.py</c> prints the figures, and holds them against their goals.
 /// </summary>
-public sealed class A_pool_under_losses(ITestOutputHelper output)
+public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_losses.Table table)
+    : IClassFixture<A_pool_under_losses.Table>
 {
-    private const double GradientSeconds = 2;
+    private const int Machines = 8;
 
-    /// <summary>The ratio to the quiet run also depends on how many units each run happens to need.</summary>
     [Theory(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
-    [InlineData(8, 1, 1)]
-    [InlineData(8, 1, 2)]
-    [InlineData(16, 2, 1)]
-    public async Task Takes_at_most_twice_as_long_while_some_machines_are_always_away(int machines, int away, int nodesEach)
+    [InlineData(8, 0, 0, 1.05)]
+    [InlineData(7, 0, 0, 1.25)]
+    [InlineData(8, 1, 0, 1.25)]
+    [InlineData(8, 4, 0, 1.7)]
+    [InlineData(8, 0, 1, 1.4)]
+    public Task Of_DADAO_takes_little_longer_than_its_machines_must(int machines, int slow, int away, double most) =>
+        Compare("dadao", machines, slow, away, most);
+
+    [Theory(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
+    [InlineData(8, 0, 0, 1.05)]
+    [InlineData(7, 0, 0, 1.25)]
+    [InlineData(8, 1, 0, 1.25)]
+    [InlineData(8, 4, 0, 1.7)]
+    [InlineData(8, 0, 1, 1.4)]
+    public Task Of_lbfgs_takes_little_longer_than_its_machines_must(int machines, int slow, int away, double most) =>
+        Compare("lbfgs", machines, slow, away, most);
+
+    /// <summary>The limit of a job is the time in which its machines would have had the machine-seconds of the quiet job.</summary>
+    [Theory(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
+    [InlineData("dadao", 160, 1.3)]
+    [InlineData("lbfgs", 960, 1.3)]
+    public async Task On_spot_machines_wastes_few_of_their_seconds(string method, double passSeconds, double most)
     {
-        int nodes = machines * nodesEach;
+        List<double> ratios = [];
         foreach (ulong seed in World.Seeds(5))
         {
-            double ratio = await Seconds(seed, nodes, machines, away) / await Seconds(seed, nodes, machines, away: 0);
-
-            output.WriteLine($"figure: time over the quiet time, with {away} of {machines} away and {nodes} nodes: {ratio:0.000}");
-            ratio.ShouldBeLessThanOrEqualTo(2);
+            Fleet spot = new(method, SpotMarket.Machines) { PassSeconds = passSeconds, Presence = SpotMarket.Draw };
+            List<int> present = await Play(seed, spot);
+            double needed = (await QuietSeconds(seed, method)) * Machines * passSeconds / new Fleet(method, Machines).PassSeconds;
+            double had = 0;
+            ratios.Add((double)present.Count / present.TakeWhile(machines => (had += machines * Fleet.Tick) < needed).Count());
         }
+
+        output.WriteLine($"figure: {method} on spot machines, over the limit of their seconds: {ratios.Median():0.00}");
+        ratios.Median().ShouldBeLessThanOrEqualTo(most);
     }
 
-    /// <summary>No deal can do better than this: the machine that runs two nodes takes half as many gradients for each.</summary>
-    [LongFact]
-    public async Task Takes_longer_with_a_machine_fewer_even_if_nothing_changes()
+    private async Task Compare(string method, int machines, int slow, int away, double most)
     {
+        Fleet fleet = new(method, machines) { Slow = slow, Presence = away > 0 ? OneAway : Fleet.AllThere };
+        List<double> ratios = [];
         foreach (ulong seed in World.Seeds(5))
-        {
-            double ratio = await Seconds(seed, nodes: 8, machines: 7, away: 0) / await Seconds(seed, nodes: 8, machines: 8, away: 0);
+            ratios.Add((await Play(seed, fleet)).Count * Fleet.Tick / await QuietSeconds(seed, method));
 
-            output.WriteLine($"figure: time of seven machines that all stay, over that of eight: {ratio:0.000}");
-            ratio.ShouldBeInRange(1, 2);
-        }
+        output.WriteLine($"figure: {method} on {machines} machines, {slow} slow, {away} away, over the quiet time: {ratios.Median():0.00}");
+        ratios.Median().ShouldBeLessThanOrEqualTo(most);
     }
 
-    [LongFact]
-    public async Task Ends_while_four_of_32_machines_are_always_away()
+    /// <summary>A lost machine returns after 30 to 120 s, and the next one is lost at once.</summary>
+    private static IEnumerable<(int[] Absent, double Seconds)> OneAway(Random random)
     {
-        double ratio = await Seconds(1, nodes: 32, machines: 32, away: 4) / await Seconds(1, nodes: 32, machines: 32, away: 0);
-
-        output.WriteLine($"figure: time over the quiet time, with 4 of 32 away and 32 nodes: {ratio:0.000}");
-        ratio.ShouldBeLessThan(4);
+        for (int lost = random.Next(Machines); ; lost = (lost + random.Next(1, Machines)) % Machines)
+            yield return ([lost], 30 + 90 * random.NextDouble());
     }
 
-    [LongFact]
-    public Task Takes_far_more_gradients_when_four_machines_have_joined_four() => World.Each(5, async world =>
-        {
-            PoolJob job = Job(world, nodes: 8, machines: 8);
-            job.Start(0, 1, 2, 3);
-            await job.Trains(0, units: 10);
-            double before = await Pace(world, job);
-
-            job.Start(4, 5, 6, 7);
-
-            await job[0].Tells("all nodes train again");
-            double ratio = await Pace(world, job) / before;
-            output.WriteLine($"figure: gradients a second after four have joined four, over those before: {ratio:0.000}");
-            ratio.ShouldBeGreaterThan(1.5);
-        });
-
-    private static PoolJob Job(World world, int nodes, int machines)
+    private async Task<double> QuietSeconds(ulong seed, string method)
     {
-        world.HasOneProcessorEach = true;
-        return new(world, nodes, hosts: machines, gradientSeconds: GradientSeconds, write: folder => WriteSites(folder, nodes));
+        if (!table.QuietSeconds.ContainsKey((seed, method)))
+            table.QuietSeconds[(seed, method)] =
+                (await Play(seed, new(method, Machines) { Network = $"ring:{Machines}" })).Count * Fleet.Tick;
+        return table.QuietSeconds[(seed, method)];
     }
 
-    /// <summary>Two classes and 24 correlated columns. The sites differ in their means, scales and coefficients.</summary>
-    private static void WriteSites(string folder, int sites)
+    /// <summary>The number of the machines at each tick, from the first gradient to the result.</summary>
+    private async Task<List<int>> Play(ulong seed, Fleet fleet)
     {
-        const int Columns = 24;
-        Random random = new(0);
-        Normal normal = new(random);
-        Matrix<double> turn = Matrix<double>.Build.Random(Columns, Columns, normal).QR().Q;
-        Matrix<double> mix = turn * Matrix<double>.Build.DenseDiagonal(Columns, Columns, c => Math.Pow(0.03, c / (Columns - 1.0)));
-        Vector<double> common = Draw();
-        Directory.CreateDirectory(folder);
-        for (int site = 0; site < sites; site++)
-        {
-            (Vector<double> scales, Vector<double> means, Vector<double> own) = (
-                (Draw() / 2).PointwiseExp(),
-                Draw() / 2,
-                common + Draw() / 5
-            );
-            IEnumerable<string> lines =
-                from _ in Enumerable.Range(0, 500)
-                let z = Draw().PointwiseMultiply(scales) + means
-                let label = random.NextDouble() < 1 / (1 + Math.Exp(-z * own)) ? 1 : 0
-                select $"{string.Join(',', (mix * z).Select(cell => Core.Key.Text(cell)))},{label}";
-            string head = string.Concat(Enumerable.Range(0, Columns).Select(c => $"a{c},")) + "y";
-            File.WriteAllLines(Path.Combine(folder, $"site-{site:00}.csv"), lines.Prepend(head));
-        }
-
-        Vector<double> Draw() => Vector<double>.Build.Random(Columns, normal);
-    }
-
-    private static async Task<double> Pace(World world, PoolJob job)
-    {
-        int before = job.GradientTimes.Count;
-        await world.Run(120);
-        job.Result.ShouldBeNull();
-        return (job.GradientTimes.Count - before) / 120.0;
-    }
-
-    /// <summary>The seconds from the first gradient to the result.</summary>
-    private async Task<double> Seconds(ulong seed, int nodes, int machines, int away)
-    {
-        double seconds = 0;
+        List<int> present = [];
         await World.With(seed, async world =>
         {
-            PoolJob job = Job(world, nodes, machines);
-            job.Start([.. Enumerable.Range(0, machines)]);
-            await world.Until(() => job.GradientTimes.Count > 0);
-            Random random = world.RandomFor("losses");
-            Dictionary<int, double> backAt = [];
-            for (double began = world.Now; job.Result is null; await world.Run(1))
+            (world.HasOneProcessorEach, world.ChargesPasses) = (true, true);
+            world.Slowness = host => Enumerable.Range(0, fleet.Slow).Any(slow => host == $"p{slow}") ? 3 : 1;
+            PoolJob job = new(world, table.Path, fleet.Network, fleet.Method, fleet.Machines, fleet.PassSeconds)
             {
-                (seconds = world.Now - began).ShouldBeLessThan(3000, "the job has no result");
-                int[] here = [.. Enumerable.Range(0, machines).Except(backAt.Keys)];
-                foreach (int back in backAt.Keys.Where(host => backAt[host] < world.Now).Order().ToArray())
-                {
-                    backAt.Remove(back);
-                    job.Start(back);
-                }
-                if (backAt.Count >= away)
-                    continue;
-                int lost = here[random.Next(here.Length)];
-                job[lost].Kill();
-                backAt[lost] = world.Now + 30 + 90 * random.NextDouble();
+                Changes = [$"seed={seed}", "runtime.threads=1"],
+            };
+            int[] hosts = [.. Enumerable.Range(0, fleet.Machines)];
+            job.Start(hosts);
+            await world.Until(() => job.GradientTimes.Count > 0);
+            foreach ((int[] absent, double seconds) in fleet.Presence(world.RandomFor("losses")).TakeWhile(_ => job.Result is null))
+            {
+                Array.ForEach(absent, host => job[host].Kill());
+                job.Start([.. hosts.Except(absent).Where(host => job[host].Code is not null)]);
+                for (double end = world.Now + seconds; world.Now < end && job.Result is null; await world.Run(Fleet.Tick))
+                    present.Add(hosts.Length - absent.Length);
+                (present.Count * Fleet.Tick).ShouldBeLessThan(100 * fleet.PassSeconds, "the job has no result");
             }
-            File.ReadAllText(Path.Combine(job.Result!, "summary.json")).ShouldContain("reached stop.excess-loss");
-            output.WriteLine($"seed {seed}, {away} of {machines} away: {seconds:0} s and {job.Time:0} units");
+            await world.ShouldAllEndWell(job.Running);
+            job.All.ShouldAllBe(process => !process!.Said.Contains("stop.time") && !process.Said.Contains("warning"));
+            output.WriteLine(
+                $"seed {seed}, {job.Nodes} nodes: {present.Count * Fleet.Tick:0.0} s, {job.GradientTimes.Count / job.Nodes} passes"
+            );
         });
-        return seconds;
+        return present;
+    }
+
+    /// <summary>The machines of a job, of which the first <see cref="Slow"/> take three times as long.</summary>
+    private sealed record Fleet(string Method, int Machines)
+    {
+        public const double Tick = 0.1;
+
+        public string Network { get; init; } = "pool";
+
+        public double PassSeconds { get; init; } = 16;
+
+        public int Slow { get; init; }
+
+        /// <summary>Draws who is absent for how long, span after span.</summary>
+        public Func<Random, IEnumerable<(int[] Absent, double Seconds)>> Presence { get; init; } = AllThere;
+
+        public static IEnumerable<(int[] Absent, double Seconds)> AllThere(Random _) =>
+            Enumerable.Repeat<(int[], double)>(([], 100), int.MaxValue);
+    }
+
+    /// <summary>
+    /// Has the statistics of the first two hours of twelve g4dn machines in us-east-1c, in the traces of Bamboo (Thorpe et al., 2023).
+    /// Spans last 116 s in the median and 282 s in the mean. Three of five end with a loss of 3.3 machines in the mean, of which two stay.
+    /// </summary>
+    private static class SpotMarket
+    {
+        public const int Machines = 12;
+
+        public static IEnumerable<(int[] Absent, double Seconds)> Draw(Random random)
+        {
+            for (int[] absent = []; ; )
+            {
+                yield return (absent, LogNormal.Sample(random, Math.Log(116), Math.Sqrt(2 * Math.Log(282 / 116.0))));
+                int[] others = [.. Enumerable.Range(0, Machines).Except(absent)];
+                random.Shuffle(others);
+                bool loses = absent is [] || (others.Length > 2 && random.Next(3) == 0);
+                absent = loses ? [.. absent, .. others.Skip(2).Take(Geometric.Sample(random, 1 / 3.3))] : [];
+            }
+        }
+    }
+
+    /// <summary>Two classes and 24 correlated columns, in so many rows that the pool gets 64 nodes.</summary>
+    public sealed class Table : IDisposable
+    {
+        private const int Columns = 24,
+            Rows = 100_000;
+
+        private readonly Lab _lab = new();
+
+        public string Path => field ??= Write(_lab["table.csv"]);
+
+        /// <summary>The time of eight nodes on eight equal machines.</summary>
+        public Dictionary<(ulong Seed, string Method), double> QuietSeconds { get; } = [];
+
+        public void Dispose() => _lab.Dispose();
+
+        private static string Write(string path)
+        {
+            Random random = new(0);
+            Normal normal = new(random);
+            Matrix<double> turn = Matrix<double>.Build.Random(Columns, Columns, normal).QR().Q;
+            Matrix<double> mix = turn * Matrix<double>.Build.DenseDiagonal(Columns, Columns, c => Math.Pow(0.03, c / (Columns - 1.0)));
+            Vector<double> truth = Draw();
+            IEnumerable<string> lines =
+                from _ in Enumerable.Range(0, Rows)
+                let z = Draw()
+                let label = random.NextDouble() < 1 / (1 + Math.Exp(-z * truth)) ? 1 : 0
+                select $"{string.Join(',', (mix * z).Select(cell => Core.Key.Text(Math.Round(cell, 4))))},{label}";
+            File.WriteAllLines(path, lines.Prepend(string.Concat(Enumerable.Range(0, Columns).Select(c => $"a{c},")) + "y"));
+            return path;
+
+            Vector<double> Draw() => Vector<double>.Build.Random(Columns, normal);
+        }
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Inspection;
 
 namespace Gossip.Cluster.Tests;
@@ -11,9 +12,10 @@ namespace Gossip.Cluster.Tests;
 internal sealed class PoolJob
 {
     private readonly World _world;
-    private readonly DrawnRows _rows;
+    private readonly DrawnRows _rows = null!;
     private readonly string _path;
-    private readonly string _text;
+    private readonly string _text = "";
+    private readonly double _gradientSeconds;
     private readonly string _seeds;
     private (string[]? Of, double L2) _penalty;
 
@@ -22,32 +24,35 @@ internal sealed class PoolJob
     /// <param name="method">The method, as <c>gossip new</c> takes it.</param>
     /// <param name="hosts">How many hosts may ever run a machine. All are seeds.</param>
     /// <param name="gradientSeconds">The seconds of a gradient.</param>
-    /// <param name="write">Writes other rows into a folder, whose optimum is not known; null takes the drawn ones.</param>
-    public PoolJob(
-        World world,
-        int nodes,
-        string method = "dadao",
-        int hosts = 6,
-        double gradientSeconds = 0.1,
-        Action<string>? write = null
-    )
+    public PoolJob(World world, int nodes, string method = "dadao", int hosts = 6, double gradientSeconds = 0.1)
+        : this(world, hosts)
     {
-        (_world, _rows, _path) = (world, new(world.RandomFor("rows"), nodes, decades: 2), Path.Combine(world.Folder, "job.yaml"));
-        (write ?? _rows.Write)(Path.Combine(world.Folder, "rows"));
-        FirstExperiment first = new("rows", "y", method == "async-fedavg" ? FirstExperiment.Server : $"ring:{nodes}", 20_000)
-        {
-            Method = method,
-            Changes = ["problem.test=null"],
-        };
-        _text = first.Text(_path, new());
+        _rows = new(world.RandomFor("rows"), nodes, decades: 2);
+        _rows.Write(Path.Combine(world.Folder, "rows"));
+        _text = TextOf("rows", method == "async-fedavg" ? FirstExperiment.Server : $"ring:{nodes}", method);
+        (Nodes, _gradientSeconds) = (nodes, gradientSeconds);
         // A server has no goal. Its time would pass too fast at first, since the gradient that it times takes no simulated time.
         Changes = method == "async-fedavg" ? [$"stop={{ rounds: {20 * nodes}, time: 100000 }}"] : [];
+    }
+
+    /// <summary>A job on one table, over which a pass takes so many seconds. Its optimum is not known.</summary>
+    public PoolJob(World world, string table, string network, string method, int hosts, double passSeconds)
+        : this(world, hosts)
+    {
+        _text = TextOf(table, network, method);
+        Nodes = NodeCount.Of(Experiment.Parse(_text, _path))!.Value;
+        _gradientSeconds = passSeconds / Nodes;
+    }
+
+    private PoolJob(World world, int hosts)
+    {
+        (_world, _path) = (world, Path.Combine(world.Folder, "job.yaml"));
         _seeds = string.Join(',', Enumerable.Range(0, hosts).Select(host => world.AddressOf($"p{host}")));
         All = new Process?[hosts];
         world.WorkSeconds = _ =>
         {
             GradientTimes.Add(world.Now);
-            return gradientSeconds;
+            return _gradientSeconds;
         };
     }
 
@@ -58,7 +63,9 @@ internal sealed class PoolJob
     public bool IsShared { get; init; }
 
     /// <summary>Changes to the file, as for <c>--set</c>.</summary>
-    public string[] Changes { get; set; }
+    public string[] Changes { get; set; } = [];
+
+    public int Nodes { get; }
 
     public List<double> GradientTimes { get; } = [];
 
@@ -139,6 +146,9 @@ internal sealed class PoolJob
 
     /// <summary>The same of the model that a machine has measured last.</summary>
     public double FractionLeft(Process process) => FractionLeft(process.Coefficients);
+
+    private string TextOf(string data, string network, string method) =>
+        new FirstExperiment(data, "y", network, 20_000) { Method = method, Changes = ["problem.test=null"] }.Text(_path, new());
 
     private void Start(int host, string[] changes, Func<GossipNodeOptions, GossipNodeOptions> change, bool hasName)
     {

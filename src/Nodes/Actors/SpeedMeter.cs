@@ -12,6 +12,9 @@ internal sealed class SpeedMeter(TimeProvider wall)
     /// <summary>A sample takes so many seconds at least, and one gradient for each node.</summary>
     private const double SampleSeconds = 1.5;
 
+    /// <summary>The first sample needs only so many, since a slow machine holds all others up until then.</summary>
+    private const int FirstGradients = 2;
+
     /// <summary>The speed is the median of the samples of so many seconds, or of so many samples if those are more.</summary>
     private const double Horizon = 20,
         LeastSamples = 5;
@@ -44,16 +47,17 @@ internal sealed class SpeedMeter(TimeProvider wall)
         }
     }
 
-    /// <summary>A task has taken so many gradients, one after another; 0 if it was broken off.</summary>
+    /// <summary>A task has taken so many gradients, one after another.</summary>
     public void End(double mark, int gradients)
     {
         lock (_gate)
         {
             double seconds = Count(-1) - mark;
-            if (gradients == 0 || _nodes == 0)
+            if (_nodes == 0)
                 return;
             _open = (_open.Began, _open.Seconds + seconds, _open.Gradients + gradients);
-            if (_open.Gradients >= _nodes && _served.Until >= _open.Began + SampleSeconds)
+            int least = Speed is null ? Math.Min(_nodes, FirstGradients) : _nodes;
+            if (_open.Gradients >= least && _served.Until >= _open.Began + SampleSeconds)
                 TakeSample(_served.Until);
         }
     }

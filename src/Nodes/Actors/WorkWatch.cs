@@ -103,12 +103,8 @@ internal sealed class WorkWatch(TimeProvider wall)
         /// <summary>It waits for other processes, which is no fault of this one.</summary>
         public void Pause() => watch.End(this);
 
-        /// <summary>Ends it without a record, since it has only waited or was broken off.</summary>
-        public void Drop()
-        {
-            if (watch._began.TryRemove(this, out _) && Served is { } served)
-                watch.Meter.End(served, gradients: 0);
-        }
+        /// <summary>Ends it without a record, since it has only waited.</summary>
+        public void Drop() => watch._began.TryRemove(this, out _);
 
         public void Resume()
         {

@@ -65,15 +65,14 @@ internal sealed class Machine(World world, string name) : Platform
         base.Wait(task);
     }
 
-    public override async Task<T> Compute<T>(IReadOnlyList<int> nodes, Func<T> work, CancellationToken stop)
+    public override Task<T> Compute<T>(Func<T> work) => world.ChargesPasses ? OnOwnThread(work) : base.Compute(work);
+
+    public override void Charge(int node)
     {
-        foreach (int node in world.ChargesPasses ? nodes : [])
-        {
-            FreeAt = Math.Max(FreeAt, world.Now) + SecondsOf(node);
-            await Task.Delay(TimeSpan.FromSeconds(FreeAt - world.Now), this, CancellationToken.None);
-            stop.ThrowIfCancellationRequested();
-        }
-        return await base.Compute(nodes, work, stop);
+        if (!world.ChargesPasses)
+            return;
+        FreeAt = Math.Max(FreeAt, world.Now) + SecondsOf(node);
+        Wait(Task.Delay(TimeSpan.FromSeconds(FreeAt - world.Now), this));
     }
 
     /// <summary>The seconds of a node's next gradient here.</summary>

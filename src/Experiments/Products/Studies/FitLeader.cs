@@ -31,6 +31,15 @@ internal sealed class FitLeader
         Request = _fit.Request!;
     }
 
+    /// <summary>Goes on where the leader of other members has stopped. Their totals must be of the same rows.</summary>
+    public FitLeader(SumSetup setup, FitMembers members, FitState state)
+    {
+        (_setup, _members) = (setup, members);
+        (_fit, Request, Progress, _reason) = state;
+    }
+
+    public FitState State => new(_fit, Request, Progress, _reason);
+
     /// <summary>What all members are to answer next, while there is no <see cref="Result"/>.</summary>
     public SumRequest Request { get; private set; }
 
@@ -121,3 +130,6 @@ internal sealed class FitLeader
         return [.. row.Values];
     }
 }
+
+/// <summary>What a <see cref="FitLeader"/> knows between two passes. It holds no rows.</summary>
+internal sealed record FitState(Fit Fit, SumRequest Request, FitProgress Progress, StopReason? Reason);

@@ -17,11 +17,13 @@ namespace Gossip.Experiments.Products.Studies;
 /// <summary>
 /// A process's part in a fit. Each pass is one sum: answers are added on their way up the tree, the root takes the method's step, and the
 /// next request travels down. Every member keeps the best parameters, so any root of a later round continues from them.
+/// A root that stays in a pool keeps its method, with all that this has learned of the curvature.
 /// </summary>
 internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Action<string> progress) : IMemberRun
 {
     private FitProgress _progress = new();
     private double[] _best = [];
+    private volatile bool _isDisposed;
 
     /// <summary>The process's place in its pool; null outside one.</summary>
     public Nodes.Cluster.Membership.PoolSeat? Pool { get; init; }
@@ -49,8 +51,6 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     /// <summary>In virtual time the root adds the answers of single nodes in their order, as one process does.</summary>
     private bool IsExact => setup.Experiment.Runtime.IsVirtualCluster;
 
-    private int Threads => setup.Experiment.Runtime.Threads ?? setup.Parts.Threads;
-
     private bool IsMasked => setup.Experiment.Exchange.Secure == true;
 
     /// <summary>Fits with the members of a round. The root returns the result, and the others nothing.</summary>
@@ -62,14 +62,25 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
         FirstTable? described = quorum.IsComplete || setup.Parts.OwnFirstTable is not { } mine ? null : await Together(round, mine);
         FitLeader? leader = null;
+        SumRequest? request = null;
         byte[] message = await round.Fold(Own().ToBytes(), Further, Begin);
-        for (SumRequest? request = null; message.Length > 0; )
+        if (FitMessage.Parse(message) is { GoesOn: true } resumed)
+        {
+            Hear(resumed, answered: null);
+            message = await round.Fold(
+                [],
+                (_, _) => [],
+                _ => new FitMessage(resumed.Progress with { Rows = [] }, leader!.Request).ToBytes()
+            );
+            request = resumed.Request;
+        }
+        while (message.Length > 0)
         {
             FitMessage heard = FitMessage.Parse(message);
             request = Hear(heard, request);
             Kept?.Keep(PoolParts.Progress, _progress.Passes, Own().ToBytes, isModel: true);
             Pool?.Advance(round, _progress.Passes, unit: 0);
-            byte[] own = await Pass(heard, masks, round.Over).WaitAsync(round.Over);
+            byte[] own = await wall.Compute(() => Answer(heard, masks, round.Over)).WaitAsync(round.Over);
             message = await round.Fold(own, heard.IsWide ? MaskedSums.AddWide : Add, total => Step(request, total));
         }
         double seconds = wall.GetElapsedTime(began).TotalSeconds;
@@ -78,6 +89,11 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         byte[] Begin(byte[] furthest)
         {
             (FitProgress earlier, SumRequest best) = FitMessage.Parse(furthest);
+            if (Pool?.Fit is FitState kept && kept.Progress.Passes >= earlier.Passes && quorum.IsComplete)
+            {
+                leader = new(setup, MembersOf(quorum), kept);
+                return new FitMessage(kept.Progress, new(leader.X, Wanted.None)) { GoesOn = true }.ToBytes();
+            }
             leader = new(setup, MembersOf(quorum), earlier, Array.Exists(best.X, each => each != 0) ? best.X : null);
             return new FitMessage(earlier, leader.Request).ToBytes();
         }
@@ -86,6 +102,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         {
             int known = leader!.Progress.Rows.Count;
             leader.Take(leader.IsWide ? MaskedSums.WideTotal(total) : TotalOf(request, total));
+            Pool?.Fit = leader.Result is null ? leader.State : null;
             FitProgress news = leader.Progress with { Rows = [.. leader.Progress.Rows.Skip(known)] };
             return leader.Result is null
                 ? new FitMessage(news, leader.Request) { IsBest = leader.X.SequenceEqual(request.X), IsWide = leader.IsWide }.ToBytes()
@@ -93,7 +110,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         }
     }
 
-    public void Dispose() { }
+    public void Dispose() => _isDisposed = true;
 
     /// <summary>The first table of the members that are present. Nobody has stored the share of a lost site, so it cannot be subtracted.</summary>
     private static async Task<FirstTable> Together(SumRound round, FirstTable own)
@@ -139,29 +156,29 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         return message.Request;
     }
 
-    private async Task<byte[]> Pass(FitMessage message, MaskedSums? masks, CancellationToken over)
+    /// <summary>The nodes' answers. Those that compute together count as one gradient. A pass that nobody needs ends early.</summary>
+    private IEnumerable<double[]> Answers(SumRequest request, CancellationToken over)
     {
-        int turns = (setup.Parts.Own.Count + Threads - 1) / Threads;
-        WorkWatch.Watched? watched = Pool?.Work.BeginGradients(WorkKind.OfProcess($"pass for {message.Request.Wanted}"), turns);
-        try
+        int threads = setup.Experiment.Runtime.Threads ?? setup.Parts.Threads;
+        WorkKind kind = WorkKind.OfProcess($"pass for {request.Wanted}");
+        using IEnumerator<double[]> answers = setup.Parts.Answers(request, threads).GetEnumerator();
+        foreach ((int place, int node) in setup.Parts.Own.Index())
         {
-            byte[] answer = await wall.Compute(setup.Parts.Own, () => Answer(message, masks, over), over);
-            watched?.Dispose();
-            return answer;
-        }
-        finally
-        {
-            watched?.Drop();
+            if (over.IsCancellationRequested || _isDisposed)
+                throw new OperationCanceledException(over);
+            using (place % threads == 0 ? Pool?.Work.BeginGradients(kind, 1) : null)
+            {
+                wall.Charge(node);
+                answers.MoveNext();
+            }
+            yield return answers.Current;
         }
     }
 
     private byte[] Answer(FitMessage message, MaskedSums? masks, CancellationToken over)
     {
         SumRequest request = message.Request;
-        // The next members would wait for a pass that nobody needs.
-        IEnumerable<double[]> answers = setup
-            .Parts.Answers(request, Threads)
-            .Select(answer => over.IsCancellationRequested ? throw new OperationCanceledException(over) : answer);
+        IEnumerable<double[]> answers = Answers(request, over);
         if (IsExact)
             return Bytes([.. setup.Parts.Own.Zip(answers, (node, answer) => (double[])[node, .. answer]).SelectMany(each => each)]);
         RowTotals own = new(setup.Parts.Shape, request.Wanted, FitParts.Total(answers));
@@ -195,7 +212,10 @@ internal sealed record FitMessage(FitProgress Progress, SumRequest Request)
     /// <inheritdoc cref="FitLeader.IsWide"/>
     public bool IsWide { get; init; }
 
-    private byte Flags => (byte)((IsBest ? 1 : 0) | (IsWide ? 2 : 0));
+    /// <summary>Whether the root goes on with its method. The message then has the best parameters, and the request follows.</summary>
+    public bool GoesOn { get; init; }
+
+    private byte Flags => (byte)((IsBest ? 1 : 0) | (IsWide ? 2 : 0) | (GoesOn ? 4 : 0));
 
     public byte[] ToBytes() => [Flags, .. JsonSerializer.SerializeToUtf8Bytes(Progress, Folds.Json), (byte)'\n', .. Request.ToBytes()];
 
@@ -203,6 +223,11 @@ internal sealed record FitMessage(FitProgress Progress, SumRequest Request)
     {
         int end = Array.IndexOf(bytes, (byte)'\n');
         FitProgress progress = JsonSerializer.Deserialize<FitProgress>(bytes.AsSpan(1..end), Folds.Json)!;
-        return new(progress, SumRequest.Parse(bytes.AsSpan(end + 1))) { IsBest = (bytes[0] & 1) != 0, IsWide = (bytes[0] & 2) != 0 };
+        return new(progress, SumRequest.Parse(bytes.AsSpan(end + 1)))
+        {
+            IsBest = (bytes[0] & 1) != 0,
+            IsWide = (bytes[0] & 2) != 0,
+            GoesOn = (bytes[0] & 4) != 0,
+        };
     }
 }

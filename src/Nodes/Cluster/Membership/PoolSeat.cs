@@ -65,6 +65,9 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     /// <summary>The last slot of each own client of a server, with the state of its optimizer.</summary>
     public ConcurrentDictionary<int, double[]> Slots { get; } = [];
 
+    /// <summary>The state of the fit that it has led last; null for none.</summary>
+    public object? Fit { get; set; }
+
     /// <summary>Whether its model has been trained with its very inputs. No process with other inputs can then turn it away.</summary>
     public bool HasTrained { get; set; }
 

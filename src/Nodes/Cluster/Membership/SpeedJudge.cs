@@ -17,7 +17,7 @@ internal sealed class SpeedJudge(int nodes)
     /// <summary>The part of the time that a move must gain, for how long it must do so, and what a first measurement must gain.</summary>
     private const double Gain = 0.1,
         Lasting = 30,
-        ClearGain = 0.25;
+        ClearGain = 1 / 3.0;
 
     /// <summary>
     /// Within so long, each further move needs twice the evidence. A node with more rows than others makes each of its machines look slow.

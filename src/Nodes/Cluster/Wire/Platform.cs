@@ -43,8 +43,11 @@ internal class Platform : TimeProvider
         return task.Result;
     }
 
-    /// <summary>Computes beside the caller. A simulation charges the time of one gradient for each of some nodes.</summary>
-    public virtual Task<T> Compute<T>(IReadOnlyList<int> nodes, Func<T> work, CancellationToken stop) => Task.Run(work, stop);
+    /// <summary>Runs short work beside the caller.</summary>
+    public virtual Task<T> Compute<T>(Func<T> work) => Task.Run(work);
+
+    /// <summary>Told by such work before a node's gradient. A simulation lets the time of that gradient pass.</summary>
+    public virtual void Charge(int node) { }
 
     /// <summary>Runs blocking work on one of the <see cref="Threads"/>.</summary>
     public Task<T> OnOwnThread<T>(Func<T> work) =>
