@@ -6,15 +6,17 @@ torchrun  those losses for torchrun's elastic launch, with all-reduce on gloo an
 busy      whether a healthy machine is dropped beside two busy loops
 crashes   a simulated job's time beside a machine that crashes whenever it loads, from the tests of this clone
 bucket    the seconds of training that are lost when all machines vanish with their mounts of a bucket
-plays     the figure of `crashes`, and those of simulated machines that come and go; it takes half an hour, so it runs only by name
+plays     the figure of `crashes`, and those of simulated machines that are slow, or come and go; it runs only by name
+nodes     what the nodes of `gossip new --network pool` cost four machines, over one node for each; it runs only by name
 
-The real processes fit the breast-cancer table. The script fails if a figure misses its goal.
-It needs Linux, numpy and an idle machine. torchrun needs PyTorch, and the bucket needs FUSE and rclone.
+The real processes fit the breast-cancer table, or for `nodes` 768 features with 100 classes. The script fails if a figure misses its goal.
+It needs Linux, numpy and an idle machine. torchrun needs PyTorch, `nodes` needs pyarrow, and the bucket needs FUSE and rclone.
 """
 
 import argparse
 import collections
 import contextlib
+import csv
 import itertools
 import json
 import os
@@ -304,6 +306,34 @@ def bucket(options: argparse.Namespace) -> Figures:
     return {"seconds of training that are lost when all machines vanish": lost}
 
 
+def fit_by_four(gossip: str, table: Path, method: str, network: str) -> dict[str, float]:
+    """The CPU seconds and the peak memory of four machines together, and the bytes that they have sent."""
+    with Pool(gossip) as pool:
+        command = [gossip, "new", str(table), "--method", method, "--network", network, "--purpose", "predictions", "--out", "wide.yaml"]
+        subprocess.run(command, cwd=pool.folder, check=True, capture_output=True)
+        command = [gossip, "node", "wide.yaml", "--nodes", "any", "--out", "out", "--name"]
+        ends = [os.wait4(machine.pid, 0) for machine in [pool.run(name, [*command, name]) for name in "abcd"]]
+        if any(status for _, status, _ in ends):
+            raise SystemExit(pool.log("a").read_text())
+        with (pool.folder / "out/metrics.csv").open() as lines:
+            *_, last = csv.DictReader(lines)
+    cpu = sum(usage.ru_utime + usage.ru_stime for _, _, usage in ends)
+    return {"CPU": cpu, "memory": sum(usage.ru_maxrss for _, _, usage in ends), "bytes": float(last["bytes"])}
+
+
+def nodes(options: argparse.Namespace) -> Figures:
+    from own_rows import write  # noqa: PLC0415, since only this figure needs pyarrow
+
+    figures = collections.defaultdict(list)
+    with tempfile.TemporaryDirectory() as folder:
+        write(table := Path(folder) / "rows.parquet", options.rows, 768, 100)
+        for _, method in itertools.product(range(options.runs), ("lbfgs", "dadao")):
+            many, few = (fit_by_four(options.gossip, table, method, network) for network in ("pool", "ring:4"))
+            for cost in many:
+                figures[f"{method}, {cost} of the pool's file over one node for each machine"].append(many[cost] / few[cost])
+    return figures
+
+
 def simulated(*methods: str) -> Figures:
     # With other options than those of ./gossip, everything would be compiled again.
     options = [] if (ROOT / "src/Cli/obj/analyzed").exists() else ["--property:RunAnalyzers=false"]
@@ -327,8 +357,9 @@ def plays(_: argparse.Namespace) -> Figures:
 
 
 def misses(figures: Figures) -> Iterator[str]:
-    """Each run must keep a fixed goal. Beside torchrun, the medians count."""
+    """Each run must keep a fixed goal. Beside torchrun, the medians count. The tests of simulated machines check their own goals."""
     goals = {"standstill when": 3, "busy loops": 0, "crashes while it loads": 1.1, "all machines vanish": CHECKPOINT_EVERY + UPLOAD}
+    goals["CPU of the pool's file"] = 1.2
     for (name, each), (words, goal) in itertools.product(figures.items(), goals.items()):
         if words in name and max(each) > goal:
             yield f"{name}: {max(each):.2f}, but the goal is at most {goal}"
@@ -339,10 +370,11 @@ def misses(figures: Figures) -> Iterator[str]:
 
 def main() -> None:
     usual = [newcomer, losses, torchrun, busy, crashes, bucket]
-    measures = {measure.__name__: measure for measure in [*usual, plays]}
+    measures = {measure.__name__: measure for measure in [*usual, plays, nodes]}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("figures", nargs="*", metavar="FIGURE", default=[measure.__name__ for measure in usual])
     parser.add_argument("--runs", type=int, default=5)
+    parser.add_argument("--rows", type=int, default=15_000, help="those of the table for `nodes`")
     parser.add_argument("--gossip", type=os.path.abspath, help="the program; by default that of this clone, compiled ahead")
     options = parser.parse_args()
     options.gossip = options.gossip or str(compiled_ahead())

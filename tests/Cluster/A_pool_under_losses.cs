@@ -1,3 +1,4 @@
+using System.Globalization;
 using Gossip.Cluster.Tests.Simulated;
 using MathNet.Numerics.Distributions;
 using MathNet.Numerics.LinearAlgebra;
@@ -13,6 +14,8 @@ public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_l
     : IClassFixture<A_pool_under_losses.Table>
 {
     private const int Machines = 8;
+
+    private const string Again = "pool: all nodes train again";
 
     [Theory(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
     [InlineData(8, 0, 0, 1.05)]
@@ -51,6 +54,51 @@ public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_l
         output.WriteLine($"figure: {method} on spot machines, over the limit of their seconds: {ratios.Median():0.00}");
         ratios.Median().ShouldBeLessThanOrEqualTo(most);
     }
+
+    /// <summary>The run's time stands still for so long, as its log says. A machine's eight nodes take 2 s for a gradient each.</summary>
+    [LongFact]
+    public async Task Of_DADAO_pays_few_gradients_for_a_change()
+    {
+        List<double> costs = [];
+        await World.Each(5, async world =>
+        {
+            world.HasOneProcessorEach = true;
+            PoolJob job = new(world, nodes: 32, hosts: 4, gradientSeconds: 0.25)
+            {
+                Changes = ["graph=exponential:32", "stop={ time: 1.0e9 }"],
+            };
+            job.Start(0, 1, 2, 3);
+            foreach (Action change in (Action[])[() => job[3].Kill(), () => job.Start(3)])
+            {
+                await job.Trains(0, units: 20 + 10 * world.Random.NextDouble());
+                string? before = job[0].LastLine(Again);
+                change();
+                await world.Until(() => job[0].LastLine(Again) != before);
+                costs.Add(double.Parse(job[0].LastLine(Again).Split(' ')[^2], CultureInfo.InvariantCulture) / 2);
+            }
+        });
+
+        output.WriteLine($"figure: gradients of a machine's rows that a change costs DADAO: {costs.Median():0.0}");
+        costs.Median().ShouldBeLessThanOrEqualTo(2.1);
+    }
+
+    [LongFact]
+    public Task Ends_while_four_of_32_machines_are_always_away() => World.With(1, async world =>
+        {
+            world.HasOneProcessorEach = true;
+            PoolJob job = new(world, nodes: 32, hosts: 32, gradientSeconds: 2);
+            job.Start([.. Enumerable.Range(0, 32)]);
+
+            for (int[] away = []; job.Result is null; await world.Run(20))
+            {
+                world.Now.ShouldBeLessThan(2000, "the job has no result");
+                job.Start(away[..Math.Max(0, away.Length - 3)]);
+                away = [.. away.TakeLast(3), world.Random.GetItems([.. Enumerable.Range(0, 32).Except(away)], 1)[0]];
+                job[away[^1]].Kill();
+            }
+
+            job.ShouldHaveOptimum(job.Result);
+        });
 
     private async Task Compare(string method, int machines, int slow, int away, double most)
     {
