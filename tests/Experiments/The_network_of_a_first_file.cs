@@ -8,7 +8,7 @@ using Gossip.Experiments.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 
-/// <summary>The graph that <c>gossip new</c> writes, and the nodes that it gives a pool.</summary>
+/// <summary>The graph or the server that <c>gossip new</c> writes, and the nodes that it gives a pool.</summary>
 public sealed class The_network_of_a_first_file : IDisposable
 {
     private readonly Bench _bench = new("");
@@ -29,10 +29,7 @@ public sealed class The_network_of_a_first_file : IDisposable
         double told = Reference.Number(Regex.Match(note, @"about (\d+) times").Groups[1].Value);
         (ExchangesOn("ring:32") / ExchangesOn("exponential:32")).ShouldBe(told, tolerance: 0.2 * told);
 
-        double ExchangesOn(string graph) =>
-            Runner
-                .Run(New(graph, "dadao", "stop={ time: 30 }").File, new() { Folder = _bench["out"], Predicts = false })
-                .Summary.Communications;
+        double ExchangesOn(string graph) => Run(New(graph, "dadao", "stop={ time: 30 }").File).Communications;
     }
 
     [Theory]
@@ -91,6 +88,42 @@ public sealed class The_network_of_a_first_file : IDisposable
         WriteSorted("rows.csv", rows: 200, columns: 2);
         Should.Throw<InputException>(() => New("pool", method, change)).Message.ShouldContain(told);
     }
+
+    [Theory]
+    [InlineData("problem.l2=0.1", "async-fedavg"), InlineData("clients.count=3", "async-fedavg"), InlineData("stop.time=9", "async-fedavg")]
+    [InlineData("method.local.steps=2", "fedavg"), InlineData("exchange.secure=true", "fedavg"), InlineData("stop.rounds=9", "fedavg")]
+    public void Has_a_server_with_rounds_only_for_keys_that_may_count_on_them(string change, string method)
+    {
+        WriteSorted("rows.csv", rows: 200, columns: 2);
+        New("server:4", null, change).File.Method.Name.ShouldBe(method);
+    }
+
+    [Fact]
+    public void Has_a_server_that_reaches_the_loss_of_Newton_on_correlated_columns()
+    {
+        File.Copy(Repository.PathOf("examples/data/breast_cancer.csv"), _bench["rows.csv"]);
+
+        LossOn("server:8").ShouldBe(LossOn("ring:8"), tolerance: 1e-5);
+
+        double LossOn(string network) =>
+            Run(Write(new("rows.csv", "benign", network, 1000) { Purpose = ModelUse.Predictions }).File).Loss!.Value;
+    }
+
+    [Theory]
+    [InlineData("seed=1", true), InlineData("method.local.step-size=0.1", false), InlineData("method.local.batch=4", false)]
+    public void Gets_a_note_where_local_steps_gain_nothing(string change, bool isNoted)
+    {
+        WriteSorted("rows.csv", rows: 200, columns: 2);
+        Experiment five = New("server:4", "fedavg", "stop.time=3", "method.local.steps=5", change).File;
+
+        using Setup setup = Setup.Of(five);
+
+        setup.Warnings.Any(note => note.StartsWith("5 local steps go no further than one")).ShouldBe(isNoted);
+        if (isNoted)
+            Run(five).Suboptimality.ShouldBeGreaterThanOrEqualTo(Run(New("server:4", "fedavg", "stop.time=3").File).Suboptimality);
+    }
+
+    private Summary Run(Experiment file) => Runner.Run(file, new() { Folder = _bench["out"], Predicts = false }).Summary;
 
     private (Experiment File, string[] Notes) New(string network, string? method, params string[] changes) =>
         Write(new("rows.csv", "y", network, 100) { Method = method, Changes = changes });

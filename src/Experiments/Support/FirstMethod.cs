@@ -26,6 +26,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>What a network with a server begins with.</summary>
     public const string Server = "server:";
 
+    /// <summary>The loss of a neural network.</summary>
+    public const string Torch = "torch";
+
     /// <summary>What is said of a method that averages or learns something else than the optimum of the problem.</summary>
     public const string FarAim = "does not aim at the fit of all rows; 'gossip new' without --method writes that fit";
 
@@ -56,6 +59,13 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         "hides each row; keep the run short then (docs/how-to/privacy.md)"
     );
 
+    private static readonly Line s_model = ("  model: mlp", "a small neural network");
+
+    private static readonly Line s_latestModels = (
+        "method: { name: async-fedavg, combine: latest-models }",
+        "waits for no client, and settles at the optimum of all rows"
+    );
+
     private static readonly Line s_whiten = ("  whiten: true", "trains on decorrelated columns, mostly faster; the model stays the same");
 
     private static readonly Line s_single = ("  dtype: float32", "most GPUs are at least 32 times faster than in float64");
@@ -70,10 +80,16 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     public bool SuitsEstimates { get; private init; }
 
     /// <summary>Whether the method is a fit, which alone has reference levels.</summary>
-    public bool IsFit { get; private init; }
+    public bool IsFit => Fit is not null;
+
+    /// <summary>That fit; null for another method.</summary>
+    private FitOptions? Fit { get; init; }
 
     /// <summary>How often a learner passes over the rows; null where they do not come as a stream.</summary>
     public long? Passes { get; private init; }
+
+    /// <summary>The value of Huber's <c>delta</c>; null for another loss, and for its default.</summary>
+    public string? Delta { get; private init; }
 
     /// <summary>Whether the clients of a server differ in speed, as a named method may expect.</summary>
     public bool HasUnevenClients { get; private init; }
@@ -105,8 +121,25 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
     }
 
+    /// <summary>The intercept of a loss that has one, and the further lines of <c>problem</c>.</summary>
+    public IEnumerable<Line> OfModel(string loss) =>
+        loss is Torch or "cox" ? OfProblem.Except([s_free]) : OfProblem.Prepend(("  bias: true", "adds an intercept"));
+
     /// <summary>The same with another number of passes.</summary>
     public FirstMethod InPasses(int passes) => this with { Passes = passes };
+
+    /// <summary>The same with the keys that follow the unit of the target.</summary>
+    public FirstMethod InUnitOf(PreparedTables tables, string loss)
+    {
+        if (loss != "poisson")
+            return loss == "huber" ? this with { Delta = FirstUnit.DeltaOf(tables) } : this;
+        if (Passes is not null)
+            FirstUnit.RequireCountsOfLearner(tables);
+        FirstMethod penalised = IsForInference ? this : this with { L2 = FirstUnit.L2OfCounts(tables) };
+        return Fit is not null && FirstUnit.ToleranceOfCounts(tables) is { } factor
+            ? penalised.WithTolerance(factor * Fit.Tolerance, "0.0e+0")
+            : penalised;
+    }
 
     /// <summary>The same for a pool, whose machines set the clients' pace, and which cannot be private.</summary>
     public FirstMethod InPool() => this with { HasUnevenClients = false, OfRun = [.. OfRun.Where(line => line != s_privacy)] };
@@ -146,34 +179,50 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     }
 
     /// <summary>Lines with which the data can be read.</summary>
-    public static FirstMethod Draft(string network, double time) => HasServer(network) ? WithServer(1, time) : WithClocks(1, "", time);
+    public static FirstMethod Draft(string loss, string network, double time) =>
+        loss == Torch ? OfNeuralNetwork(time: null)
+        : HasServer(network) ? WithRounds(1, time)
+        : WithClocks(1, "", time);
+
+    /// <summary>A neural network without a method, for which a run chooses that method, its steps and, without a time, its length.</summary>
+    public static FirstMethod OfNeuralNetwork(double? time) =>
+        new(s_model, [], time is { } end ? [(Stop(end), "the run chooses its method and steps (docs/how-to/neural-networks.md)")] : []);
 
     /// <summary>The same for keys that only fits have.</summary>
     public static FirstMethod DraftOfFit(double time) => WithSums(1, "newton", "", time);
 
-    public static FirstMethod For(Experiment draft, PreparedTables tables, string network, double time, MethodOptions? asked = null)
-    {
-        // Fits need exact sums, and networks have float32 anyway.
-        bool hasChoice = !draft.Profile.IsFit && asked is not (FitOptions or PeerMethod);
-        bool addsSingle = hasChoice && draft.Problem is { Type: null, Device: not (null or "cpu") };
-        FirstMethod method = Choose(draft, tables, network, time, asked, isSingle: addsSingle || draft.Problem.IsSingle);
-        return addsSingle ? method with { OfProblem = [.. method.OfProblem, s_single] } : method;
-    }
-
-    private static FirstMethod Choose(
+    /// <summary>The lines of a method.</summary>
+    /// <param name="draft">An experiment with the user's problem.</param>
+    /// <param name="tables">Its rows.</param>
+    /// <param name="network">The graph or the server.</param>
+    /// <param name="time">When the run stops at the latest.</param>
+    /// <param name="asked">The named method; null for the one that suits.</param>
+    /// <param name="countsOnRounds">Whether the user has keys that may need a server's rounds.</param>
+    public static FirstMethod For(
         Experiment draft,
         PreparedTables tables,
         string network,
         double time,
         MethodOptions? asked,
-        bool isSingle
+        bool countsOnRounds
     )
     {
         long rows = tables.Nodes.Sum(table => (long)table.Rows);
-        if (asked is not null)
-            return Of(asked, draft.Problem.Loss, rows, tables, network, time);
-        if (HasServer(network))
-            return WithServer(rows, time);
+        // Fits need exact sums.
+        bool hasChoice = !draft.Profile.IsFit && asked is not FitOptions;
+        bool addsSingle = hasChoice && draft.Problem is { Type: null, Device: not (null or "cpu") };
+        FirstMethod method =
+            asked is not null ? Of(asked, draft.Problem.Loss, rows, tables, network, time)
+            : !HasServer(network) ? OnGraph(draft, rows, tables, time, isSingle: addsSingle || draft.Problem.IsSingle)
+            : countsOnRounds ? WithRounds(rows, time)
+            : WithServer(rows, tables, time);
+        if (draft.Problem.Loss == Torch || asked is PeerMethod)
+            return method with { L2 = s_model, OfProblem = [], OfRun = [.. method.OfRun.Except([s_weights])] };
+        return addsSingle ? method with { OfProblem = [.. method.OfProblem, s_single] } : method;
+    }
+
+    private static FirstMethod OnGraph(Experiment draft, long rows, PreparedTables tables, double time, bool isSingle)
+    {
         if (isSingle)
             return WithClocks(rows, "float32", time);
         GraphFile[] graphs =
@@ -205,7 +254,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         Line named = (
             method switch
             {
-                AsyncFedAvg => "method: { name: async-fedavg, combine: latest-models }",
+                AsyncFedAvg => s_latestModels.Text,
                 FedBuff => $"method: {{ name: fedbuff, buffer: {Math.Max(1, nodes / 2)} }}",
                 FedFix => "method: { name: fedfix, interval: 0.5 }",
                 _ => $"method: {method.Name}",
@@ -217,9 +266,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             FitOptions => WithSums(rows, method.Name, keys, time).Whitened(method.Name, loss, rows, tables),
             Dadao => WithClocks(rows, "any graph", time),
             LearnerOptions => OfLearner(method, loss, keys, rows, tables, isAlone: network == ""),
-            PeerMethod => new(("  model: mlp", "a small neural network"), [], [named, (Stop(time), OfTime)]),
+            PeerMethod => new(s_model, [], [named, (Stop(time), OfTime)]),
             ServerOptions => new(
-                L2Of(rows),
+                FirstUnit.L2Of(rows),
                 method is AsyncFedAvg ? [s_free, .. WhiteningOf(tables)] : [s_free],
                 [named, (Stop(time), "a local round of the slowest client takes 1")]
             )
@@ -227,11 +276,11 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                 HasUnevenClients = true,
             },
             GossipOptions onGraph when onGraph.Is(Traits.Averages) => new(
-                L2Of(rows),
+                FirstUnit.L2Of(rows),
                 [s_free],
                 [named, (Stop(time), "the nodes average their own optima")]
             ),
-            _ => new(L2Of(rows), [s_free], [s_weights, named, (Stop(time), OfTime)]),
+            _ => new(FirstUnit.L2Of(rows), [s_free], [s_weights, named, (Stop(time), OfTime)]),
         };
     }
 
@@ -266,13 +315,13 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     private static FirstMethod WithSums(long rows, string name, string why, double time) =>
         new(
-            L2Of(rows),
+            FirstUnit.L2Of(rows),
             [s_free],
             [s_weights, ($"method: {name}", why), (Stop(time), "the most passes over the rows; the fit ends by itself at the optimum")]
         )
         {
             OfGraph = "a fit is the same on any edges; they matter for 'gossip new --method dadao'",
-            IsFit = true,
+            Fit = (FitOptions?)Find(name),
         };
 
     /// <summary>The same with whitening, where it spares <c>lbfgs</c> more passes than its Gram matrix costs.</summary>
@@ -291,13 +340,17 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// The same with no finer a goal for <c>lbfgs</c> than test rows can show. A distance of t standard errors costs t²/2N of the mean
     /// loss. With t = N^¼/2 that is 1/8√N, while even N test rows leave an error of about 1/√N.
     /// </summary>
-    public FirstMethod ForPredictions(long rows)
+    public FirstMethod ForPredictions(long rows) => Fit is LbfgsOptions ? WithTolerance(Math.Pow(rows, 0.25) / 2, "0.#") : this;
+
+    /// <summary>The same fit with another tolerance, which is written in a format.</summary>
+    private FirstMethod WithTolerance(double tolerance, string format)
     {
-        string coarse = string.Create(
-            CultureInfo.InvariantCulture,
-            $"method: {{ name: lbfgs, tolerance: {Math.Pow(rows, 0.25) / 2:0.#} }}"
-        );
-        return this with { OfRun = Array.ConvertAll(OfRun, line => line.Text == "method: lbfgs" ? (coarse, line.Why) : line) };
+        string text = $"method: {{ name: {Fit!.Name}, tolerance: {tolerance.ToString(format, CultureInfo.InvariantCulture)} }}";
+        return this with
+        {
+            Fit = Fit with { Tolerance = tolerance },
+            OfRun = Array.ConvertAll(OfRun, line => line.Text.StartsWith("method:", StringComparison.Ordinal) ? (text, line.Why) : line),
+        };
     }
 
     /// <summary>The same with R's problem. A penalty biases the estimates, so it admits no p-values.</summary>
@@ -315,16 +368,20 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     private static bool HasServer(string network) => network.StartsWith(Server, StringComparison.Ordinal);
 
-    private static FirstMethod WithServer(long rows, double time) =>
+    private static FirstMethod WithServer(long rows, PreparedTables tables, double time) =>
+        new(FirstUnit.L2Of(rows), [s_free, .. WhiteningOf(tables)], [s_latestModels, s_privacy, (Stop(time), "a local round takes 1")]);
+
+    /// <summary>Plain FedAvg, for somebody whose own keys may count on its rounds.</summary>
+    private static FirstMethod WithRounds(long rows, double time) =>
         new(
-            L2Of(rows),
+            FirstUnit.L2Of(rows),
             [s_free],
             [("method: fedavg", "'gossip list methods' shows the others"), s_privacy, (Stop(time), "a round takes 1")]
         );
 
     private static FirstMethod WithClocks(long rows, string why, double time) =>
         new(
-            L2Of(rows),
+            FirstUnit.L2Of(rows),
             [s_free],
             [
                 s_weights,
@@ -344,12 +401,6 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             ? [s_whiten]
             : [scaling, ("  decorrelate: false", "true takes costlier steps, and far fewer if the columns are correlated")];
     }
-
-    private static Line L2Of(long rows) =>
-        (
-            string.Create(CultureInfo.InvariantCulture, $"  l2: {1.0 / rows:0.0#####e+0}"),
-            $"1/N for {rows} training rows, as scikit-learn's C = 1; 0 for no penalty"
-        );
 
     private static string Stop(double time) => string.Create(CultureInfo.InvariantCulture, $"stop: {{ time: {time} }}");
 }

@@ -13,7 +13,7 @@ public sealed class A_linear_probe : OnTheStandIn
     [Theory]
     [InlineData(null, "ring:4", "problem.device=cuda", "dadao", "float32")]
     [InlineData(null, "ring:4", "problem.device=auto", "dadao", "float32")]
-    [InlineData(null, "server:4", "problem.device=cuda", "fedavg", "float32")]
+    [InlineData(null, "server:4", "problem.device=cuda", "async-fedavg", "float32")]
     [InlineData("ad-psgd", "ring:4", "problem.device=cuda", "ad-psgd", "float32")]
     [InlineData("lbfgs", "ring:4", "problem.device=cuda", "lbfgs", null)]
     [InlineData(null, "ring:4", "problem.device=cuda;problem.dtype=float64", "newton", "float64")]

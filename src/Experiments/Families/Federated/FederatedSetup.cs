@@ -334,6 +334,7 @@ public sealed class FederatedSetup : Setup
         if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;
         if (Liars.NoteOnWeights(Federation.Method.Aggregator, Federation.Importance, Federation.Method.MostUpdates(Nodes)) is { } cut) yield return cut;
         if (LocalUpdates.NoteOnEdition(Experiment, Problem, Federation) is { } changed) yield return changed;
+        if (LocalUpdates.NoteOnSteps(Experiment, Problem) is { } divided) yield return divided;
         if (LatestModelsAdvice.OfSample(Experiment, Federation) is { } sampled) yield return sampled;
         if (LatestModelsAdvice.OfEdition(Experiment, Federation) is { } unequal) yield return unequal;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;

@@ -82,6 +82,18 @@ internal static class LocalUpdates
         return rate == earlier ? null : $"the default method.local.step-size is {NumberFormat.Number(rate)}, as for plain fedavg{contrast}";
     }
 
+    /// <summary>Tells that several exact local steps of the default size go no further than one; else null.</summary>
+    public static string? NoteOnSteps(Experiment experiment, Problem problem)
+    {
+        bool isDivided = experiment.Profile.Local is { Steps: > 1, Rate: null, Optimizer: Sgd, Correction: NoCorrection or Scaffold };
+        // Several steps average the noise of batches, and of privacy.
+        bool isExact = problem.Curvature.Batch == 0 && experiment.Privacy is null;
+        return isDivided && isExact && experiment.Method is not FedAvg { Protocol: not null }
+            ? $"{experiment.Profile.Local!.Steps} local steps go no further than one, since the default step size is divided by them; "
+                + "set method.local.step-size, or remove method.local.steps"
+            : null;
+    }
+
     private static Experiment BeforeMomentum(Experiment experiment) => experiment with { Reading = Editions.MomentumStep.Since - 1 };
 
     /// <summary>Whether every round is an exact gradient step of all clients. Momentum is then stable at the plain step size.</summary>

@@ -54,6 +54,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         private init;
     }
 
+    private bool IsPrivate => Parsed.Any(change => change.IsWithin("privacy"));
+
     private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
 
     /// <summary>The file, which is read and checked as a run does. Its folder is that of <paramref name="path"/>, where it will be written.</summary>
@@ -90,21 +92,24 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             [.. changes.Where(change => FirstProblem.IsOfRows(change) || change.IsWithin("graph") || change.IsWithin("clients.count"))]
         );
         MethodOptions? asked = FirstMethod.Find(Method);
-        string loss = asked is PeerMethod ? "torch" : problem.Loss;
+        string loss = asked is PeerMethod ? FirstMethod.Torch : problem.Loss;
         PreparedTables tables = DataInspection.Read(draft, IsRunAtOnce ? reading with { Advises = false } : reading);
-        FirstMethod method = FirstMethod.For(draft, tables, Network, Time, asked);
+        FirstMethod method = MethodFor(draft, tables, asked);
         FirstPool? pool = PoolOf(problem, tables, method);
         FirstExperiment placed = pool is null ? this : InPool(pool.Nodes);
         if (IsForPool)
-            method = FirstMethod.For(draft, tables, placed.Network, Time, asked).InPool();
+            method = placed.MethodFor(draft, tables, asked).InPool();
         FirstPurpose purpose = Purpose is { } given ? new(given) : FirstPurpose.Usual(problem, tables, method);
-        bool hasEstimates = asked is not PeerMethod && method.Passes is null;
+        bool hasEstimates = loss != FirstMethod.Torch && method.Passes is null;
+        string cause = problem.Loss == FirstMethod.Torch ? "another loss: a network" : $"no --method: {Method}";
         if (purpose.Use == ModelUse.Estimates)
             method = hasEstimates
                 ? method.ForInference()
-                : throw InputException.At("--purpose", "'estimates'", $"predictions, or no --method: {Method} gives no estimates");
+                : throw InputException.At("--purpose", "'estimates'", $"predictions, or {cause} gives no estimates");
         else if (asked is null)
             method = method.ForPredictions(tables.Nodes.Sum(table => (long)table.Rows));
+        if (!IsPrivate)
+            method = method.InUnitOf(tables, loss);
         // Adaptive constants do not go with all keys, such as privacy or a penalty.
         Experiment plain = Experiment.Parse(TextOf(method), path);
         if (IsForPool)
@@ -121,8 +126,9 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                 method = method.InPasses(passes);
         }
         IEnumerable<string> ofPurpose = hasEstimates && !IsRunAtOnce ? purpose.Notes(problem) : [];
-        string?[] ofNetwork = IsRunAtOnce ? [] : [pool?.Note, CostlyGraph.Note(plain)];
-        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose, .. ofNetwork.OfType<string>()]);
+        bool lacksDelta = IsPrivate && loss == "huber" && !Parsed.Any(change => change.Key.EndsWith(".delta", StringComparison.Ordinal));
+        string?[] others = [lacksDelta ? FirstUnit.NoteOfPrivacy : null, pool?.Note, IsRunAtOnce ? null : CostlyGraph.Note(plain)];
+        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose, .. others.OfType<string>()]);
 
         string TextOf(FirstMethod chosen)
         {
@@ -130,6 +136,16 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
             return $"# Run it with: {(IsForPool ? FirstPool.Command(path) : $"gossip run {path}")}\n{keys}";
         }
+    }
+
+    /// <summary>The lines of the named method, or of the one that suits the rows, the network and the user's keys.</summary>
+    private FirstMethod MethodFor(Experiment draft, PreparedTables tables, MethodOptions? asked)
+    {
+        if (asked is null && draft.Problem.Loss == FirstMethod.Torch)
+            return FirstMethod.OfNeuralNetwork(HasUsualTime ? null : Time);
+        string[] ofRounds = ["method", "privacy", "exchange", "messages", "nodes", "clients", "stop.rounds"];
+        bool countsOnRounds = Parsed.Any(change => change.Key != "clients.count" && ofRounds.Any(change.IsWithin));
+        return FirstMethod.For(draft, tables, Network, Time, asked, countsOnRounds);
     }
 
     /// <summary>The same for a pool of so many nodes.</summary>
@@ -163,9 +179,10 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                 : this;
         try
         {
-            return With(FirstMethod.Draft(Network, Time));
+            return With(FirstMethod.Draft(problem.Loss, Network, Time));
         }
-        catch (InputException) when (Changes.Count > 0 && !Network.StartsWith(Server, StringComparison.Ordinal))
+        catch (InputException)
+            when (Changes.Count > 0 && problem.Loss != FirstMethod.Torch && !Network.StartsWith(Server, StringComparison.Ordinal))
         {
             // only fits have some losses and keys
             return With(FirstMethod.DraftOfFit(Time));
@@ -181,7 +198,12 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         bool isStream = method.Passes is not null;
         bool isSparse = source.Files.Any(DataFile.IsSparse);
         // New rows may have gaps where the training rows have none. A private model must not contain the means that fill them.
-        bool expectsGaps = problem.HasGaps || !(method.IsForInference || isSparse || Parsed.Any(change => change.IsWithin("privacy")));
+        bool expectsGaps = problem.HasGaps || !(method.IsForInference || isSparse || IsPrivate);
+        string delta = method.Delta is null ? "" : $" delta: {method.Delta},";
+        (string, string)[] ofDelta =
+            method.Delta is null || isStream
+                ? []
+                : [($"  delta: {method.Delta}", "the median distance of the targets from their median; larger errors pull no harder")];
         (string, string) test = problem.Test is { } held
             ? ($"  test: {Quoted(held)}", "test rows, which no node trains on")
             : (method.IsForInference ? "  # test: 0.2" : "  test: 0.2", "share of rows held out to test the model");
@@ -195,17 +217,17 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             ("problem:", ""),
             isStream
                 ? (
-                    $"  stream: {{ file: {Quoted(problem.Data)}, loss: {Quoted(loss)}, order: random, passes: {method.Passes} }}",
+                    $"  stream: {{ file: {Quoted(problem.Data)}, loss: {Quoted(loss)},{delta} order: random, passes: {method.Passes} }}",
                     "one row in each round"
                 )
                 : ($"  data: {Quoted(problem.Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
             .. problem.TargetNames.Count == 0 ? [] : ((string, string)[])[($"  target: {targets}", problem.TargetValues)],
             .. isStream ? [] : ((string, string)[])[($"  loss: {Quoted(loss)}", "'gossip list losses' shows the others"), method.L2],
+            .. ofDelta,
             isSparse
                 ? ("  # standardise: true", "would give every feature deviation 1, also the rarest")
                 : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
-            .. asked is PeerMethod ? [] : ((string, string)[])[("  bias: true", "adds an intercept")],
-            .. method.OfProblem,
+            .. method.OfModel(loss),
             .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", string.Join("; ", flaws))],
             .. problem.Dates is [] ? [] : ((string, string)[])[("  dates: days", $"numbers of days for {WordList.Of(problem.Dates)}")],
             .. !expectsGaps
