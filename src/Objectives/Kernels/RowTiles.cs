@@ -24,13 +24,19 @@ internal static unsafe class RowTiles
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Dot(double** rows, int count, int outputs, int length, Lines x, Lines t)
     {
-        int tiled = Avx512F.IsSupported ? outputs & -4 : 0;
+        int each = Avx512F.IsSupported ? 4 : 2;
+        int tiled = Fma.IsSupported ? outputs & -each : 0;
         for (int first = 0; first < count; first += Cached)
         {
             int end = Math.Min(count, first + Cached);
-            for (int c = 0; c < tiled; c += 4)
+            for (int c = 0; c < tiled; c += each)
             for (int r = first; r < end; r += 4)
-                DotTile(rows + r, length, x.From(c, 0), t.From(c, r));
+            {
+                if (Avx512F.IsSupported)
+                    DotTile(rows + r, length, x.From(c, 0), t.From(c, r));
+                else
+                    DotNarrowTile(rows + r, length, x.From(c, 0), t.From(c, r));
+            }
             for (int c = tiled; c < outputs; c++)
             for (int r = first; r < end; r += 8)
                 EightRows.Dot(rows + r, x[c], length).Store(t[c] + r);
@@ -67,7 +73,7 @@ internal static unsafe class RowTiles
 
     /// <summary>The products of four rows with four outputs' parameters.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static void DotTile(double** rows, int length, Lines x, Lines t)
+    private static void DotTile(double** rows, int length, Lines x, Lines t)
     {
         double* r0 = rows[0];
         double* r1 = rows[1];
@@ -115,6 +121,55 @@ internal static unsafe class RowTiles
         lower.GetUpper().Store(t[1]);
         upper.GetLower().Store(t[2]);
         upper.GetUpper().Store(t[3]);
+    }
+
+    /// <summary>
+    /// The products of four rows with two outputs' parameters. Sixteen registers of four numbers cannot hold all lanes of their sums, so
+    /// the lower lanes come first, and then the upper ones.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization), SkipLocalsInit]
+    private static void DotNarrowTile(double** rows, int length, Lines x, Lines t)
+    {
+        double* r0 = rows[0];
+        double* r1 = rows[1];
+        double* r2 = rows[2];
+        double* r3 = rows[3];
+        double* x0 = x[0];
+        double* x1 = x[1];
+        double* lanes = stackalloc double[8 * 8];
+        for (nint half = 0; half < 8; half += 4)
+        {
+            Vector256<double> zero = default;
+            (Vector256<double> s00, Vector256<double> s01, Vector256<double> s02, Vector256<double> s03) = (zero, zero, zero, zero);
+            (Vector256<double> s10, Vector256<double> s11, Vector256<double> s12, Vector256<double> s13) = (zero, zero, zero, zero);
+            for (nint k = half; k < length; k += 8)
+            {
+                Vector256<double> u = Vector256.Load(x0 + k);
+                Vector256<double> v = Vector256.Load(x1 + k);
+                Vector256<double> a = Vector256.Load(r0 + k);
+                s00 = Fma.MultiplyAdd(a, u, s00);
+                s10 = Fma.MultiplyAdd(a, v, s10);
+                a = Vector256.Load(r1 + k);
+                s01 = Fma.MultiplyAdd(a, u, s01);
+                s11 = Fma.MultiplyAdd(a, v, s11);
+                a = Vector256.Load(r2 + k);
+                s02 = Fma.MultiplyAdd(a, u, s02);
+                s12 = Fma.MultiplyAdd(a, v, s12);
+                a = Vector256.Load(r3 + k);
+                s03 = Fma.MultiplyAdd(a, u, s03);
+                s13 = Fma.MultiplyAdd(a, v, s13);
+            }
+            s00.Store(lanes + half);
+            s01.Store(lanes + half + 8);
+            s02.Store(lanes + half + 16);
+            s03.Store(lanes + half + 24);
+            s10.Store(lanes + half + 32);
+            s11.Store(lanes + half + 40);
+            s12.Store(lanes + half + 48);
+            s13.Store(lanes + half + 56);
+        }
+        for (int product = 0; product < 8; product++)
+            t[product / 4][product % 4] = Lanes.Sum(Load(lanes + 8 * product));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

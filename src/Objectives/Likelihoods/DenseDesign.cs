@@ -63,26 +63,15 @@ internal sealed unsafe class DenseDesign : Design
     public override void Predict(int first, int outputs, ReadOnlySpan<double> x, Span<double> t)
     {
         Fetch(first);
-        double** eight = stackalloc double*[8];
+        double** rows = stackalloc double*[Block];
+        for (int r = 0; r < Block; r += 8)
+            Point(rows + r, r);
         fixed (
             double* from = x,
                 to = t
         )
         {
-            for (int r = 0; r < Block; r += 8)
-            {
-                Point(eight, r);
-                if (outputs == 1)
-                {
-                    EightRows.Dot(eight, from, Stride).Store(to + r);
-                    continue;
-                }
-                for (int o = 0; o < outputs; o += 4)
-                {
-                    RowTiles.DotTile(eight, Stride, new(from + o * Stride, Stride), new(to + o * Block + r, Block));
-                    RowTiles.DotTile(eight + 4, Stride, new(from + o * Stride, Stride), new(to + o * Block + r + 4, Block));
-                }
-            }
+            RowTiles.Dot(rows, Block, Room(outputs), Stride, new(from, Stride), new(to, Block));
         }
         GC.KeepAlive(this);
     }
