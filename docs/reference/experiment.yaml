@@ -582,6 +582,7 @@ stop:                       # a run ends when it reaches the first of these limi
   r2: null                  # R² to reach
   sharpness: null           # sharpness λ₁ to reach
   stability-edge: null      # edge 2/η to reach
+  at-once: false            # a simulation ends with the stage that reaches excess-loss, and not at the next measurement
 
 record:                     # the output in addition to the summary
   every: 1                  # time between rows of metrics.csv; stop.error is checked at these times. The default grows where measuring would be

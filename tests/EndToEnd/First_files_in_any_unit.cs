@@ -41,7 +41,8 @@ public sealed class First_files_in_any_unit : IDisposable
             double[] plain = Predict(loss, method, seed, unit: 1);
             double spread = Distance(truth, [.. truth.Select(_ => truth.Average())]);
             // The hinge has no probabilities, so its scores only point the same way.
-            double error = loss == "squared-hinge" ? Math.Sqrt(1 - Math.Pow(Correlation(plain, truth), 2)) : Distance(plain, truth) / spread;
+            double error =
+                loss == "squared-hinge" ? Math.Sqrt(1 - Math.Pow(Correlation(plain, truth), 2)) : Distance(plain, truth) / spread;
             error.ShouldBeLessThan(0.2, $"seed {seed}");
             // A learner takes its steps for small whole counts, and lbfgs may stall where Huber's loss is flat. Both runs then say so.
             bool followsUnit = (loss, method) is ("poisson", "sea-omd") or ("huber", "lbfgs");
@@ -54,7 +55,14 @@ public sealed class First_files_in_any_unit : IDisposable
     public void Give_no_learner_counts_that_are_too_small_for_its_steps()
     {
         File.WriteAllLines(_shell["rows.csv"], Draw("poisson", seed: 1, unit: 1e-6).Select(row => row.Line).Prepend("a,b,c,y"));
-        _shell.ShouldRefuse("the target in whole counts", _shell.Inside, "new", "rows.csv", "--method=sea-omd", "--set=problem.loss=poisson");
+        _shell.ShouldRefuse(
+            "the target in whole counts",
+            _shell.Inside,
+            "new",
+            "rows.csv",
+            "--method=sea-omd",
+            "--set=problem.loss=poisson"
+        );
     }
 
     private static double Distance(double[] one, double[] other) => Math.Sqrt(one.Zip(other, (a, b) => (a - b) * (a - b)).Average());
@@ -108,7 +116,14 @@ public sealed class First_files_in_any_unit : IDisposable
         string[] keys = [$"--set=problem.loss={loss}", $"--set=problem.target={target}"];
         string[] time = loss == "cox" ? ["--set=problem.time=t"] : [];
 
-        Succeed(["new", "rows.csv", "--purpose=predictions", method == "server" ? "--network=server:8" : $"--method={method}", .. keys, .. time]);
+        Succeed([
+            "new",
+            "rows.csv",
+            "--purpose=predictions",
+            method == "server" ? "--network=server:8" : $"--method={method}",
+            .. keys,
+            .. time,
+        ]);
         Succeed("run", "rows.yaml", "--out", "out");
         Succeed("score", "out", "new.csv", "--out", "out/scores.csv");
 

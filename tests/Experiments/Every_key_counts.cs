@@ -87,6 +87,7 @@ public sealed class Every_key_counts : IDisposable
         ["method.aggregator.kind"] = "median", ["method.aggregator.liars"] = "0", ["method.aggregator.nearest-neighbour-mixing"] = "true", ["method.aggregator.clip"] = "0.01",
         ["nodes.attack.kind"] = "silent", ["nodes.attack.nodes"] = "[2]", ["nodes.attack.factor"] = "2", ["nodes.attack.value"] = "-3",
         ["exchange.clip"] = "0.001", ["exchange.adaptive-clip"] = "true", ["exchange.secure"] = "true", ["exchange.range"] = "1",
+        ["stop.at-once"] = "true",
         ["stop.error"] = "10", ["stop.time"] = "2|1", ["stop.rounds"] = "2",
         ["record.every"] = "0.7", ["record.at"] = "[0.3]", ["record.events"] = "true", ["record.state"] = "true|false", ["record.formats"] = "[parquet]", ["record.pictures"] = "[png]", ["record.optimum"] = "never",
         ["record.average-from"] = "0.9", ["record.predictions"] = "true", ["record.comparators"] = "3", ["record.measures"] = "[gradient-norm]",

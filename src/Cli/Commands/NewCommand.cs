@@ -90,7 +90,9 @@ internal static class NewCommand
         if (!double.TryParse(time, NumberStyles.Float, CultureInfo.InvariantCulture, out double end) || !(end > 0)) throw InputException.At("--time", $"'{time}'", "a number above 0");
 
         first = first with { Network = network, Time = end, HasUsualTime = parsed.GetValue(Time) is null && time == "1000" };
-        ReadCache? tables = first.IsRunAtOnce ? new() : null;
+        // A kept table is parsed only once, but is held twice.
+        bool isSmall = source.Files.Sum(file => new FileInfo(file).Length) < Capacity.Bytes / 16;
+        ReadCache? tables = first.IsRunAtOnce || isSmall ? new() : null;
         FirstProblem problem = Describe();
         while (problem.Question is { } question && Choose(question) is { } change)
         {

@@ -22,6 +22,10 @@ public sealed record StopSettings(
     /// <summary>What holds where the file says nothing.</summary>
     public static readonly StopSettings Default = new(1e-8, 2000);
 
+    /// <summary>Whether a simulation also measures, and so ends, as soon as a stage has reached the goal <c>excess-loss</c>.</summary>
+    [Key("a simulation ends with the stage that reaches excess-loss, and not at the next measurement", Not = typeof(LearnerOptions))]
+    public bool AtOnce { get; init; }
+
     /// <inheritdoc/>
     public IEnumerable<Mistake> Mistakes()
     {

@@ -53,6 +53,9 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>The model of rows, where it has more than the numbers of <see cref="Result"/>; else null.</summary>
     public virtual Objectives.Models.TrainedModel? ExportedModel => null;
 
+    /// <summary>The fraction of the first excess loss that the last stage has left; null where there are no stages.</summary>
+    public virtual double? ExcessLoss => null;
+
     /// <inheritdoc cref="Outcome.Lag"/>
     public virtual Methods.Linear.CoordinateLag? Lag => null;
 

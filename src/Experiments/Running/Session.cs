@@ -144,7 +144,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
             if (Judge() is { } reason) return reason;
             double next = _agenda.After(Math.Min((1 + run.Spacing) * run.Time, Math.Max(run.Time, Math.BitDecrement(_agenda.End))));
             // saved only here, where every measurement up to now has been taken
-            while (run.Time < next && !run.IsOver && !IsSpent)
+            while (run.Time < next && !run.IsOver && !IsSpent && !HasArrived)
             {
                 if (stop.IsCancellationRequested) return StopReason.Interrupted;
                 if (run.Time >= saveAt)
@@ -153,7 +153,8 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
                     saveAt = run.Time + every;
                 }
                 if (_late.CanBeCanceled && run.Numbers > 0) _kept.Keep(run.Numbers, Now, run.Save, _save);
-                Advance(Math.Min(Math.Min(next, saveAt), setup.Account is { EndsRun: true } ? Math.Floor(run.Time) + 1 : next));
+                bool mayEndSooner = setup.Account is { EndsRun: true } || _experiment.Stop.AtOnce;
+                Advance(Math.Min(Math.Min(next, saveAt), mayEndSooner ? Math.Floor(run.Time) + 1 : next));
                 if (_guard.IsLeft) return StopReason.Interrupted;
             }
             if (run.Time != _measuredAt && !TryMeasure(stop)) return StopReason.Interrupted;
@@ -197,6 +198,10 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     /// <summary>Asked at whole times alone, so that slices do not change where a run ends.</summary>
     private bool IsSpent => setup.Account is { EndsRun: true } account && double.IsInteger(run.Time) && account.Count(run.Releases).IsSpent;
 
+    /// <summary>Whether a stage has just reached the goal of a run that ends at once. Stages end at whole times.</summary>
+    private bool HasArrived =>
+        _experiment.Stop.AtOnce && run.Time != _measuredAt && run.ExcessLoss <= _experiment.Stop.GoalOf(Column.Of(Columns.ExcessLoss));
+
     private Row Measured(CancellationToken stop) => setup.Account is { } account ? account.Count(run.Releases).AddTo(run.Measure(stop)) : run.Measure(stop);
 
     private Checkpoint Now() => new(Checkpoint.SettingsOf(_experiment), Points.Count, run.Origin, Seconds) { Identity = setup.Identity, NeedsExactChi = _experiment.NeedsExactChi };
@@ -213,10 +218,9 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     /// <summary>How far it is.</summary>
     private Progress Tell()
     {
-        double time = _agenda.End - run.Time;
-        if (_experiment.Stop.Error is { } target && Slope.Of(Points) is { } rate and > 0) time = Math.Min(time, Math.Log(Points[^1]["relative_squared_distance"] / target) / rate);
+        double? time = TimeLeft.Of(_experiment, Points, run.Time, _agenda.End);
         // the first steps are slow, since their code is being compiled
-        double? remaining = run.Time >= 1 && Seconds >= 1 && double.IsFinite(time) ? Math.Max(0, time * Seconds / run.Time) : null;
+        double? remaining = run.Time >= 1 && Seconds >= 1 ? time * Seconds / run.Time : null;
         return new(setup.Words, run.Time, Points[^1][setup.Words.Measured], EventsPerSecond, remaining);
     }
 

@@ -113,6 +113,8 @@ internal static class ExperimentReader
             document.Notes.Add(
                 "problem.dtype: float32 changes no step here: the CPU computes in float64, and the messages keep their form"
             );
+        if (experiment.Stop.AtOnce && !experiment.Stop.Asks(Columns.ExcessLoss))
+            document.Notes.Add("stop.at-once has no effect without stop.excess-loss");
         experiment = AutoConstants.Chosen(experiment);
         bool estimatesExcess = AdaptiveRules.MayApply(experiment) || experiment is { Profile.IsFit: true, Problem.Program: not null };
         if (!estimatesExcess && AutoConstants.WithoutGoal(experiment.Stop) is var (stop, note))
@@ -151,7 +153,7 @@ internal static class ExperimentReader
         double? error = stop.Error
             ?? (isOpen && goals is null && experiment.Privacy is null && !experiment.Profile.IsFit ? StopSettings.Default.Error : null);
         double? time = stop.Time ?? (isOpen || (!isSure && goals is not null) ? StopSettings.Default.Time : null);
-        return new(section.Fill("error", error), section.Fill("time", time), null, goals);
+        return new(section.Fill("error", error), section.Fill("time", time), null, goals) { AtOnce = stop.AtOnce };
     }
 
     /// <summary>The section <c>cluster</c>, with the shortest unit that clocks can keep unless the file asks for another.</summary>

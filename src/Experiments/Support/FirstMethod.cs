@@ -115,7 +115,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             : 9;
         Line method = ("method: { name: dadao, constants: auto }", "finds its own step sizes; all nodes meet only at the end of a stage");
         Line stop = (
-            string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{digits}, time: {limit} }}"),
+            string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{digits}, at-once: true, time: {limit} }}"),
             "ends when this fraction of the first excess loss is left; the time is only a limit"
         );
         return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
@@ -184,7 +184,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         : HasServer(network) ? WithRounds(1, time)
         : WithClocks(1, "", time);
 
-    /// <summary>A neural network without a method, for which a run chooses that method, its steps and, without a time, its length.</summary>
+    /// <summary>A neural network, for which a run chooses the method, its steps and, without a time, its length.</summary>
     public static FirstMethod OfNeuralNetwork(double? time) =>
         new(s_model, [], time is { } end ? [(Stop(end), "the run chooses its method and steps (docs/how-to/neural-networks.md)")] : []);
 

@@ -50,6 +50,8 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override Methods.Linear.CoordinateLag? Lag => (runtime as VirtualRuntime)?.Stage?.Lag;
 
+    public override double? ExcessLoss => (runtime as VirtualRuntime)?.Stage?.Excess;
+
     public override double[] Model => setup.MeanOf(State);
 
     public override double[] Result => setup.Reported(Model);
@@ -86,7 +88,7 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.Nodes, State.Estimate, Time, stop,
         ("gradients", runtime.Gradients), ("exchanges", runtime.Exchanges), ("simulated_time", _wall.At(Time)), ("bytes", (double)runtime.VectorsSent * _bytesEach),
-        (Columns.ExcessLoss, (runtime as VirtualRuntime)?.Stage?.Excess ?? 1),
+        (Columns.ExcessLoss, ExcessLoss ?? 1),
         ("simulated_seconds", _wall.At(Time) * setup.Experiment.Links.GradientSeconds));
 
     public override void Save(BinaryWriter to) => runtime.Save(to);

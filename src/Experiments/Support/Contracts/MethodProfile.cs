@@ -48,6 +48,9 @@ internal sealed record MethodProfile
     /// <summary>Whether the processes of a cluster need no host of nodes, and end by themselves with an agreed result.</summary>
     public bool EndsByItself => IsFit || IsOfPeers;
 
+    /// <summary>Whether a run ends at its optimum without any goal, so that its time is only a limit.</summary>
+    public bool HasOwnEnd => IsFit;
+
     /// <summary>Whether every member sees the totals of masked sums, so that all members must be in each of them.</summary>
     public bool MasksAmongAll => IsFit;
 

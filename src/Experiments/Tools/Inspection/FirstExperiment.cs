@@ -121,7 +121,11 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         bool needsCheck = !IsRunAtOnce && (asked is not null || Changes.Count > 0 || Purpose is not null);
         if (needsCheck || method.Passes is not null)
         {
-            using Setup setup = Setup.Of(Experiment.Parse(TextOf(method), path), new() { Predicts = false });
+            Experiment written = Experiment.Parse(TextOf(method), path);
+            // Only a run that has no time needs its optimum to be checked.
+            if (written.Stop.Time is not null && !method.IsFit)
+                written = written with { Record = written.Record with { Optimum = RecordSettings.Never } };
+            using Setup setup = Setup.Of(written, new() { Predicts = false, Parsed = reading.Cache });
             if (Families.Online.PassTrial.Best(setup) is { } passes)
                 method = method.InPasses(passes);
         }
@@ -239,7 +243,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                         : asked is Methods.Online.SeaOmd ? ("  missing: indicator", "the learner knows a gap for what it is; or mean, drop")
                         : ("  missing: mean", "fills gaps; or median, indicator, drop"),
                     ],
-            .. source.PerNode || isStream || IsForPool ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
+            .. source.PerNode || isStream || IsForPool ? [] : ((string, string)[])[
+                ("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
             .. isStream ? [] : ((string, string)[])[test],
             .. Network == "" ? [] : ((string, string)[])[Network.StartsWith(Server, StringComparison.Ordinal)

@@ -22,7 +22,7 @@ internal sealed record FirstPool(int Nodes, string Reason)
     /// <summary>The most work, over that of the fewest nodes. An even deal among a few machines gains about as much.</summary>
     private const double MostWork = 1.2;
 
-    /// <summary>What a node's own vectors and messages cost in a pass, in dense rows: where nodes only add up, and where they train.</summary>
+    /// <summary>What a node's vectors and messages cost in a pass, in dense rows: where nodes only add up, and where they train.</summary>
     private const double RowsOfSums = 40,
         RowsOfTraining = 60;
 
