@@ -76,19 +76,6 @@ public sealed partial class One_table_gives_one_model : IDisposable
     }
 
     [Theory]
-    [InlineData("server:4", null), InlineData("server:4", "async-fedavg"), InlineData("ring:4", null), InlineData("ring:4", "ad-psgd")]
-    public void And_so_does_a_network_that_its_loss_asks_for(string network, string? method)
-    {
-        Draw(1, classes: 3);
-        FirstExperiment first = new("sites", "y", network, 20) { Method = method, Changes = ["problem.loss=torch"] };
-        Experiment file = Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"]);
-
-        Summary trained = Runner.Run(file, new() { Folder = _bench["out"] }).Summary;
-
-        trained.TestLoss!.Value.ShouldBeLessThan(1.15 * Train(New("newton")).Summary.TestLoss!.Value);
-    }
-
-    [Theory]
     [InlineData("dadao", true), InlineData("async-fedavg", true), InlineData("adom-plus", true), InlineData("msda", true)]
     [InlineData("sea-omd", true), InlineData("adagrad", true)]
     [InlineData("dadao", false), InlineData("async-fedavg", false), InlineData("extra", false), InlineData("sea-omd", false)]

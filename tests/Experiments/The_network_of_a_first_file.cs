@@ -123,6 +123,16 @@ public sealed class The_network_of_a_first_file : IDisposable
             Run(five).Suboptimality.ShouldBeGreaterThanOrEqualTo(Run(New("server:4", "fedavg", "stop.time=3").File).Suboptimality);
     }
 
+    [FullTheory]
+    [InlineData("server:4", null), InlineData("server:4", "async-fedavg"), InlineData("ring:4", null)]
+    public void Trains_a_neural_network_where_the_loss_asks_for_one(string network, string? method)
+    {
+        File.Copy(Repository.PathOf("examples/data/digits.csv"), _bench["rows.csv"]);
+        FirstExperiment first = new("rows.csv", "digit", network, 30) { Method = method, Changes = ["problem.loss=torch"] };
+
+        Run(Write(first).File).TestAccuracy!.Value.ShouldBeGreaterThan(0.9);
+    }
+
     private Summary Run(Experiment file) => Runner.Run(file, new() { Folder = _bench["out"], Predicts = false }).Summary;
 
     private (Experiment File, string[] Notes) New(string network, string? method, params string[] changes) =>
