@@ -35,22 +35,28 @@ public sealed class A_pool_of_unlike_machines
             PoolJob job = await Endlessly(world, nodes: 12);
 
             world.Slowness = host => host == "p1" ? 2.5 : 1;
-            await world.Until(() => Counts(job) is [5, 2, 5], seconds: 60);
+            await Deals(world, job, counts => counts is [5, 2, 5], seconds: 60);
 
             world.Slowness = _ => 1;
-            await world.Until(() => Counts(job) is [4, 4, 4], seconds: 120);
+            await Deals(world, job, counts => counts is [4, 4, 4], seconds: 120);
         });
 
-    [Fact]
-    public Task Does_without_a_machine_that_is_too_slow_for_one_node_and_tries_it_again() => World.With(1, async world =>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public Task Does_without_a_machine_that_is_too_slow_for_one_node_and_tries_it_again(int slow) => World.With(1, async world =>
         {
-            world.Slowness = host => host == "p1" ? 10 : 1;
+            world.Slowness = host => host == $"p{slow}" ? 10 : 1;
             PoolJob job = await Endlessly(world, nodes: 6);
-            await world.Until(() => Counts(job) is [3, 0, 3], seconds: 30);
+            await Deals(world, job, counts => counts[slow] == 0, seconds: 30);
+            int deals = world.TimesOf(" p0: pool: p").Count();
+            await world.Run(60);
+            world.TimesOf(" p0: pool: p").Count().ShouldBe(deals);
 
             world.Slowness = _ => 1;
 
-            await world.Until(() => Counts(job) is [2, 2, 2], seconds: 700);
+            await Deals(world, job, counts => counts is [2, 2, 2], seconds: 700);
         });
 
     [Fact]
@@ -60,7 +66,7 @@ public sealed class A_pool_of_unlike_machines
 
             job.Start(3);
 
-            await world.Until(() => Counts(job) is [_, _, _, 1], seconds: 30);
+            await Deals(world, job, counts => counts is [_, _, _, 1], seconds: 30);
         });
 
     /// <summary>Gradients vary by half of their mean, and every two minutes one machine is four times slower for 20 s.</summary>
@@ -124,6 +130,12 @@ public sealed class A_pool_of_unlike_machines
         job.Start(0, 1, 2);
         await job[0].Tells("speeds in gradients a second");
         return job;
+    }
+
+    private static async Task Deals(World world, PoolJob job, Func<int[], bool> holds, double seconds)
+    {
+        for (double end = world.Now + seconds; !holds(Counts(job)); await world.Run(1))
+            world.Now.ShouldBeLessThan(end, "the nodes are not dealt as they should be");
     }
 
     /// <summary>The number of each machine's nodes in the latest deal.</summary>

@@ -70,6 +70,7 @@ internal sealed class FitParts : IFitNodes
         ILinearDevices? devices = DeviceChoice.OfLinear(experiment, ofProcess);
         _nodes = NodesOn(devices);
         long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
+        MostThreads = devices is null or { IsCpu: true } ? Environment.ProcessorCount : 1;
         Threads = devices is null or { IsCpu: true } ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
         (_described, OwnFirstTable) = (tables.Described, tables.OwnFirstTable);
         Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? [], .. isLbfgs ? NotesOfSteps() : []];
@@ -111,6 +112,8 @@ internal sealed class FitParts : IFitNodes
     }
 
     public Graph Graph { get; }
+
+    public int? MostThreads { get; }
 
     public IReadOnlyList<int> Own { get; }
 

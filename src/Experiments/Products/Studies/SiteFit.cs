@@ -101,6 +101,8 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         byte[] Step(SumRequest request, byte[] total)
         {
             int known = leader!.Progress.Rows.Count;
+            // A step may outlast its round, and no later one may take the method in the middle of it.
+            Pool?.Fit = null;
             leader.Take(leader.IsWide ? MaskedSums.WideTotal(total) : TotalOf(request, total));
             Pool?.Fit = leader.Result is null ? leader.State : null;
             FitProgress news = leader.Progress with { Rows = [.. leader.Progress.Rows.Skip(known)] };
@@ -160,6 +162,8 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     private IEnumerable<double[]> Answers(SumRequest request, CancellationToken over)
     {
         int threads = setup.Experiment.Runtime.Threads ?? setup.Parts.Threads;
+        if ((setup.Experiment.Runtime.Threads ?? setup.Parts.MostThreads) is { } most)
+            Pool?.Work.Meter.Processors = Math.Min(most, Environment.ProcessorCount);
         WorkKind kind = WorkKind.OfProcess($"pass for {request.Wanted}");
         using IEnumerator<double[]> answers = setup.Parts.Answers(request, threads).GetEnumerator();
         foreach ((int place, int node) in setup.Parts.Own.Index())

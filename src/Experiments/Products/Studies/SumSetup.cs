@@ -96,6 +96,9 @@ internal interface IFitNodes
     /// <summary>How many nodes are worth computing at the same time.</summary>
     int Threads { get; }
 
+    /// <summary>How many could do so if the process had many large nodes; null for one on each of its processors.</summary>
+    int? MostThreads => null;
+
     /// <summary>The name of each node in the data; empty or null where it has none.</summary>
     IReadOnlyList<string?> Owners => [];
 

@@ -143,7 +143,8 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
         // A spare's model would never meet the others.
         int[] holders = [.. all.Where(k => counts[k] > 0)];
         int furthest = all.MaxBy(k => members[k].Claim.Most > 0 ? members[k].Claim.Progress : 0);
-        if (holders is [_, ..] && holders.All(k => members[k].Claim.Progress < members[furthest].Claim.Progress))
+        bool isSpare = members[furthest].Nodes.IsEmpty;
+        if (isSpare && holders is [_, ..] && holders.All(k => members[k].Claim.Progress < members[furthest].Claim.Progress))
             Move(Giver(), furthest);
         return counts;
 
