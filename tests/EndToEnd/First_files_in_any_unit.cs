@@ -44,8 +44,8 @@ public sealed class First_files_in_any_unit : IDisposable
             double error =
                 loss == "squared-hinge" ? Math.Sqrt(1 - Math.Pow(Correlation(plain, truth), 2)) : Distance(plain, truth) / spread;
             error.ShouldBeLessThan(0.2, $"seed {seed}");
-            // A learner takes its steps for small whole counts, and lbfgs may stall where Huber's loss is flat. Both runs then say so.
-            bool followsUnit = (loss, method) is ("poisson", "sea-omd") or ("huber", "lbfgs");
+            // A learner takes its steps for small whole counts.
+            bool followsUnit = (loss, method) is ("poisson", "sea-omd");
             foreach (double unit in (double[])(followsUnit ? [] : [1e-6, 1e6]))
                 (Distance(Predict(loss, method, seed, unit), plain) / spread).ShouldBeLessThan(0.03, $"seed {seed}, unit {unit}");
         }

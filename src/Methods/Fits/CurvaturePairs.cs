@@ -3,6 +3,9 @@ namespace Gossip.Methods.Fits;
 /// <summary>The last steps s and changes y of the gradient, which stand for an inverse Hessian (Nocedal, 1980).</summary>
 internal sealed class CurvaturePairs(int dimension, int memory)
 {
+    /// <summary>A smaller relative change of the slope is rounding, as where Huber's loss is flat. It would give a huge step.</summary>
+    private const double LeastChange = 1e-10;
+
     private readonly List<(double[] S, double[] Y, double Product)> _pairs = [];
     private readonly double[] _room = new double[dimension];
 
@@ -29,7 +32,7 @@ internal sealed class CurvaturePairs(int dimension, int memory)
         for (int k = 0; ofMovingOnly && k < dimension; k++)
             y[k] = s[k] == 0 ? 0 : y[k];
         double product = Reals.Dot(s, y);
-        HasLast = product > 0;
+        HasLast = product > LeastChange * Math.Abs(Reals.Dot(before, s));
         if (HasLast)
             _pairs.Add((s, y, product));
     }
