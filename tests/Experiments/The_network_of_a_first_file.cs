@@ -42,8 +42,8 @@ public sealed class The_network_of_a_first_file : IDisposable
 
     [Theory]
     [InlineData("dadao", 40_000, 1, 64), InlineData("async-fedavg", 40_000, 1, 64), InlineData("lbfgs", 15_000, 2, 64)]
-    [InlineData(null, 15_000, 2, 64), InlineData("dadao", 12_000, 4, 24), InlineData("fedbuff", 12_000, 4, 24)]
-    [InlineData("dadao", 1500, 40, 8), InlineData("newton", 400, 2, 8)]
+    [InlineData(null, 12_000, 2, 64), InlineData("dadao", 12_000, 4, 24), InlineData("fedbuff", 12_000, 4, 24)]
+    [InlineData("dadao", 1500, 40, 8), InlineData("newton", 400, 2, 8), InlineData("sea-omd", 400, 2, 8)]
     public void Has_in_a_pool_as_many_nodes_as_its_rows_bear_and_says_how_many(string? method, int rows, int columns, int nodes)
     {
         WriteSorted("rows.csv", rows, columns);
@@ -81,7 +81,7 @@ public sealed class The_network_of_a_first_file : IDisposable
 
     [Theory]
     [InlineData("peers", "seed=1", "--network: found 'pool'")]
-    [InlineData("sea-omd", "seed=1", "expected asynchronous")]
+    [InlineData("sea-omd", "method.schedule=synchronous", "expected asynchronous")]
     [InlineData("fedavg", "exchange.secure=true", "each member of a pool can read all rows")]
     public void Is_no_pool_for_what_cannot_move(string method, string change, string told)
     {

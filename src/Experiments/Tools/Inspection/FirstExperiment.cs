@@ -95,11 +95,14 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         string loss = asked is PeerMethod ? FirstMethod.Torch : problem.Loss;
         PreparedTables tables = DataInspection.Read(draft, IsRunAtOnce ? reading with { Advises = false } : reading);
         FirstMethod method = MethodFor(draft, tables, asked);
-        FirstPool? pool = PoolOf(problem, tables, method);
+        FirstPurpose purpose = Purpose is { } given ? new(given) : FirstPurpose.Usual(problem, tables, method);
+        FirstPool? pool = PoolOf(problem, tables, method, purpose);
         FirstExperiment placed = pool is null ? this : InPool(pool.Nodes);
         if (IsForPool)
             method = placed.MethodFor(draft, tables, asked).InPool();
-        FirstPurpose purpose = Purpose is { } given ? new(given) : FirstPurpose.Usual(problem, tables, method);
+        // Synchronous rounds cannot move.
+        if (IsForPool && asked is Methods.Online.LearnerOptions)
+            changes = [Change.OfOption("method.schedule=asynchronous"), .. changes];
         bool hasEstimates = loss != FirstMethod.Torch && method.Passes is null;
         string cause = problem.Loss == FirstMethod.Torch ? "another loss: a network" : $"no --method: {Method}";
         if (purpose.Use == ModelUse.Estimates)
@@ -161,12 +164,14 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         };
 
     /// <summary>The nodes of a pool; null for another file, and where the user's keys give the nodes.</summary>
-    private FirstPool? PoolOf(FirstProblem problem, PreparedTables tables, FirstMethod method)
+    private FirstPool? PoolOf(FirstProblem problem, PreparedTables tables, FirstMethod method, FirstPurpose purpose)
     {
         string[] ofNodes = ["graph", "clients.count", "problem.client-column"];
         if (!IsForPool || Parsed.Any(change => ofNodes.Any(change.IsWithin)))
             return null;
-        return problem.Source.PerNode ? FirstPool.OfFiles(tables.Nodes.Count) : FirstPool.Of(tables, method.IsFit);
+        // A file for estimates also trains on the rows that the draft has held out.
+        bool takesAll = purpose.Use == ModelUse.Estimates && problem.Test is null && !Parsed.Any(change => change.IsWithin("problem.test"));
+        return problem.Source.PerNode ? FirstPool.OfFiles(tables.Nodes.Count) : FirstPool.Of(tables, method.IsFit, takesAll);
     }
 
     /// <summary>

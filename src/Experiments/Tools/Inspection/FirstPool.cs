@@ -38,11 +38,13 @@ internal sealed record FirstPool(int Nodes, string Reason)
     /// <summary>The pool of a table.</summary>
     /// <param name="tables">The rows, in any split.</param>
     /// <param name="isFit">Whether the nodes only add up their gradients, as for <c>newton</c> and <c>lbfgs</c>.</param>
-    public static FirstPool Of(PreparedTables tables, bool isFit)
+    /// <param name="withTestRows">Whether they train on the test rows too.</param>
+    public static FirstPool Of(PreparedTables tables, bool isFit, bool withTestRows)
     {
-        double rows = tables.Nodes.Sum(table => (long)table.Rows);
+        Table[] training = [.. withTestRows && tables.Test is { } test ? tables.Nodes.Append(test) : tables.Nodes];
+        double rows = training.Sum(table => (long)table.Rows);
         double width = tables.Features.Width;
-        double numbers = tables.Nodes.Sum(table => table.Sparse?.Values.Length ?? table.Rows * width);
+        double numbers = training.Sum(table => table.Sparse?.Values.Length ?? table.Rows * width);
         double model = width * (tables.Classes > 2 ? tables.Classes : 1);
         bool whitensFully = tables.Nodes[0].Sparse is null && width <= FullWhitening.MostColumns;
         double rowsOfNode = isFit ? RowsOfSums : RowsOfTraining + (whitensFully ? width : 0);
