@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
 using MathNet.Numerics.Distributions;
 
@@ -97,6 +98,19 @@ public sealed class A_pool_of_unlike_machines
                 note.StartsWith("speeds in gradients a second", StringComparison.Ordinal)
             );
             Regex.Matches(line, @"p\d ([\d.]+)").Select(Number).ShouldBe([speed, speed / 2, speed], tolerance: 0.5);
+        });
+
+    [Fact]
+    public Task Looks_healthy_to_a_visitor_while_it_takes_the_passes_of_a_fit() => World.With(1, async world =>
+        {
+            PoolJob job = Job(world, nodes: 6, "lbfgs", gradientSeconds: 3);
+            job.Start(0, 1, 2);
+            await job[0].Tells("pass 1:");
+
+            ClusterStatus status = await (await world.Visit("p0")).Status();
+
+            status.Problems.ShouldBeEmpty();
+            status.Members.ShouldBe(6);
         });
 
     [Fact]

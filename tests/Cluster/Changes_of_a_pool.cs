@@ -25,7 +25,7 @@ public sealed class Changes_of_a_pool
         {
             Parabola[] objectives = [.. Enumerable.Range(0, Nodes).Select(node => new Parabola(node))];
             world.WorkSeconds = _ => 0.2;
-            Process[] all = [.. Enumerable.Range(0, Machines).Select(Start)];
+            Process[] all = [.. Enumerable.Range(0, Machines).Select(host => Start(world, objectives, host))];
             await all[0].Measures();
 
             await world.Until(() => all[0].Stage?.Margin > 1.2 || all[0].Code is not null);
@@ -40,19 +40,38 @@ public sealed class Changes_of_a_pool
             all[0].Stage!.L.ShouldBeLessThanOrEqualTo(Math.Max(before.L, 1.1 * objectives.Max(each => each.Steepest)) * (1 + 1e-9));
             await world.ShouldAllEndWell(all[0]);
             all[0].Model.ShouldBe(Parabola.OptimumOf(objectives), tolerance: 1e-3);
-
-            Process Start(int host) =>
-                world.Start(
-                    Experiment.Parse(Job, "job.yaml"),
-                    new()
-                    {
-                        Name = $"p{host}",
-                        AnyNodes = true,
-                        Folder = "out",
-                        ObjectiveOf = node => objectives[node],
-                    }
-                );
         });
+
+    [Theory]
+    [InlineData("{ name: dadao, constants: adaptive }")]
+    [InlineData("lbfgs")]
+    public Task Probe_the_code_of_no_node_that_stays(string method) => World.With(1, async world =>
+        {
+            Parabola[] objectives = [.. Enumerable.Range(0, Nodes).Select(node => new Parabola(node))];
+            (world.WorkSeconds, world.ChargesPasses) = (_ => 1, true);
+            Process first = Start(world, objectives, host: 0, $"method={method}");
+            await first.Measures();
+            Start(world, objectives, host: 1, $"method={method}");
+            await first.Tells("p1 has nodes");
+            int before = objectives[0].Gradients;
+
+            await first.Tells("all nodes train again");
+
+            // One may have been under way, two time the machine, and two begin the next stage.
+            (objectives[0].Gradients - before).ShouldBeLessThanOrEqualTo(method == "lbfgs" ? 1 : 5);
+        });
+
+    private static Process Start(World world, Parabola[] objectives, int host, params string[] changes) =>
+        world.Start(
+            Experiment.Parse(Job, "job.yaml", changes),
+            new()
+            {
+                Name = $"p{host}",
+                AnyNodes = true,
+                Folder = "out",
+                ObjectiveOf = node => objectives[node],
+            }
+        );
 
     /// <summary>An ill-conditioned quadratic that states neither μ nor L.</summary>
     private sealed class Parabola : IObjective
@@ -74,6 +93,8 @@ public sealed class Changes_of_a_pool
 
         public double L => double.PositiveInfinity;
 
+        public int Gradients { get; private set; }
+
         public double Steepest => _curvatures.Max();
 
         public static double[] OptimumOf(Parabola[] all) =>
@@ -84,6 +105,7 @@ public sealed class Changes_of_a_pool
 
         public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
         {
+            Gradients++;
             for (int c = 0; c < Dimension; c++)
                 gradient[c] = _curvatures[c] * (x[c] - _centre[c]);
         }

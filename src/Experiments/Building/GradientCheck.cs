@@ -33,13 +33,22 @@ internal sealed class GradientCheck
     }
 
     /// <summary>A warning if some objectives fail. Private runs are not checked, since the warning would tell of their rows.</summary>
-    public static List<string> Warnings(Experiment experiment, IEnumerable<IObjective> objectives, double[]? start)
+    /// <remarks>A member of a pool names the <paramref name="nodes"/> of the objectives, and checks each of them only once.</remarks>
+    public static List<string> Warnings(
+        Experiment experiment,
+        IEnumerable<IObjective> objectives,
+        double[]? start,
+        IReadOnlyList<int>? nodes = null
+    )
     {
         List<string> faults = [];
-        foreach (IUserObjective f in experiment.Privacy is null ? objectives.OfType<IUserObjective>() : [])
+        KeptParts kept = nodes is [_, ..] ? experiment.Kept : KeptParts.None;
+        foreach ((int k, IObjective objective) in objectives.Index())
         {
+            if (experiment.Privacy is not null || objective is not IUserObjective f || f is ProgramObjective { IsOfTorch: true })
+                continue;
             (double μ, double l) = (experiment.Problem.Mu ?? f.Mu, experiment.Problem.L ?? f.L);
-            if (f is ProgramObjective { IsOfTorch: true } || FaultOf(f, start, μ, l) is not { } fault)
+            if (kept.Probed("faults", nodes?.ElementAtOrDefault(k) ?? k, () => FaultOf(f, start, μ, l)) is not { } fault)
                 continue;
             s_failed.AddOrUpdate(f, null);
             faults.Add($"{f.Place}: {fault}");

@@ -14,6 +14,8 @@ namespace Gossip.Experiments.Running;
 /// <summary>From the section <c>problem</c> to objectives that a program of the user serves.</summary>
 internal static partial class ProgramProblems
 {
+    private const string KeptProgram = "program";
+
     /// <summary>What a program may measure under the name of a column that there is in any case.</summary>
     private static readonly string[] s_shared = ["accuracy", "test_loss", "test_accuracy"];
 
@@ -47,7 +49,7 @@ internal static partial class ProgramProblems
         // the checkpoints of gossip node name μ and L of all nodes wherever the program states them, also beside a step size
         bool matter = setup.Sites is { IsInvited: true } ? !Problems.HasStepSize(experiment) : mu > 0 || double.IsFinite(l);
         if (!isKnown && matter && setup.Sites is { } sites) (mu, l) = (sites.Min("mu", () => mu), sites.Max("L", () => l));
-        List<string> faults = setup.Advises ? GradientCheck.Warnings(experiment, part.Objectives, part.Start?[0]) : [];
+        List<string> faults = setup.Advises ? GradientCheck.Warnings(experiment, part.Objectives, part.Start?[0], own) : [];
         return new(part.Objectives, mu, l, part.Start, [.. part.Notes, .. faults]) { Curvature = CurvatureOf(part.Objectives, mu, l) };
     }
 
@@ -94,7 +96,7 @@ internal static partial class ProgramProblems
             _ => settings.Devices,
         };
         IReadOnlyList<string>? devices = all is null ? null : experiment.OnlyMeasures ? [DeviceChoice.Cpu] : LocalRank.Share(all);
-        setup.Begin($"starting {Name(settings)}");
+        setup.Begin($"{(experiment.Kept.Has(KeptProgram, node: null) ? "asking" : "starting")} {Name(settings)}");
         ProgramOptions options = new()
         {
             Command = settings.Command is [] ? throw InputException.At(place, "nothing", "a program, followed by its arguments") : settings.Command,
@@ -122,14 +124,15 @@ internal static partial class ProgramProblems
     /// <summary>A member of a pool keeps its program from one set of nodes to the next, as long as that has room for them.</summary>
     private static ObjectiveProgram Kept(KeptParts kept, ProgramOptions options, IReadOnlyList<int> nodes)
     {
-        const string Part = "program";
-        if (kept.Has(Part, node: null) && !Running().CanServe(nodes, options.Devices.Count, kept.Most))
-            kept.GiveUp(Part);
+        if (kept.Has(KeptProgram, node: null) && !Running().CanServe(nodes, options.Devices.Count, kept.Most))
+            kept.GiveUp(KeptProgram);
+        if (!kept.Has(KeptProgram, node: null))
+            kept.GiveUpProbes();
         ObjectiveProgram program = Running();
         program.Serve(nodes);
         return program;
 
-        ObjectiveProgram Running() => kept.Of(Part, node: null, () => new ObjectiveProgram(options, nodes), started => [started]);
+        ObjectiveProgram Running() => kept.Of(KeptProgram, node: null, () => new ObjectiveProgram(options, nodes), started => [started]);
     }
 
     private static (double Mu, double L) Constants(Experiment experiment, IReadOnlyList<IObjective> objectives)

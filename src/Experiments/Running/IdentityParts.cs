@@ -51,8 +51,13 @@ internal static class IdentityParts
             yield return new(PartKind.Code, key, ObjectiveProbe.Unknown, IdentityPart.Unprobed);
         if (setup.FirstGradient.Length > 0)
             yield return new(PartKind.Code, key, ObjectiveProbe.FingerprintOf(setup.FirstGradient), "its first round");
+        Objectives.Contracts.KeptParts kept = own is null ? Objectives.Contracts.KeptParts.None : setup.Experiment.Kept;
         foreach ((int k, IObjective f) in (problem?.Objectives ?? []).Index())
-            yield return new(PartKind.Code, key, ObjectiveProbe.FingerprintOf(f, problem!.Start?[k]), $"node {own?[k] ?? k}");
+        {
+            int node = own?[k] ?? k;
+            string answers = kept.Probed("answers", node, () => ObjectiveProbe.FingerprintOf(f, problem!.Start?[k]));
+            yield return new(PartKind.Code, key, answers, $"node {node}");
+        }
     }
 
     /// <summary>What the user's code answers at the model of a finished run.</summary>

@@ -6,6 +6,8 @@ namespace Gossip.Objectives.Contracts;
 /// </summary>
 internal sealed class KeptParts
 {
+    private const string Probe = "probe of ";
+
     private readonly Lock _gate = new();
     private readonly Dictionary<(string Name, int? Node), Part> _parts = [];
     private HashSet<int> _nodes = [];
@@ -35,6 +37,12 @@ internal sealed class KeptParts
                 _parts[(name, node)] = new(made, [.. rowsOf?.Invoke(made) ?? []]);
         return made;
     }
+
+    /// <summary>What the user's code has answered for a node when it was first probed. Each probe takes several gradients.</summary>
+    public T Probed<T>(string name, int node, Func<T> probe) => Of(Probe + name, node, probe);
+
+    /// <summary>Forgets these answers, since the code is loaded anew.</summary>
+    public void GiveUpProbes() => GiveUp(key => key.Name.StartsWith(Probe, StringComparison.Ordinal));
 
     public bool Has(string name, int? node)
     {

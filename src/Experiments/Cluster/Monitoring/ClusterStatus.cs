@@ -116,6 +116,9 @@ public sealed record ClusterStatus
     /// <summary>Whether the processes belong to training loops of the user. The state of each process then says all.</summary>
     internal bool IsOfPeers { get; init; }
 
+    /// <inheritdoc cref="PoolReport.FittingNodes"/>
+    private int[] FittingNodes { get; init; } = [];
+
     /// <summary>The name and the state of each peer. A process of an experiment may have several.</summary>
     internal IReadOnlyList<(string Name, string State)> PeerStates { get; init; } = [];
 
@@ -165,6 +168,8 @@ public sealed record ClusterStatus
             Server = holder is null ? null : new(holder.Name, holder.Server!.TermNumber, holder.Server.Rounds, holder.Server.Updates, Gossip.Experiments.Processes.NodeList.Text(holder.Server.Absent)),
         };
         if (status.IsOfPeers) status = status with { Members = second.Sum(r => r.Peers?.Count ?? 0), Time = second.Max(r => r.Time) };
+        if (second.SelectMany(PoolReport.FittingNodes).ToArray() is [_, ..] fitting)
+            status = status with { FittingNodes = fitting, Members = fitting.Length, Time = second.Max(r => r.Pool?.Time ?? 0) };
         string[] excluded = status.Excluded.IsEmpty ? [] : [$"excluded: {Gossip.Experiments.Processes.NodeList.Text(status.Excluded)}"];
         string[] ordered =
             [.. inIt.Where(r => r.Rates.Length > 0).Take(1).Select(r => $"rates on request: {r.Rates}"), .. excluded,
@@ -189,13 +194,13 @@ public sealed record ClusterStatus
     /// <summary>The nodes that no process spoke of, as 0-3,7.</summary>
     public string Unseen => Gossip.Experiments.Processes.NodeList.Text(UnseenNodes);
 
-    private int[] UnseenNodes => [.. Enumerable.Range(0, Nodes).Except(Excluded).Except(NodeList.Select(n => n.Node))];
+    private int[] UnseenNodes => [.. Enumerable.Range(0, Nodes).Except([.. Excluded, .. FittingNodes, .. NodeList.Select(n => n.Node)])];
 
     private IEnumerable<string> Faults(IReadOnlyList<ProcessReport> reports, bool moves)
     {
         foreach (string lane in Silent) yield return $"the process at {lane} does not answer";
         if (reports.Count == 0) yield return "no process reports its state";
-        foreach (ProcessReport report in reports.Where(report => !report.IsSpare))
+        foreach (ProcessReport report in reports.Where(report => !report.IsSpare && !PoolReport.FittingNodes(report).Any()))
         {
             if (report.Paused.Length > 0 && !report.IsHeld) yield return $"{report.Name}: {report.Paused}";
             else if (report.Epoch == 0 && !report.IsPeer) yield return $"{report.Name}: {report.Standing}";
@@ -205,7 +210,7 @@ public sealed record ClusterStatus
         }
         if (Members + Excluded.Length < Nodes) yield return $"{Members} of {Nodes} nodes take part";
         if (UnseenNodes is [_, ..] unseen) yield return $"the state of {Gossip.Experiments.Processes.NodeList.Named(unseen)} is unknown";
-        if (Members > 0 && !moves && !IsOfPeers) yield return NoProgress;
+        if (Members > 0 && !moves && !IsOfPeers && FittingNodes is []) yield return NoProgress;
         if (Margin < SafeMargin) yield return $"outside the safe region: the unit of time is {NumberFormat.Number(Margin)} times the recommended one";
         foreach (EdgeStatus edge in Edges.Where(e => e.IsShort))
             yield return $"edge {edge.I}-{edge.J} delivers {NumberFormat.Number(edge.RealisedRate)} exchanges per unit of time instead of {NumberFormat.Number(edge.PlannedRate)}";

@@ -179,8 +179,10 @@ internal sealed class GraphParts
     /// <summary>The experiment with the constants that its objectives allow, and without a goal that these cannot measure.</summary>
     private Experiment WithConstantsFor(Experiment experiment, Problem problem, SetupOptions options)
     {
+        bool IsNoisy(IObjective f, int node) => experiment.Kept.Probed("noise", node, () => GradientCheck.IsNoisy(f, Points?[0]));
+
         experiment = AdaptiveRules.WhereNeeded(experiment, problem.Curvature);
-        if (experiment.IsAdaptive && problem.Objectives.Any(objective => GradientCheck.IsNoisy(objective, Points?[0])))
+        if (experiment.IsAdaptive && problem.Objectives.Zip(Own, IsNoisy).Contains(true))
             experiment =
                 AutoConstants.AreAsked(experiment) && problem is { Mu: > 0, L: < double.PositiveInfinity }
                     ? AutoConstants.Fixed(experiment)

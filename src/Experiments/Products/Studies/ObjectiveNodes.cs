@@ -20,8 +20,8 @@ internal sealed class ObjectiveNodes : IFitNodes
         (Graph, Own, Problem) = (graph.Graph, own, problem);
         Start = StartingPoints.OfServer(experiment, problem)?[..problem.Dimension] ?? new double[problem.Dimension];
         IUserObjective[] objectives = [.. problem.Objectives.Cast<IUserObjective>()];
-        foreach (IUserObjective f in objectives)
-            RequireExact(experiment, f, Start);
+        foreach ((IUserObjective f, int node) in objectives.Zip(own))
+            RequireExact(experiment, f, node, Start);
         _nodes = [.. objectives.Select(f => new ObjectiveSums(f, experiment.Problem.Mu ?? f.Mu, Start))];
         int ofCaller = experiment.Runtime.IsReal ? Environment.ProcessorCount : 1;
         Threads = objectives[0] is ProgramObjective ? ObjectiveProgram.CopiesOf(objectives[0]) : ofCaller;
@@ -88,16 +88,16 @@ internal sealed class ObjectiveNodes : IFitNodes
         return answers;
     }
 
-    private static void RequireExact(Experiment experiment, IUserObjective f, double[] start)
+    private static void RequireExact(Experiment experiment, IUserObjective f, int node, double[] start)
     {
         string place = experiment.Place("method", "name");
-        if (GradientCheck.IsNoisy(f, start))
+        if (experiment.Kept.Probed("noise", node, () => GradientCheck.IsNoisy(f, start)))
             throw InputException.At(
                 place,
                 $"lbfgs, but {f.Place} has gradients that differ between draws",
                 "exact ones, from a batch of all rows and without dropout; or ad-psgd with a step-size"
             );
-        if (!double.IsFinite(f.Value(Padding.Copy(start))))
+        if (!double.IsFinite(experiment.Kept.Probed("value", node, () => f.Value(Padding.Copy(start)))))
             throw InputException.At(
                 place,
                 $"lbfgs, but {f.Place} has no finite value at the start",

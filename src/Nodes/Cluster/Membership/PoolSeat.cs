@@ -131,6 +131,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         new([.. Deal.Hands.Values.Select(hand => new PoolMember(hand.Name, hand.Nodes))], Deal.Changes, Seconds, Claim.HasResult)
         {
             Speed = Work.Meter.Speed,
+            Time = _advanced is var (deal, time, _) && HoldersIn(deal).SetEquals(HoldersIn(Deal)) ? time : null,
             HasLateRound = Work.IsLate(WorkKind.LocalRound, AbsencePolicy.Hung, AbsencePolicy.HungFactor),
         };
 

@@ -13,6 +13,15 @@ internal sealed record PoolReport(IReadOnlyList<PoolMember> Members, IReadOnlyLi
     /// <summary>The gradients a second that the member itself can take; null before it has measured that.</summary>
     public double? Speed { get; init; }
 
+    /// <summary>The time of the run, if that has advanced with the present members; else null.</summary>
+    public double? Time { get; init; }
+
+    /// <summary>The nodes of a process that takes passes with them, as for <c>newton</c> and <c>lbfgs</c>. These have no reports.</summary>
+    public static IEnumerable<int> FittingNodes(ProcessReport report) =>
+        report is { Epoch: 0, Nodes.IsEmpty: true, Pool: { Time: not null } pool }
+            ? pool.Members.Where(member => member.Name == report.Name).SelectMany(member => member.Nodes)
+            : [];
+
     /// <summary>Whether a local round of the member takes far longer than usual.</summary>
     public bool HasLateRound { get; init; }
 
