@@ -85,6 +85,21 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         File.ReadAllText(_bench["out/model.json"]).Contains("cut_to").ShouldBe(edition == 9);
     }
 
+    [Fact]
+    public void Fills_new_gaps_with_a_mean_that_no_faulty_number_has_spoilt()
+    {
+        Dice dice = new(1);
+        IEnumerable<string> rows =
+            from r in Enumerable.Range(0, 4000)
+            let a = dice.Normal()
+            select $"{Key.Text(r % 1000 == 500 ? 1e7 : 1016 + 8 * a)},{Key.Text(a + dice.Normal())}";
+        _bench.Write("rows.csv", string.Join('\n', rows.Prepend("pressure,y")));
+
+        RunFirst("rows.csv", "", "reading=9");
+
+        ModelFile.Read(_bench["out/model.json"]).Features.SpareFills["pressure"].ShouldBe(1016, tolerance: 2);
+    }
+
     /// <summary>So few rows lack some texts of the start, and may have constant columns.</summary>
     [Theory, MemberData(nameof(Seeds))]
     public void Never_wrecks_a_good_start(int seed)

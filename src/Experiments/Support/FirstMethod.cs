@@ -85,6 +85,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>That fit; null for another method.</summary>
     private FitOptions? Fit { get; init; }
 
+    private bool SparesWhitening { get; init; }
+
     /// <summary>How often a learner passes over the rows; null where they do not come as a stream.</summary>
     public long? Passes { get; private init; }
 
@@ -118,7 +120,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             string.Create(CultureInfo.InvariantCulture, $"stop: {{ excess-loss: 1.0e-{digits}, at-once: true, time: {limit} }}"),
             "ends when this fraction of the first excess loss is left; the time is only a limit"
         );
-        return this with { OfProblem = [.. OfProblem, .. WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
+        return this with { OfProblem = [.. OfProblem, .. SparesWhitening ? [] : WhiteningOf(tables)], OfRun = [s_weights, method, stop] };
     }
 
     /// <summary>The intercept of a loss that has one, and the further lines of <c>problem</c>.</summary>
@@ -136,6 +138,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         if (Passes is not null)
             FirstUnit.RequireCountsOfLearner(tables);
         FirstMethod penalised = IsForInference ? this : this with { L2 = FirstUnit.L2OfCounts(tables) };
+        if (!IsForInference && FirstUnit.SwampsWhitening(tables))
+            penalised = penalised with { OfProblem = [.. OfProblem.Except([s_whiten])], SparesWhitening = true };
         return Fit is not null && FirstUnit.ToleranceOfCounts(tables) is { } factor
             ? penalised.WithTolerance(factor * Fit.Tolerance, "0.0e+0")
             : penalised;

@@ -52,6 +52,11 @@ internal static class FirstUnit
             );
     }
 
+    /// <summary>
+    /// Whether that penalty is so far above the squares of standardised columns that whitening would only shrink them beside the intercept.
+    /// </summary>
+    public static bool SwampsWhitening(PreparedTables tables) => TargetsOf(tables) is var counts && counts.Average() > 10 * counts.Length;
+
     /// <summary>Huber's <c>delta</c>: the median distance of the other targets from their median, which wild cells do not move.</summary>
     public static string DeltaOf(PreparedTables tables)
     {

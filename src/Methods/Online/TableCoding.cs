@@ -106,14 +106,19 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
             iterate == Iterate.Hidden ? model[key].Weights[place].Hidden : model[key].Weights[place].In(predictor);
     }
 
-    /// <summary>The range to which a model cuts the cells of each column that has one.</summary>
-    public IEnumerable<(int Place, double Low, double High)> RangesOf(LiveModel model) =>
+    /// <summary>The range to which a model cuts the cells of each column that has one, and the mean of the cut cells.</summary>
+    public IEnumerable<(int Place, double Low, double Mean, double High)> RangesOf(LiveModel model) =>
         from k in _all
         let column = columns[k]
         where column.Kind == ColumnKind.Number
         let moments = model[model.NumberKey(k)].Moments
         where !moments.IsOpen
-        select (k, column.Zero + column.Unit * moments.Low, column.Zero + column.Unit * moments.High);
+        select (
+            k,
+            column.Zero + column.Unit * moments.Low,
+            column.Zero + column.Unit * moments.Mean,
+            column.Zero + column.Unit * moments.High
+        );
 
     /// <summary>Adapts coefficients x to rows whose filled gaps are cut like other numbers, so that a gap still adds nothing.</summary>
     public void AllowForCutFills(LiveModel model, Span<double> x)

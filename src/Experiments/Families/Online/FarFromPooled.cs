@@ -17,7 +17,7 @@ internal static class FarFromPooled
     private const int LeastRowsPerColumn = 10;
 
     /// <summary>A sentence if the learner has played all its rounds, and its model of d numbers is that far off; else null.</summary>
-    /// <remarks>A model with an <paramref name="export"/> is judged on the rows as that cuts them.</remarks>
+    /// <remarks>Where its <paramref name="export"/> cuts cells, that fit would follow these, and is no better advice.</remarks>
     public static string? Advice(OnlineSetup setup, Outcome run, double[] model, CancellationToken stop, TableExport? export = null)
     {
         if (run.Reason != StopReason.Rounds || setup.Table is not { } table)
@@ -29,10 +29,9 @@ internal static class FarFromPooled
         if (setup.Method is TableMethod && (isWide || setup.Experiment.Start.IsModel))
             return null;
         int classes = loss.Labels == Labels.Vectors ? table.Table.Outputs : table.Features.Classes.Count;
-        model = export?.Weights ?? model;
-        Problem pooled = new([loss.Of(export?.CutRows() ?? table.Table, 0, classes)], double.NaN, double.NaN) { OfRows = loss };
+        Problem pooled = new([loss.Of(table.Table, 0, classes)], double.NaN, double.NaN) { OfRows = loss };
         double excess = FarFromOptimum.Excess(pooled, model, double.PositiveInfinity, stop);
-        return IsBeyondChance(pooled, pooled.Value(Padding.Copy(model)) - excess, excess)
+        return IsBeyondChance(pooled, pooled.Value(Padding.Copy(model)) - excess, excess) && export?.CutsCells() != true
             ? $"the model is far from the fit of all rows, whose loss is lower by at least {NumberFormat.Number(excess)}; "
                 + (setup.Tables is null ? "more problem.stream.passes may help" : "learners give every file the same weight")
                 + ", and 'gossip new' without --method writes that fit"

@@ -13,7 +13,7 @@ namespace Gossip.Experiments.Families.Online;
 internal sealed class TableExport
 {
     private readonly OnlineSetup _setup;
-    private readonly (int Place, double Low, double High)[] _ranges;
+    private readonly (int Place, double Low, double Mean, double High)[] _ranges;
 
     private TableExport(OnlineSetup setup, TableLearner learner, double[] x)
     {
@@ -42,26 +42,25 @@ internal sealed class TableExport
             return null;
         FeatureMap map = _setup.Features!;
         Dictionary<string, (double Low, double High)> ranges = [];
-        foreach ((int k, double low, double high) in _ranges)
-            ranges[map.Columns[k]] = (low / map.Factors[k] + map.Shifts[k], high / map.Factors[k] + map.Shifts[k]);
-        return ranges.Count == 0 ? model : model with { Features = model.Features with { Ranges = ranges } };
+        Dictionary<string, double> fills = new(model.Features.SpareFills);
+        foreach ((int k, double low, double mean, double high) in _ranges)
+        {
+            ranges[map.Columns[k]] = (InFile(k, low), InFile(k, high));
+            // Faulty cells may have spoilt the mean of the table, but not that of the learner.
+            if (fills.ContainsKey(map.Columns[k]))
+                fills[map.Columns[k]] = InFile(k, mean);
+        }
+        return ranges.Count == 0 ? model : model with { Features = model.Features with { Ranges = ranges, SpareFills = fills } };
+
+        double InFile(int k, double prepared) => prepared / map.Factors[k] + map.Shifts[k];
     }
 
-    /// <summary>The prepared rows as the model sees them.</summary>
-    public Table CutRows()
+    /// <summary>Whether the model cuts some cell of the training rows.</summary>
+    public bool CutsCells()
     {
         Table rows = _setup.Table!.Table;
-        Table cut = rows.Take([.. Enumerable.Range(0, rows.Rows)]);
-        for (int r = 0; r < cut.Rows; r++)
-        {
-            Span<double> entries = cut.Sparse is { } sparse ? sparse.Values.AsSpan(sparse.Starts[r]..sparse.Starts[r + 1]) : cut[r];
-            foreach ((int k, double low, double high) in _ranges)
-            {
-                int entry = cut.Sparse is null ? k : cut.Sparse.ColumnsOf(r).BinarySearch(k);
-                if (entry >= 0)
-                    entries[entry] = Math.Clamp(entries[entry], low, high);
-            }
-        }
-        return cut;
+        return Enumerable.Range(0, rows.Rows).Any(r => _ranges.Any(range => IsBeyond(rows.At(r, range.Place), range.Low, range.High)));
+
+        static bool IsBeyond(double cell, double low, double high) => cell < low || cell > high;
     }
 }
