@@ -8,7 +8,7 @@ namespace Gossip.Cluster.Tests;
 
 /// <summary>
 /// What slow and lost machines cost the job of <c>gossip new --network pool</c>. Each machine has one processor, which takes 16 s for a
-/// pass over all rows. All seconds are simulated. <c>benchmarks/pool.py</c> prints the figures, and holds them against their goals.
+/// pass over all rows. All seconds are simulated. <c>benchmarks/pool.py</c> prints the figures, whose bounds are those of the manual.
 /// </summary>
 public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_losses.Table table)
     : IClassFixture<A_pool_under_losses.Table>
@@ -18,20 +18,20 @@ public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_l
     private const string Again = "pool: all nodes train again";
 
     [Theory(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
-    [InlineData(8, 0, 0, 1.05)]
-    [InlineData(7, 0, 0, 1.25)]
-    [InlineData(8, 1, 0, 1.25)]
-    [InlineData(8, 4, 0, 1.7)]
-    [InlineData(8, 0, 1, 1.4)]
+    [InlineData(8, 0, 0, 0.89)]
+    [InlineData(7, 0, 0, 1.08)]
+    [InlineData(8, 1, 0, 1.12)]
+    [InlineData(8, 4, 0, 1.27)]
+    [InlineData(8, 0, 1, 1.35)]
     public Task Of_DADAO_takes_little_longer_than_its_machines_must(int machines, int slow, int away, double most) =>
         Compare("dadao", machines, slow, away, most);
 
     [Theory(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
-    [InlineData(8, 0, 0, 1.05)]
-    [InlineData(7, 0, 0, 1.25)]
-    [InlineData(8, 1, 0, 1.25)]
-    [InlineData(8, 4, 0, 1.7)]
-    [InlineData(8, 0, 1, 1.4)]
+    [InlineData(8, 0, 0, 1)]
+    [InlineData(7, 0, 0, 1.24)]
+    [InlineData(8, 1, 0, 1.23)]
+    [InlineData(8, 4, 0, 1.57)]
+    [InlineData(8, 0, 1, 1.27)]
     public Task Of_lbfgs_takes_little_longer_than_its_machines_must(int machines, int slow, int away, double most) =>
         Compare("lbfgs", machines, slow, away, most);
 
@@ -52,7 +52,7 @@ public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_l
         }
 
         output.WriteLine($"figure: {method} on spot machines, over the limit of their seconds: {ratios.Median():0.00}");
-        ratios.Median().ShouldBeLessThanOrEqualTo(most);
+        Math.Round(ratios.Median(), 2).ShouldBeLessThanOrEqualTo(most);
     }
 
     /// <summary>The run's time stands still for so long, as its log says. A machine's eight nodes take 2 s for a gradient each.</summary>
@@ -79,7 +79,7 @@ public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_l
         });
 
         output.WriteLine($"figure: gradients of a machine's rows that a change costs DADAO: {costs.Median():0.0}");
-        costs.Median().ShouldBeLessThanOrEqualTo(2.1);
+        Math.Round(costs.Median(), 1).ShouldBeLessThanOrEqualTo(2);
     }
 
     [LongFact]
@@ -108,7 +108,7 @@ public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_l
             ratios.Add((await Play(seed, fleet)).Count * Fleet.Tick / await QuietSeconds(seed, method));
 
         output.WriteLine($"figure: {method} on {machines} machines, {slow} slow, {away} away, over the quiet time: {ratios.Median():0.00}");
-        ratios.Median().ShouldBeLessThanOrEqualTo(most);
+        Math.Round(ratios.Median(), 2).ShouldBeLessThanOrEqualTo(most);
     }
 
     /// <summary>A lost machine returns after 30 to 120 s, and the next one is lost at once.</summary>
