@@ -37,6 +37,7 @@ if TYPE_CHECKING:
 nodes = int(os.environ.get("OBJECTIVE_NODES", 1))       # of the whole run
 seed = int(os.environ.get("OBJECTIVE_SEED", 1))         # of the experiment
 device = os.environ.get("OBJECTIVE_DEVICE", "cpu")      # of this copy
+_wants_exact = os.environ.get("OBJECTIVE_EXACT") == "1"    # whether the method needs exact gradients
 
 PROTOCOL = 1                                            # docs/reference/objective-protocol.md
 # A program that starts with these options hears no Ctrl-C of the terminal.
@@ -375,7 +376,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
     """Models of a PyTorch module with loss(outputs, targets). The rows that a DataLoader's sampler allows are dealt out to the nodes; a list has a loader
     for each node. A batch is a pair, or a dict that is given to the module by name. Its targets are then its "labels", and loss may be None for outputs.loss.
 
-    A batch that has room for all rows of a node takes each once, so its gradient is exact.
+    Under lbfgs, a batch that has room for all rows of a node takes each once, so its gradient is exact.
 
     A batch follows from seed, node and draw. With `training`, so does dropout, and BatchNorm uses the batch; its statistics are then computed from
     batches of all nodes, the same for measuring and for saving. Layers that you keep in evaluation mode stay untouched. The run's folder gets model.pt,
@@ -505,7 +506,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
             share = slice(None) if is_own else slice(node, None, nodes)
             self.own, self.weights = rows[share], None if weights is None else weights[share] / weights[share].sum()
             self.rows = len(self.own)
-            self.is_whole = self.batch >= self.rows and weights is None
+            self.is_whole = _wants_exact and self.batch >= self.rows and weights is None
             if self.is_whole:    # the measured loss is then that of the gradient, however it combines its rows
                 passes[self.loader] = self.batch
             if self.rows == 0:
@@ -609,9 +610,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         """How many nodes are trained at once: one where that may come out differently, as where an optimizer of yours looks at all numbers together."""
         is_known = type(optimizer(list(parameters.values()))) in [getattr(torch.optim, name, None) for name in ("SGD", "Adam", "AdamW", "RMSprop", "Adagrad", "NAdam", "RAdam")]
         wanted = min(nodes, together or (nodes if device != "cpu" and is_known else 1))
-        if wanted > 1 and len({model.rows if model.is_whole else model.batch for model in all_nodes()}) > 1:
-            return 1
-        return wanted if wanted > 1 and not training and _agree(Trained(0), Trained(1), begin) else 1
+        return wanted if wanted > 1 and not training and not _wants_exact and _agree(Trained(0), Trained(1), begin) else 1
 
     return Trained
 

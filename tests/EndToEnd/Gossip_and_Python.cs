@@ -26,10 +26,8 @@ public sealed class Gossip_and_Python : IDisposable
     }
 
     /// <summary>Rows (a, 3a + 1 ± 1) have the least squared error 1, at the weight 3.</summary>
-    [FullTheory]
-    [InlineData("cluster", "lbfgs", "reached a local minimum")]
-    [InlineData("run", "{ name: dadao, constants: auto }", "reached relative excess loss")]
-    public void A_module_in_float32_with_whole_batches_ends_at_its_minimum(string command, string method, string outcome)
+    [FullFact]
+    public void A_module_in_float32_with_whole_batches_ends_at_its_minimum_under_lbfgs()
     {
         _shell.Write("line.py", """
             import torch, gossip
@@ -42,17 +40,40 @@ public sealed class Gossip_and_Python : IDisposable
         _shell.Write("line.yaml", $$"""
             problem: { loss: process, command: [{{Python.With("numpy", "torch")}}, line.py] }
             graph: path:2
-            method: {{method}}
-            stop: { excess-loss: 1.0e-6, time: 1500 }
+            method: lbfgs
             """);
 
-        Finished finished = _shell.Gossip(command, "line.yaml", "--out", "out", "--json");
+        Finished finished = _shell.Gossip("cluster", "line.yaml", "--out", "out", "--json");
 
         finished.Code.ShouldBe(0, finished.Error);
         JsonNode summary = JsonNode.Parse(finished.Out)!;
-        summary["outcome"]!.GetValue<string>().ShouldStartWith(outcome);
+        summary["outcome"]!.GetValue<string>().ShouldStartWith("reached a local minimum");
         summary["loss"]!.GetValue<double>().ShouldBe(1, tolerance: 1e-5);
         File.Exists(Path.Combine(summary["folder"]!.GetValue<string>(), "model.pt")).ShouldBeTrue();
+    }
+
+    [FullFact]
+    public void Other_methods_draw_a_large_batch_with_replacement()
+    {
+        _shell.Write("draws.py", """
+            import numpy as np, torch, gossip
+            a = torch.arange(10.0)[:, None]
+            loader = torch.utils.data.DataLoader(torch.utils.data.TensorDataset(a, a), batch_size=10)
+            model = gossip.from_torch(torch.nn.Linear(1, 1), torch.nn.functional.mse_loss, loader)
+            expected = np.random.default_rng([gossip.seed, 1, 7]).choice(np.arange(1, 10, 2), 10)
+            assert model(1).drawn(7)[0].flatten().tolist() == expected.tolist()
+            gossip.serve(model)
+            """);
+        _shell.Write("draws.yaml", $$"""
+            problem: { loss: process, command: [{{Python.With("numpy", "torch")}}, draws.py] }
+            graph: path:2
+            method: { name: ad-psgd, step-size: 0.001 }
+            stop: { time: 2 }
+            """);
+
+        Finished finished = _shell.Gossip("run", "draws.yaml", "--out", "out");
+
+        finished.Code.ShouldBe(0, finished.Error);
     }
 
     [FullFact]

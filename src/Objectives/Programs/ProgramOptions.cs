@@ -45,6 +45,9 @@ public sealed record ProgramOptions
     /// <summary>Whether its optimizer is to keep its state between local rounds.</summary>
     internal bool KeepsState { get; init; }
 
+    /// <summary>Whether the method needs exact gradients, which the program learns from OBJECTIVE_EXACT.</summary>
+    internal bool NeedsExact { get; init; }
+
     /// <summary>The copies on GPUs that measure, save and differentiate for this process, whose own copy only describes the model; null for none.</summary>
     internal RemoteProgram? Remote { get; init; }
 }

@@ -15,7 +15,16 @@ internal sealed class RemoteProgram(IDeviceProcesses processes, string device)
 
         void Write(BinaryWriter to)
         {
-            Start start = new(options.Command, options.Folder, options.Nodes, options.Seed, device, options.Patience, options.Place);
+            Start start = new(
+                options.Command,
+                options.Folder,
+                options.Nodes,
+                options.Seed,
+                device,
+                options.Patience,
+                options.Place,
+                options.NeedsExact
+            );
             to.Write(JsonSerializer.Serialize(start));
             to.Write(MemoryMarshal.AsBytes(new ReadOnlySpan<Request>(in request)));
             to.Write(text);
@@ -62,7 +71,8 @@ internal sealed class RemoteProgram(IDeviceProcesses processes, string device)
         ulong Seed,
         string Device,
         TimeSpan Patience,
-        string Place
+        string Place,
+        bool NeedsExact
     )
     {
         public ProgramOptions Options() =>
@@ -75,6 +85,7 @@ internal sealed class RemoteProgram(IDeviceProcesses processes, string device)
                 Devices = [Device],
                 Patience = Patience,
                 Place = Place,
+                NeedsExact = NeedsExact,
             };
     }
 }
