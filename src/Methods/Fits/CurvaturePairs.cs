@@ -37,6 +37,12 @@ internal sealed class CurvaturePairs(int dimension, int memory)
             _pairs.Add((s, y, product));
     }
 
+    public void Clear()
+    {
+        _pairs.Clear();
+        HasLast = false;
+    }
+
     /// <summary>q ← H⁻¹q by the two-loop recursion. It starts from the preconditioner, scaled to suit the last pair.</summary>
     public void Solve(double[] q, Preconditioner preconditioner)
     {

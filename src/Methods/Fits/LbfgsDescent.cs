@@ -26,10 +26,14 @@ internal abstract class LbfgsDescent(FitProblem problem, int memory) : Fit(probl
 
     protected Preconditioner Preconditioner { get; set; } = Preconditioner.Identity;
 
+    /// <summary>Whether the last step has hardly changed its slope, and so was too short (Wolfe's condition).</summary>
+    protected bool HasKeptSlope { get; private set; }
+
     /// <summary>The steps from <see cref="Fit.X"/>, whose sums must be known.</summary>
     protected IEnumerable<SumRequest> Descent()
     {
         double reach = 1;
+        HasKeptSlope = false;
         for (int step = 1; ; step++)
         {
             double decrement = Direct();
@@ -51,8 +55,8 @@ internal abstract class LbfgsDescent(FitProblem problem, int memory) : Fit(probl
                 }
                 size *= factor;
             }
-            // Where the slope has hardly changed, the step was too short (Wolfe's condition), so the next one tries a longer one.
-            reach = Penalty.Kinks is null && Reals.Dot(At.Gradient, _uphill) > Steep * decrement ? 4 * size : 1;
+            HasKeptSlope = Penalty.Kinks is null && Reals.Dot(At.Gradient, _uphill) > Steep * decrement;
+            reach = HasKeptSlope ? 4 * size : 1;
             EndStep(step);
         }
     }

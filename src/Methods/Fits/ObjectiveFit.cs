@@ -12,6 +12,7 @@ namespace Gossip.Methods.Fits;
 /// </code>
 /// The steps know only the directions that they have taken. So the estimate also asks each coordinate, as <see cref="ExcessLoss"/> does:
 /// ρ is its gradient over the largest that it has had, and κ is the assumed condition number after each coordinate is scaled.
+/// After a steep start, all these figures are tiny wherever the fit is. So a doubtful end begins a new descent, which forgets them.
 /// </summary>
 internal sealed class ObjectiveFit : LbfgsDescent
 {
@@ -31,16 +32,20 @@ internal sealed class ObjectiveFit : LbfgsDescent
     /// <summary>The relative length of the step to <see cref="BesideInUnmoved"/>.</summary>
     private const double ProbeStep = 1e-2;
 
+    /// <summary>A descent began on a cliff if it has gained so many times the size of its last loss, or of 1.</summary>
+    private const double Cliff = 1e3;
+
     private readonly double[] _origin;
     private readonly double _goal;
     private readonly bool _isSingle;
-    private readonly SlopeCheck _check;
+    private SlopeCheck _check;
     private double[] _scales = [];
     private double _mu;
     private double _gain;
     private double _lastGain;
     private int _trials;
     private int _failures;
+    private bool _hasNoStep;
     private Mark _progress = new(0, 0, 1);
 
     /// <param name="shape">The size of the model.</param>
@@ -55,10 +60,10 @@ internal sealed class ObjectiveFit : LbfgsDescent
         )
     {
         (_origin, _goal, _isSingle) = (origin, goal, isSingle);
-        _check = new(isSingle ? SingleRounding : 1e-13);
+        _check = NewCheck();
     }
 
-    /// <summary>The fraction of the first excess loss that is left at <see cref="Fit.X"/>.</summary>
+    /// <summary>The fraction of the first excess loss that is left at <see cref="Fit.X"/>. A restart counts as the first point.</summary>
     public double Excess { get; private set; } = 1;
 
     /// <summary>The coordinate whose gradient has fallen least; null before the first step.</summary>
@@ -79,6 +84,13 @@ internal sealed class ObjectiveFit : LbfgsDescent
     /// <summary>Steps may also creep along the edge of the loss's domain, where most of the tried points fail.</summary>
     private bool HasStalled => _trials > _progress.Trials + Math.Max(Patience, _progress.Trials / 4) || _failures > Patience + _trials / 4;
 
+    /// <summary>The largest gain that does not make a start a cliff.</summary>
+    private double UsualGain => Cliff * Math.Max(1, Math.Abs(Value));
+
+    /// <summary>Whether the last descent may have ended only because of the curvatures and scales of distant points.</summary>
+    private bool IsEndInDoubt =>
+        WrongRatio is null && Lag is { Fraction: > 0 } && (_gain > UsualGain || _hasNoStep || (HasKeptSlope && Excess <= _goal));
+
     protected override IEnumerable<SumRequest> Steps()
     {
         // A later attempt asks at its best point first, since members keep the point of the first request.
@@ -88,7 +100,7 @@ internal sealed class ObjectiveFit : LbfgsDescent
         _scales = [.. Totals.Diagonal];
         _gain = Math.Max(0, Totals.Loss - Value);
         _mu = Totals.Curvatures;
-        foreach (SumRequest request in Descent())
+        foreach (SumRequest request in Descent().Concat(Restarts()))
             yield return request;
         if (Excess <= _goal && Unmoved > 0)
         {
@@ -127,7 +139,8 @@ internal sealed class ObjectiveFit : LbfgsDescent
             _failures++;
             return HasStalled ? Hopeless : Shortening(double.NaN, slope);
         }
-        if (!(atStart < 0))
+        _hasNoStep = !(atStart < 0);
+        if (_hasNoStep)
             return Hopeless;
         double rise = _check.Rise(Value, Totals.Loss, atStart, atEnd, _gain);
         WrongRatio = _check.WrongRatio;
@@ -166,6 +179,43 @@ internal sealed class ObjectiveFit : LbfgsDescent
         return Excess <= _goal || !(decrement > 0) || HasStalled;
     }
 
+    /// <summary>New descents, as long as the last one has gained something and has a doubtful end.</summary>
+    private IEnumerable<SumRequest> Restarts()
+    {
+        Ending? standing = null;
+        bool hasGained = true;
+        while (hasGained && IsEndInDoubt)
+        {
+            standing ??= new(Excess, IsEstimate, Value - _goal * Math.Min(_gain, UsualGain));
+            double before = Value;
+            Excess = 1;
+            yield return new(X, Wanted.Gradient | Wanted.Diagonal);
+            Forget();
+            foreach (SumRequest request in Descent())
+                yield return request;
+            hasGained = before - Value > Math.Max(_check.NoiseOf(before), _goal * Math.Abs(before));
+            if (Value < standing.LeastValue - _check.NoiseOf(Value))
+                standing = null;
+        }
+        // A descent that starts at the minimum finds only rounding, and so confirms the end before it.
+        if (standing is not null && standing.Excess < Excess)
+            (Excess, IsEstimate) = (standing.Excess, standing.IsEstimate);
+    }
+
+    /// <summary>Drops what earlier points have shown. The last request must have the gradients' sizes at <see cref="Fit.X"/>.</summary>
+    private void Forget()
+    {
+        Pairs.Clear();
+        for (int c = 0; c < _scales.Length; c++)
+            _scales[c] = Totals.Diagonal[c] > 0 ? Totals.Diagonal[c] : _scales[c];
+        _gain = Math.Min(_gain, Math.Abs(Value));
+        (_lastGain, _hasNoStep) = (0, false);
+        _check = NewCheck();
+        _progress = new(_trials, _gain, 1);
+    }
+
+    private SlopeCheck NewCheck() => new(_isSingle ? SingleRounding : 1e-13);
+
     /// <summary>A point that shows whether the loss depends on the coordinates that have had no gradient, and so no step.</summary>
     private double[] BesideInUnmoved() =>
         [.. X.Select((each, c) => _scales[c] == 0 ? each + ProbeStep * Math.Max(1, Math.Abs(each)) * (1 + Math.Sin(c) / 2) : each)];
@@ -176,6 +226,9 @@ internal sealed class ObjectiveFit : LbfgsDescent
 
     /// <summary>The last moment at which the loss or the gradient fell clearly.</summary>
     private readonly record struct Mark(int Trials, double Gain, double Fraction);
+
+    /// <summary>The end of a descent, which a value below <paramref name="LeastValue"/> refutes.</summary>
+    private sealed record Ending(double Excess, bool IsEstimate, double LeastValue);
 
     /// <summary>A loss that has no rows, and may be negative.</summary>
     private sealed class UnknownFamily : GlmFamily
