@@ -455,6 +455,7 @@ start:                      # the starting point
   from: auto                # x0: auto (from problem.json or the network; the mean target for a standardised regression; the nodes' own optima for
                             #   averaging; else the origin) | origin (also start: zero) | a CSV file, one row per node | the model.json of an earlier
                             #   run, or its model.safetensors
+  far-levels: false         # dadao without a penalty: a level that separates the classes starts far out, so that stop.excess-loss is reached
 
 runtime:                    # the runtime. In virtual time, all runtimes compute the same bits
   kind: sequential          # sequential: one loop, one thread | actors: Akka.NET actors on all cores | cluster: processes (docs/how-to/cluster.md;

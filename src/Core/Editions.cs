@@ -499,13 +499,6 @@ internal static class Editions
         IsCorrection = true,
     };
 
-    public static readonly EditionRule SeparatingLevels = new(
-        9,
-        "`stop.excess-loss` without a penalty, where a level separates the classes",
-        "starts from 0, and never gets to the goal",
-        "starts with that level's coefficient far out"
-    );
-
     public static readonly EditionRule CheapLaunchers = new(
         8,
         "a costly optimum in `gossip cluster` with `stop.excess-loss`",

@@ -2,11 +2,16 @@ using Gossip.Cluster.Tests.Simulated;
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
+using Gossip.Methods.Fits;
 using Gossip.Methods.Linear;
 using Gossip.Nodes;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Programs;
 using Gossip.Topology;
+using MathNet.Numerics.LinearAlgebra;
+using Poisson = MathNet.Numerics.Distributions.Poisson;
 
 namespace Gossip.Cluster.Tests;
 
@@ -115,6 +120,32 @@ public sealed class A_goal_that_is_reported : IDisposable
         claims.Distinct().Count().ShouldBe(2);
     }
 
+    /// <summary>The first loss of counts is up to e⁸⁰ times the least, so no fraction of it tells a minimum.</summary>
+    [Theory]
+    [InlineData(false, 1e-7)]
+    [InlineData(true, 1e-3)]
+    public void Is_a_minimum_of_lbfgs_after_a_steep_start(bool isSingle, double tolerated)
+    {
+        foreach (ulong seed in World.Seeds(600))
+        {
+            Random random = new((int)CounterStream.Mix(seed));
+            SteepCounts counts = new(random, top: 5 + 70 * random.NextDouble(), isSingle);
+            double[] start = [1, 1, 1];
+            ObjectiveSums sums = new(counts, mu: 0, start);
+            ObjectiveFit fit = new(sums.Shape, start, best: null, isSingle ? 1e-6 : Goal, isSingle);
+
+            for (int pass = 0; pass < 1000 && fit.Request is { } request; pass++)
+                fit.Take(sums.Answer(request));
+
+            double excess = counts.ExcessAt(fit.X);
+            string what = $"GOSSIP_SEED={seed}: {excess} above the least, {fit.Excess} by the fit";
+            excess.ShouldBeLessThan(tolerated, what);
+            // Rounding to float32 may hide that the fit has arrived.
+            (fit.HasConverged || isSingle).ShouldBeTrue(what);
+            fit.WrongRatio.ShouldBeNull(what);
+        }
+    }
+
     /// <summary>With one column of levels, the best model predicts each level's shares or its mean count.</summary>
     [Theory]
     [InlineData("logistic", "", "0011 0 1 01111", "ward=b, ward=c")]
@@ -128,13 +159,17 @@ public sealed class A_goal_that_is_reported : IDisposable
         File.WriteAllLines(Path.Combine(_folder, "rows.csv"), lines.Prepend("ward,y"));
         string problem = $"data: rows.csv, loss: {loss}, bias: true, whiten: true{keys}";
 
-        Summary run = Run(problem, time: 1000);
+        Summary run = Run(problem, "start: { far-levels: true }", time: 1000);
+        string report = File.ReadAllText(Path.Combine(_folder, "out", "report.html"));
+        Summary plain = Run(problem, time: 100);
         Summary earlier = Run(problem, "reading: 8", time: 100);
 
         run.StopReason.ShouldBe(StopReason.Goal, run.Outcome);
-        run.Advice!.ShouldStartWith($"no finite estimate exists for {names}:");
+        report.ShouldContain($"no finite estimate exists for {names}:");
+        run.Advice.ShouldBeNull();
         run.Loss!.Value.ShouldBe(wards.Sum(LeastLoss) / wards.Sum(ward => ward.Length), tolerance: Goal);
-        earlier.StopReason.ShouldBe(StopReason.Time);
+        plain.StopReason.ShouldBe(StopReason.Time);
+        plain.Digest.ShouldBe(earlier.Digest);
         if (keys != "")
             earlier.Advice!.ShouldNotContain("problem.standardise");
 
@@ -235,6 +270,64 @@ public sealed class A_goal_that_is_reported : IDisposable
         if (Directory.Exists(folder))
             Directory.Delete(folder, recursive: true);
         return Runner.Run(experiment, new() { Folder = folder }).Summary;
+    }
+
+    /// <summary>The Poisson loss of rows with an intercept, a column from 0 to <c>top</c>, and a centred one.</summary>
+    private sealed class SteepCounts : IUserObjective
+    {
+        private readonly Matrix<double> _a;
+        private readonly Vector<double> _y;
+        private readonly bool _isSingle;
+
+        public SteepCounts(Random random, double top, bool isSingle)
+        {
+            double[][] rows =
+            [
+                .. Enumerable.Range(0, 60).Select(_ => (double[])[1, top * random.NextDouble(), 2 * random.NextDouble() - 1]),
+            ];
+            _a = Matrix<double>.Build.DenseOfRowArrays(rows);
+            _y = Vector<double>.Build.Dense(rows.Length, r => Poisson.Sample(random, Math.Exp(1 + rows[r][1] / top + rows[r][2] / 2)));
+            _isSingle = isSingle;
+        }
+
+        public int Dimension => 3;
+
+        public double Mu => 0;
+
+        public double L => double.PositiveInfinity;
+
+        public string Place => "counts";
+
+        public double Value(ReadOnlySpan<double> x) => Rounded(LossOf(ScoresAt(x).Map(Rounded)));
+
+        public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+        {
+            Vector<double> means = ScoresAt(x).Map(Rounded).PointwiseExp().Map(Rounded);
+            (_a.TransposeThisAndMultiply(means - _y) / _y.Count).Map(Rounded).ToArray().CopyTo(gradient);
+        }
+
+        public double ProbeValue(ReadOnlySpan<double> x) => Value(x);
+
+        public void ProbeGradient(ReadOnlySpan<double> x, long draw, Span<double> gradient) => Gradient(x, draw, gradient);
+
+        /// <summary>The loss above the least, which Newton's method finds from the mean count.</summary>
+        public double ExcessAt(double[] x)
+        {
+            Vector<double> best = Vector<double>.Build.Dense([Math.Log(_y.Average()), 0, 0]);
+            for (int step = 0; step < 10; step++)
+            {
+                Vector<double> means = (_a * best).PointwiseExp();
+                Matrix<double> hessian = _a.TransposeThisAndMultiply(_a.MapIndexed((r, _, entry) => entry * means[r]));
+                best -= hessian.Solve(_a.TransposeThisAndMultiply(means - _y));
+            }
+            return LossOf(ScoresAt(x)) - LossOf(_a * best);
+        }
+
+        private Vector<double> ScoresAt(ReadOnlySpan<double> x) => _a * Vector<double>.Build.Dense(x[..Dimension].ToArray());
+
+        private double LossOf(Vector<double> scores) => (scores.PointwiseExp().Sum() - _y * scores) / _y.Count;
+
+        private double Rounded(double number) => _isSingle ? (float)number : number;
     }
 
     /// <summary>The loss of a site's rows, from code that states neither μ nor L.</summary>

@@ -88,6 +88,7 @@ public sealed class Every_key_counts : IDisposable
         ["nodes.attack.kind"] = "silent", ["nodes.attack.nodes"] = "[2]", ["nodes.attack.factor"] = "2", ["nodes.attack.value"] = "-3",
         ["exchange.clip"] = "0.001", ["exchange.adaptive-clip"] = "true", ["exchange.secure"] = "true", ["exchange.range"] = "1",
         ["stop.at-once"] = "true",
+        ["start.far-levels"] = "true",
         ["stop.error"] = "10", ["stop.time"] = "2|1", ["stop.rounds"] = "2",
         ["record.every"] = "0.7", ["record.at"] = "[0.3]", ["record.events"] = "true", ["record.state"] = "true|false", ["record.formats"] = "[parquet]", ["record.pictures"] = "[png]", ["record.optimum"] = "never",
         ["record.average-from"] = "0.9", ["record.predictions"] = "true", ["record.comparators"] = "3", ["record.measures"] = "[gradient-norm]",

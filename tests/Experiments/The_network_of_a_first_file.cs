@@ -110,6 +110,19 @@ public sealed class The_network_of_a_first_file : IDisposable
     }
 
     [Theory]
+    [InlineData(true), InlineData(false)]
+    public void Starts_separating_levels_far_out_where_DADAO_has_no_penalty(bool isForEstimates)
+    {
+        _bench.Write("rows.csv", "ward,y\n" + string.Concat(Enumerable.Repeat("a,yes\na,no\nb,no\n", 20)));
+
+        ModelUse purpose = isForEstimates ? ModelUse.Estimates : ModelUse.Predictions;
+
+        Experiment file = Write(new("rows.csv", "y", "ring:4", 100) { Method = "dadao", Purpose = purpose }).File;
+
+        file.Start.FarLevels.ShouldBe(isForEstimates);
+    }
+
+    [Theory]
     [InlineData("seed=1", true), InlineData("method.local.step-size=0.1", false), InlineData("method.local.batch=4", false)]
     public void Gets_a_note_where_local_steps_gain_nothing(string change, bool isNoted)
     {

@@ -11,14 +11,13 @@ namespace Gossip.Experiments.Building;
 
 /// <summary>
 /// The levels whose rows lack a class, or have only counts of 0. Without a penalty, the least loss lies at an infinite coefficient of
-/// such a level, which gradient steps approach ever more slowly. So a run with a goal starts with that coefficient far out.
+/// such a level, which gradient steps approach ever more slowly. So <c>start.far-levels</c> starts that coefficient far out.
 /// </summary>
-/// <param name="Start">The start, of length d; null in an edition that keeps the origin.</param>
+/// <param name="Start">The start, of length d; null without that key.</param>
 /// <param name="Note">Names the levels.</param>
 internal sealed record Separation(double[]? Start, string Note)
 {
     private const string Topic = "sums of features by class";
-    private const string Opening = "no finite estimate exists for ";
 
     /// <summary>A score so far below 0 predicts less than float64 can add to 1.</summary>
     private const double Far = 40;
@@ -29,13 +28,13 @@ internal sealed record Separation(double[]? Start, string Note)
     /// <inheritdoc cref="Curvature.LeastScales"/>
     public double[]? LeastScales { get; private init; }
 
-    public static bool IsNote(string note) => note.StartsWith(Opening, StringComparison.Ordinal);
-
     /// <summary>Whether separating levels would keep a run from its goal.</summary>
-    public static bool Matters(Experiment experiment) =>
+    public static bool Matters(Experiment experiment) => WouldMatter(experiment) && experiment.Stop.Asks(Columns.ExcessLoss);
+
+    /// <summary>The same if the run had the goal <c>excess-loss</c>.</summary>
+    public static bool WouldMatter(Experiment experiment) =>
         experiment is { IsAdaptive: true, Start.From: StartSettings.Auto, Problem: { L2: null or 0, Bias: true } }
-        && experiment.Problem.OfRows is LogisticLoss or SoftmaxLoss or Poisson
-        && experiment.Stop.Asks(Columns.ExcessLoss);
+        && experiment.Problem.OfRows is LogisticLoss or SoftmaxLoss or Poisson;
 
     /// <summary>The separation in all rows; null for none. Invited sites keep the outcomes of their levels to themselves.</summary>
     /// <inheritdoc cref="Whitenings.For" path="/param"/>
@@ -43,12 +42,12 @@ internal sealed record Separation(double[]? Start, string Note)
     {
         if (!Matters(experiment) || problem is not { Features: { Gates: [] } features, Start: null, Term: null })
             return null;
-        bool isFollowed = experiment.Follows(Editions.SeparatingLevels);
+        bool startsFar = experiment.Start.FarLevels;
         bool hasAll = problem.Nodes == nodes;
         bool lacksRows = problem.Objectives.Any(f => f is RemoteObjective);
-        if (lacksRows || options.Sites is { IsInvited: true } || !(isFollowed || hasAll) || LevelsOf(features) is not [_, ..] levels)
+        if (lacksRows || options.Sites is { IsInvited: true } || !(startsFar || hasAll) || LevelsOf(features) is not [_, ..] levels)
             return null;
-        bool shares = isFollowed && (!hasAll || options.Sites is { IsOfPool: true });
+        bool shares = startsFar && (!hasAll || options.Sites is { IsOfPool: true });
         ISites? sites =
             shares && SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not null ? options.Sites : null;
         double[] sums = sites is null
@@ -57,9 +56,11 @@ internal sealed record Separation(double[]? Start, string Note)
         if (Find(levels, sums, features, experiment.Problem.OfRows is LogisticLoss) is not (var start, [_, ..] names))
             return null;
         string lacking = experiment.Problem.OfRows is Poisson ? "all counts are 0" : "a class is missing";
-        string note = $"{Opening}{WordList.Of(names, 8)}: {lacking} in these rows; merge or drop them, or set problem.l2 above 0";
-        if (!isFollowed)
-            return new(null, $"{note}; reading: {Editions.SeparatingLevels.Since} reaches the least loss");
+        string note =
+            $"no finite estimate exists for {WordList.Of(names, 8)}: {lacking} in these rows; "
+            + "merge or drop them, or set problem.l2 above 0";
+        if (!startsFar)
+            return new(null, $"{note}; start.far-levels: true reaches the least loss");
         double[] means = [.. sums[^features.Width..].Select(sum => Math.Abs(sum) / nodes)];
         return new(start, note) { LeastScales = [.. start.Select((each, c) => each == 0 ? 0 : means[c % features.Width])] };
     }

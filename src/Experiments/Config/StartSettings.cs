@@ -20,6 +20,10 @@ public sealed record StartSettings(
     /// <summary>Rows are filled from one local gradient.</summary>
     public const string Gradient = "gradient";
 
+    /// <summary>Whether a level that separates the classes starts with its coefficient far out, where the least loss lies.</summary>
+    [Key("dadao without a penalty: a level that separates the classes starts far out, so that stop.excess-loss is reached")]
+    public bool FarLevels { get; init; }
+
     /// <summary>Where x₀ comes from: <see cref="Auto"/>, <see cref="Origin"/> or a file.</summary>
     public string From => Source ?? Auto;
 
@@ -34,6 +38,6 @@ public sealed record StartSettings(
     {
         if (Kind is Zero or Gradient) return this with { Source = start.Fill("from", Source ?? (isWord && Kind == Zero ? Origin : Auto)) };
         if (Source is not null) start.Refuse("kind", "zero or gradient");
-        return new(start.Fill("kind", Zero), start.Fill("from", Kind));
+        return new(start.Fill("kind", Zero), start.Fill("from", Kind)) { FarLevels = FarLevels };
     }
 }

@@ -116,6 +116,10 @@ internal static class ExperimentReader
         if (experiment.Stop.AtOnce && !experiment.Stop.Asks(Columns.ExcessLoss))
             document.Notes.Add("stop.at-once has no effect without stop.excess-loss");
         experiment = AutoConstants.Chosen(experiment);
+        if (experiment.Start.FarLevels && !Building.Separation.Matters(experiment))
+            document.Notes.Add(
+                "start.far-levels has no effect: it serves adaptive dadao with stop.excess-loss, on classes or counts, with bias and no l2"
+            );
         bool estimatesExcess = AdaptiveRules.MayApply(experiment) || experiment is { Profile.IsFit: true, Problem.Program: not null };
         if (!estimatesExcess && AutoConstants.WithoutGoal(experiment.Stop) is var (stop, note))
         {

@@ -57,7 +57,6 @@ internal static class StoredEdition
         (EditionRule Rule, bool Matters)[] rules =
         [
             (Editions.StartAtMean, StartingPoints.SuitMean(experiment)),
-            (Editions.SeparatingLevels, Building.Separation.Matters(experiment)),
             (Editions.LatestShares, experiment.Profile.KeepsLatestModels),
             (Editions.SlowClients, experiment.Profile.KeepsLatestModels),
             (Editions.TrackedLearners, LearnerRules.NeedTracking(experiment)),

@@ -69,6 +69,7 @@ internal static class InvitationKeys
         nodes.downtime: fraction mean-duration file
         nodes.attack: kind value nodes factor
         links: latency gradient-ms bandwidth timing ends columns decimal
+        start: far-levels
         stop: error time rounds at-once
         record: every at events state formats pictures optimum measures average-from predictions one-process curvature
         record.curvature: name damping absolute

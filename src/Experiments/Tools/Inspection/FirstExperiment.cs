@@ -119,6 +119,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             SupportTable.Require(plain, RunsOn.Pool);
         if (plain.IsAdaptive)
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
+        if (Building.Separation.WouldMatter(plain))
+            method = method with { OfRun = [.. method.OfRun, ("start: { far-levels: true }", "in case a level separates the classes")] };
         // In one pass, new rows count as much as those that a start has learned.
         if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InPasses(1);
         bool needsCheck = !IsRunAtOnce && (asked is not null || Changes.Count > 0 || Purpose is not null);
