@@ -44,15 +44,32 @@ public sealed class First_files_in_any_unit : IDisposable
             double error =
                 loss == "squared-hinge" ? Math.Sqrt(1 - Math.Pow(Correlation(plain, truth), 2)) : Distance(plain, truth) / spread;
             error.ShouldBeLessThan(0.2, $"seed {seed}");
-            // A learner takes its steps for small whole counts.
-            bool followsUnit = (loss, method) is ("poisson", "sea-omd");
-            foreach (double unit in (double[])(followsUnit ? [] : [1e-6, 1e6]))
+            foreach (double unit in (double[])[1e-6, 1e6])
                 (Distance(Predict(loss, method, seed, unit), plain) / spread).ShouldBeLessThan(0.03, $"seed {seed}, unit {unit}");
         }
     }
 
+    [FullFact]
+    public void Let_learners_on_a_graph_predict_counts_alike()
+    {
+        double[] plain = Predict("poisson", "sea-omd", seed: 1, unit: 1, "--network=ring:4");
+        double[] truth = [.. Draw("poisson", seed: 1, unit: 1).Skip(Rows).Select(row => row.Truth)];
+        Correlation(plain, truth).ShouldBeGreaterThan(0.98);
+        foreach (double unit in (double[])[1e-6, 1e6])
+            Distance(Predict("poisson", "sea-omd", seed: 1, unit, "--network=ring:4"), plain).ShouldBeLessThan(1e-6);
+    }
+
     [Fact]
-    public void Give_no_learner_counts_that_are_too_small_for_its_steps()
+    public void Ask_a_server_of_counts_for_a_step_size()
+    {
+        File.WriteAllLines(_shell["rows.csv"], Draw("poisson", seed: 1, unit: 1).Select(row => row.Line).Prepend("a,b,c,y"));
+        string[] command = ["new", "rows.csv", "--network=server:8", "--set=problem.loss=poisson"];
+        _shell.ShouldRefuse("ring:8 without --method, or your own step size by --set method.local.step-size", _shell.Inside, command);
+        Succeed([.. command, "--set=method.local.step-size=0.01"]);
+    }
+
+    [Fact]
+    public void Give_no_learner_in_a_ball_counts_that_are_too_small_for_its_steps()
     {
         File.WriteAllLines(_shell["rows.csv"], Draw("poisson", seed: 1, unit: 1e-6).Select(row => row.Line).Prepend("a,b,c,y"));
         _shell.ShouldRefuse(
@@ -60,7 +77,7 @@ public sealed class First_files_in_any_unit : IDisposable
             _shell.Inside,
             "new",
             "rows.csv",
-            "--method=sea-omd",
+            "--method=adagrad",
             "--set=problem.loss=poisson"
         );
     }
@@ -105,7 +122,7 @@ public sealed class First_files_in_any_unit : IDisposable
     }
 
     /// <summary>What the saved model of a first file says of the new rows, brought back to the unit 1.</summary>
-    private double[] Predict(string loss, string method, int seed, double unit)
+    private double[] Predict(string loss, string method, int seed, double unit, params string[] options)
     {
         string header = loss is "cox" or "multi-output-least-squares" ? "a,b,c,y,t" : "a,b,c,y";
         string[] lines = [.. Draw(loss, seed, unit).Select(row => row.Line)];
@@ -123,6 +140,7 @@ public sealed class First_files_in_any_unit : IDisposable
             method == "server" ? "--network=server:8" : $"--method={method}",
             .. keys,
             .. time,
+            .. options,
         ]);
         Succeed("run", "rows.yaml", "--out", "out");
         Succeed("score", "out", "new.csv", "--out", "out/scores.csv");

@@ -43,6 +43,7 @@ public sealed class Every_key_counts : IDisposable
         ["problem.command"] = "model.py", ["problem.devices"] = "cuda:0", ["problem.timeout"] = "7",
         ["problem.stream.labels"] = "[no, yes]", ["problem.stream.hash-bits"] = "8", ["problem.stream.open-ids"] = "5", ["problem.stream.id-lifetime"] = "5",
         ["problem.stream.generation"] = "1",
+        ["problem.stream.count-unit"] = "10",
         ["problem.stream.command"] = "model.py", ["problem.stream.devices"] = "cuda:0", ["problem.stream.timeout"] = "7",
         ["problem.regulariser.kind"] = "l1", ["problem.regulariser.l1"] = "0.1", ["problem.regulariser.elastic-net"] = "0.1", ["problem.regulariser.l1-ratio"] = "0.1", ["problem.regulariser.group"] = "0.1", ["problem.regulariser.groups"] = "{ both: [a, b] }", ["problem.regulariser.nuclear"] = "0.1",
         ["problem.domain.kind"] = "simplex", ["problem.domain.ball"] = "0.01", ["problem.domain.box"] = "[1, 2]", ["problem.domain.ellipsoid"] = "[1, 2]", ["problem.domain.radius"] = "0.5", ["problem.domain.simplex"] = "2", ["problem.domain.equality"] = "x0.csv",

@@ -39,9 +39,13 @@ internal static class Problems
     }
 
     /// <summary>Of a step size that nothing tells.</summary>
-    public static InputException NoStepSize(Experiment experiment, string key) => InputException.At(experiment.Place("method", key), "nothing", experiment.Problem.Network is null
-        ? "a step size: the smoothness of this loss is unknown"
-        : $"a step size: 'gossip run' searches one, and leaves an {RunFolder.Experiment} that works here");
+    public static InputException NoStepSize(Experiment experiment, string key)
+    {
+        string expected = experiment.Problem.Network is null
+            ? "a step size: the smoothness of this loss is unknown"
+            : $"a step size: 'gossip run' searches one, and leaves an {RunFolder.Experiment} that works here";
+        return new(InputException.At(experiment.Place("method", key), "nothing", expected).Message) { MissingStep = $"method.{key}" };
+    }
 
     /// <summary>Of data whose features are all 0.</summary>
     public static InputException NothingToLearn(string place) =>

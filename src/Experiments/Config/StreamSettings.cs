@@ -51,6 +51,15 @@ public sealed record StreamSettings(
     [Key("raise it to return all nodes of a service to start.from; default 0", Least = 0, Beside = "input: http", Scope = KeyScope.Process)]
     public int? Generation { get; init; }
 
+    /// <summary>The amount of a file's target that is learned as one count; null takes 1. The model keeps the file's unit.</summary>
+    [Key(
+        "the amount of a file's target that sea-omd learns as one count; its model keeps the file's unit; default 1",
+        Above = 0,
+        Beside = "loss: poisson",
+        Without = "input"
+    )]
+    public double? CountUnit { get; init; }
+
     /// <summary>How the mean of synthetic losses moves.</summary>
     [Key("synthetic: the movement of the mean", Name = "kind", IsFlat = true, Without = "file | input | command")]
     public DriftModel Drift { get; init; } = DriftModel.Iid;

@@ -93,6 +93,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>The value of Huber's <c>delta</c>; null for another loss, and for its default.</summary>
     public string? Delta { get; private init; }
 
+    /// <summary>The value of a learner's <c>count-unit</c>; null for its default.</summary>
+    public string? CountUnit { get; init; }
+
     /// <summary>Whether the clients of a server differ in speed, as a named method may expect.</summary>
     public bool HasUnevenClients { get; private init; }
 
@@ -135,8 +138,6 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     {
         if (loss != "poisson")
             return loss == "huber" ? this with { Delta = FirstUnit.DeltaOf(tables) } : this;
-        if (Passes is not null)
-            FirstUnit.RequireCountsOfLearner(tables);
         FirstMethod penalised = IsForInference ? this : this with { L2 = FirstUnit.L2OfCounts(tables) };
         if (!IsForInference && FirstUnit.SwampsWhitening(tables))
             penalised = penalised with { OfProblem = [.. OfProblem.Except([s_whiten])], SparesWhitening = true };

@@ -15,8 +15,11 @@ internal static class FirstUnit
     /// <summary>What is said where Huber's <c>delta</c> must not be taken from the rows.</summary>
     public const string NoteOfPrivacy = "set problem.delta to a usual residual: a private file takes no number from the targets";
 
-    /// <summary>A learner takes its steps for whole counts, and hardly moves if all are below this.</summary>
-    private const double LeastCountOfLearner = 0.01;
+    /// <summary>A learner without a <c>count-unit</c> hardly moves if all counts are below this.</summary>
+    private const double LeastPlainCount = 0.01;
+
+    /// <summary>The steps of <c>sea-omd</c> suit counts whose median is at most this.</summary>
+    private const double LargestUsualCount = 4;
 
     /// <summary>The line of <c>problem.l2</c>, for a penalty that weighs about as much as one row.</summary>
     public static Line L2Of(long rows) => (L2Text(1.0 / rows), $"1/N for {rows} training rows, as scikit-learn's C = 1; 0 for no penalty");
@@ -41,14 +44,25 @@ internal static class FirstUnit
         return counts.Average() is > 0 and < 1 and var mean && !Array.TrueForAll(counts, double.IsInteger) ? Math.Sqrt(mean) : null;
     }
 
-    /// <summary>Refuses counts in a unit in which a learner would stay at a constant.</summary>
-    public static void RequireCountsOfLearner(PreparedTables tables)
+    /// <summary>
+    /// The <c>count-unit</c> of a learner: the least positive target, or more if the usual one would then be a large count. It is null
+    /// for small whole counts.
+    /// </summary>
+    public static string? CountUnitOf(PreparedTables tables)
     {
-        if (TargetsOf(tables).Max() is > 0 and < LeastCountOfLearner and var most)
+        double[] counts = Array.FindAll(TargetsOf(tables), count => count > 0);
+        double unit = counts.Length > 0 ? Math.Max(counts.Min(), ArrayStatistics.MedianInplace(counts) / LargestUsualCount) : 1;
+        return unit == 1 ? null : UnitText(unit);
+    }
+
+    /// <summary>Refuses counts so small that a learner without a <c>count-unit</c> would stay at a constant.</summary>
+    public static void RequirePlainCounts(PreparedTables tables)
+    {
+        if (TargetsOf(tables).Max() is > 0 and < LeastPlainCount and var most)
             throw InputException.At(
                 "--method",
                 string.Create(CultureInfo.InvariantCulture, $"a learner, and counts of at most {most:G3}"),
-                "no --method, or the target in whole counts"
+                "sea-omd with an intercept and no domain, or the target in whole counts"
             );
     }
 
@@ -64,8 +78,10 @@ internal static class FirstUnit
         double median = ArrayStatistics.MedianInplace(targets);
         double[] distances = [.. targets.Select(target => Math.Abs(target - median)).Where(distance => distance > 0)];
         double delta = distances.Length > 0 ? ArrayStatistics.MedianInplace(distances) : 1;
-        return delta.ToString("0.0##e+0", CultureInfo.InvariantCulture);
+        return UnitText(delta);
     }
+
+    private static string UnitText(double size) => size.ToString("0.0##e+0", CultureInfo.InvariantCulture);
 
     private static double[] TargetsOf(PreparedTables tables) => [.. tables.Nodes.SelectMany(table => table.Targets)];
 

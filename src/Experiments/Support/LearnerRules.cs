@@ -62,6 +62,14 @@ internal static class LearnerRules
                         ? new(key, "none: learners can only differ in speed")
                         : null,
             },
+            new Rule<LearnerOptions>("count-unit-of-other-learners", Reason.NotBuilt)
+            {
+                Example = Example.Learner("method=adagrad", "problem.stream.loss=poisson", "problem.stream.count-unit=10"),
+                Check = (e, _) =>
+                    e.Problem.Stream?.CountUnit is not null && !LiveDefaults.TakesCountUnit(e)
+                        ? new("problem.stream.count-unit", "no count-unit: it needs problem.bias, and sea-omd without a domain or privacy")
+                        : null,
+            },
             new Rule<LearnerOptions>("learner-start", Reason.NoEffect)
             {
                 Example = Example.Learner("start=gradient"),

@@ -51,6 +51,9 @@ internal static class LiveDefaults
         experiment.Method is SeaOmd method
         && LearnsFile(IsPlain(experiment, method) ? experiment with { Method = method with { Map = Distance.Diagonal } } : experiment);
 
+    /// <summary>Whether the learner can take counts in another unit. Its intercept then carries that unit.</summary>
+    public static bool TakesCountUnit(Experiment experiment) => experiment.Problem.Bias && WillLearnFile(experiment);
+
     /// <summary>Whether neighbours are to share only their weights, as that learner can.</summary>
     public static bool SuitsSharing(SeaOmd method) => method is { Mixing: not Sharing.GradientTracking, Deviation: not Deviation.Shared };
 }

@@ -29,6 +29,21 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
     /// <inheritdoc cref="SparseLearner.MeanSquares"/>
     public double[]? MeanSquares { get; init; }
 
+    /// <summary>The model learns counts in this unit, while the coefficients x predict those of the table. It needs a bias.</summary>
+    public double CountUnit { get; private init; } = 1;
+
+    /// <summary>What the scores of the coefficients x exceed those of the model by.</summary>
+    public double ScoreShift { get; private init; }
+
+    /// <summary>The same with another <see cref="CountUnit"/>.</summary>
+    public TableCoding InCountsOf(double unit) =>
+        new(columns, hasBias, hasFixedUnits)
+        {
+            MeanSquares = MeanSquares,
+            CountUnit = unit,
+            ScoreShift = Math.Log(unit),
+        };
+
     /// <summary>Whether a cell of 0 is a feature only in the given columns.</summary>
     public bool NeedsZerosOnlyIn(IReadOnlyList<int> places)
     {
@@ -99,7 +114,7 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
                     Set(coefficients, gap, -atZero - slope * fill, ref intercept);
             }
             if (hasBias)
-                coefficients[^1] = intercept;
+                coefficients[^1] = intercept + ScoreShift;
         }
 
         double ValueOf(int key, int place) =>
@@ -144,7 +159,7 @@ internal sealed class TableCoding(CodedColumn[] columns, bool hasBias, bool hasF
         for (int output = 0; output < model.Outputs; output++)
         {
             ReadOnlySpan<double> coefficients = x.Slice(output * Width, Width);
-            double intercept = hasBias ? coefficients[^1] : 0;
+            double intercept = hasBias ? coefficients[^1] - ScoreShift : 0;
             foreach (int k in places)
             {
                 ref readonly CodedColumn column = ref columns[k];

@@ -10,6 +10,7 @@ internal sealed class TableLearner : IOnlineLearner
     private readonly Feature[] _features;
     private readonly double[] _scores;
     private readonly double[] _point;
+    private readonly double[] _count = new double[1];
 
     /// <summary>Whether the entries of a compressed row hold all its features.</summary>
     private readonly bool _skipsZeros;
@@ -56,6 +57,7 @@ internal sealed class TableLearner : IOnlineLearner
     public double[] Scores(int k)
     {
         Sparse.Model.Score(FeaturesOf(k), _scores);
+        _scores[0] += Coding.ScoreShift;
         return _scores;
     }
 
@@ -73,7 +75,7 @@ internal sealed class TableLearner : IOnlineLearner
     {
         Sparse.RepeatsRows = Rows.IsPastFirstPass;
         for (int k = 0; k < Rows.Batch; k++)
-            Sparse.Learn(FeaturesOf(k), Rows.Target(k), weight: 1);
+            Sparse.Learn(FeaturesOf(k), TargetOf(k), weight: 1);
         _isRead = false;
         Rounds++;
     }
@@ -97,6 +99,15 @@ internal sealed class TableLearner : IOnlineLearner
     }
 
     public void Dispose() { }
+
+    /// <summary>The targets of the round's k-th row as the model learns them, until the next call.</summary>
+    public ReadOnlySpan<double> TargetOf(int k)
+    {
+        if (Coding.ScoreShift == 0)
+            return Rows.Target(k);
+        _count[0] = Rows.Target(k)[0] / Coding.CountUnit;
+        return _count;
+    }
 
     /// <summary>The features of the round's k-th row, until the next call.</summary>
     public ReadOnlySpan<Feature> FeaturesOf(int k) =>

@@ -75,11 +75,12 @@ internal static class FileDefaults
         // A node that has not seen a target yet would pull its neighbours' intercepts towards 0.
         bool needsMean = isShared && experiment.Problem.Bias && stream.OfRows!.FollowsShifts;
         bool cannotDrift = stream is { Order: "random", LabelShiftPeriods: 0, FeatureRotation: 0 };
+        TableCoding coding = TableCodings.Of(table, isShared, isTurned: stream.FeatureRotation > 0, all, all is null ? null : sites, start);
         return new()
         {
             Name = method.Name,
             Domain = method.Domain,
-            Coding = TableCodings.Of(table, isShared, isTurned: stream.FeatureRotation > 0, all, all is null ? null : sites, start),
+            Coding = stream.CountUnit is { } unit ? coding.InCountsOf(unit) : coding,
             Loss = table.Loss,
             Labels = stream.OfRows!.Labels,
             Options = method,
@@ -91,7 +92,7 @@ internal static class FileDefaults
                 cannotDrift ? 1
                 : method.Pace == LearnerSchedule.Asynchronous ? LateFading
                 : 0,
-            TargetScale = isShared && NeedsTargetScale(experiment) ? AgreedScale(table, stream.OfRows.Labels, sites) : null,
+            TargetScale = isShared && NeedsTargetScale(experiment) ? AgreedScale(table, stream, sites) : null,
         };
     }
 
@@ -134,9 +135,12 @@ internal static class FileDefaults
     /// The largest scale of all processes; null where their numbers are constant. Each is rounded to a power of 2, so that it tells
     /// other sites little of single rows.
     /// </summary>
-    private static double? AgreedScale(TableReader table, Labels labels, ISites? sites)
+    private static double? AgreedScale(TableReader table, StreamSettings stream, ISites? sites)
     {
-        double scale = labels == Labels.Counts ? Math.Max(1, table.Table.Targets.DefaultIfEmpty().Average()) : SpreadOfTargets(table);
+        double scale =
+            stream.OfRows!.Labels == Labels.Counts
+                ? Math.Max(1, table.Table.Targets.DefaultIfEmpty().Average() / (stream.CountUnit ?? 1))
+                : SpreadOfTargets(table);
         double rounded = Math.Pow(2, Math.Round(Math.Log2(scale)));
         double agreed = sites?.Max("scale of the targets", () => rounded) ?? rounded;
         return agreed > 0 ? agreed : null;

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Online;
+using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Families.Online;
@@ -30,7 +31,7 @@ internal sealed class PassTrial
         _method = method;
         TableLearner reader = NewLearner();
         while (_rows.Count < setup.Table!.Table.Rows && reader.Rows.Next())
-            _rows.Add(new([.. reader.FeaturesOf(0)], [.. reader.Rows.Target(0)]));
+            _rows.Add(new([.. reader.FeaturesOf(0)], [.. reader.TargetOf(0)]));
     }
 
     /// <summary>The best number of passes, up to the experiment's. Null unless one learner of live lines reads a file.</summary>
@@ -62,12 +63,15 @@ internal sealed class PassTrial
                 foreach ((int r, Row row) in test.Index())
                 {
                     double[] scores = [.. sums[last][r].Zip(sums[first][r], (all, early) => (all - early) / (last - first))];
-                    losses[pass - 1] += _method.Loss.Value(scores, [1], row.Y);
+                    losses[pass - 1] += _method.Loss.Value(scores, [1], row.Y) - LeastLoss(row.Y);
                 }
             }
         }
         return losses;
     }
+
+    /// <summary>The loss of a perfect prediction. For counts it may be negative, and losses would then have no meaningful ratio.</summary>
+    private double LeastLoss(double[] y) => _method.Labels == Labels.Counts && y[0] > 0 ? _method.Loss.Value([Math.Log(y[0])], [1], y) : 0;
 
     /// <summary>The scores of each test row, summed over no look, one look, and so on.</summary>
     private List<double[][]> Train(Row[] training, Row[] test, int passes)

@@ -50,7 +50,7 @@ internal static class InvitationKeys
         problem.split: kind alpha shares classes
         problem.stream: input loss delta outputs units dimension sigma heterogeneity batch order passes label-shift-periods kind
         problem.stream: feature-rotation features classes on-invalid-line devices timeout amplitude corrupted-rounds periods segments
-        problem.stream: rank points low high labels hash-bits open-ids id-lifetime generation
+        problem.stream: rank points low high labels hash-bits open-ids id-lifetime generation count-unit
         problem.regulariser: kind elastic-net l1-ratio positive group groups l1 nuclear
         problem.domain: kind ball at-least at-most box ellipsoid radius simplex
         problem.features: gates

@@ -117,6 +117,11 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         Experiment plain = Experiment.Parse(TextOf(method), path);
         if (IsForPool)
             SupportTable.Require(plain, RunsOn.Pool);
+        bool learnsCounts = loss == "poisson" && method.Passes is not null && !IsPrivate;
+        if (learnsCounts && LiveDefaults.TakesCountUnit(plain))
+            method = method with { CountUnit = FirstUnit.CountUnitOf(tables) };
+        else if (learnsCounts)
+            FirstUnit.RequirePlainCounts(tables);
         if (plain.IsAdaptive)
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
         if (Building.Separation.WouldMatter(plain))
@@ -130,7 +135,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             // Only a run that has no time needs its optimum to be checked.
             if (written.Stop.Time is not null && !method.IsFit)
                 written = written with { Record = written.Record with { Optimum = RecordSettings.Never } };
-            using Setup setup = Setup.Of(written, new() { Predicts = false, Parsed = reading.Cache });
+            using Setup setup = SetupOf(written, reading);
             if (Families.Online.PassTrial.Best(setup) is { } passes)
                 method = method.InPasses(passes);
         }
@@ -144,6 +149,23 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             List<(string, string)> lines = placed.Lines(path, problem, loss, chosen, asked);
             string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
             return $"# Run it with: {(IsForPool ? FirstPool.Command(path) : $"gossip run {path}")}\n{keys}";
+        }
+    }
+
+    /// <summary>Sets up a file that is not written yet, so a missing step size is told in the words of the command.</summary>
+    private Setup SetupOf(Experiment written, ReadOptions reading)
+    {
+        try
+        {
+            return Setup.Of(written, new() { Predicts = false, Parsed = reading.Cache });
+        }
+        catch (InputException error) when (error.MissingStep is { } key && written.Problem.Loss == "poisson")
+        {
+            throw InputException.At(
+                Method is null ? "--network" : "--method",
+                $"'{Method ?? Network}', which has no default step size for the Poisson loss",
+                $"a graph such as --network ring:8 without --method, or your own step size by --set {key}=NUMBER"
+            );
         }
     }
 
@@ -210,7 +232,10 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         bool isSparse = source.Files.Any(DataFile.IsSparse);
         // New rows may have gaps where the training rows have none. A private model must not contain the means that fill them.
         bool expectsGaps = problem.HasGaps || !(method.IsForInference || isSparse || IsPrivate);
-        string delta = method.Delta is null ? "" : $" delta: {method.Delta},";
+        string unit =
+            method.Delta is not null ? $" delta: {method.Delta},"
+            : method.CountUnit is not null ? $" count-unit: {method.CountUnit},"
+            : "";
         (string, string)[] ofDelta =
             method.Delta is null || isStream
                 ? []
@@ -228,7 +253,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             ("problem:", ""),
             isStream
                 ? (
-                    $"  stream: {{ file: {Quoted(problem.Data)}, loss: {Quoted(loss)},{delta} order: random, passes: {method.Passes} }}",
+                    $"  stream: {{ file: {Quoted(problem.Data)}, loss: {Quoted(loss)},{unit} order: random, passes: {method.Passes} }}",
                     "one row in each round"
                 )
                 : ($"  data: {Quoted(problem.Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
