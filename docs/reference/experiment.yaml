@@ -304,6 +304,8 @@ problem:                    # the objective and its data
                             #   100000
     id-lifetime: null       # (input: http) the seconds for which a prediction waits for its label; default 86400
     generation: null        # (input: http) raise it to return all nodes of a service to start.from; default 0
+    count-unit: null        # (loss: poisson) the amount of a file's target that sea-omd learns as one count; its model keeps the file's unit; default
+                            #   1
     kind: null              # synthetic: the movement of the mean: alternating | corrupt | drift | iid | label-shift | random-order | shift; default
                             #   iid
     amplitude: null         # alternating: the mean's distance from 0 (required)
