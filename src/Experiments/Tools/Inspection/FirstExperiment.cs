@@ -101,7 +101,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         if (IsForPool)
             method = placed.MethodFor(draft, tables, asked).InPool();
         // Synchronous rounds cannot move.
-        if (IsForPool && asked is Methods.Online.LearnerOptions)
+        if (IsForPool && method.Passes is not null)
             changes = [Change.OfOption("method.schedule=asynchronous"), .. changes];
         bool hasEstimates = loss != FirstMethod.Torch && method.Passes is null;
         string cause = problem.Loss == FirstMethod.Torch ? "another loss: a network" : $"no --method: {Method}";
