@@ -37,8 +37,8 @@ public sealed class A_pool_under_losses(ITestOutputHelper output, A_pool_under_l
 
     /// <summary>The limit of a job is the time in which its machines would have had the machine-seconds of the quiet job.</summary>
     [Theory(SkipUnless = nameof(Effort.IsLong), SkipType = typeof(Effort), Skip = "only with ./test.sh --long")]
-    [InlineData("dadao", 64, 1.3)]
-    [InlineData("lbfgs", 384, 1.3)]
+    [InlineData("dadao", 64, 1.2)]
+    [InlineData("lbfgs", 384, 1.26)]
     public async Task On_spot_machines_wastes_few_of_their_seconds(string method, double passSeconds, double most)
     {
         List<double> ratios = [];

@@ -33,9 +33,10 @@ public sealed class Own_objectives_under_lbfgs
 
     [Theory]
     [InlineData(Fault.Sign, "the loss changes -1 times as much as its gradient says")]
+    [InlineData(Fault.UpsideDown, "the loss falls without a bound")]
     [InlineData(Fault.Shift, "times as much as its gradient says")]
     [InlineData(Fault.Forgotten, "the loss depends on coordinates in which its gradient is always 0")]
-    public void Fail_with_a_wrong_gradient(Fault fault, string words) =>
+    public void Fail_with_a_wrong_gradient_or_sign(Fault fault, string words) =>
         Should.Throw<RunFailedException>(() => Train(node => new Cup(node) { Fault = fault })).Message.ShouldContain(words);
 
     [Theory]
@@ -153,6 +154,7 @@ public sealed class Own_objectives_under_lbfgs
     {
         None,
         Sign,
+        UpsideDown,
         Shift,
         Forgotten,
         Noise,
@@ -177,13 +179,15 @@ public sealed class Own_objectives_under_lbfgs
             double sum = 0;
             for (int k = 0; k < Dimension; k++)
                 sum += x[k] <= Limit ? Math.Cosh(x[k] - centre) / (1 + k) / (1 + k) : throw new ArithmeticException("outside the domain");
-            return Fault == Fault.NoValues ? double.NaN : sum;
+            return Fault == Fault.NoValues ? double.NaN
+                : Fault == Fault.UpsideDown ? -sum
+                : sum;
         }
 
         public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
         {
             for (int k = 0; k < Dimension; k++)
-                gradient[k] = (Fault == Fault.Sign ? -1 : 1) * Math.Sinh(x[k] - centre) / (1 + k) / (1 + k);
+                gradient[k] = (Fault is Fault.Sign or Fault.UpsideDown ? -1 : 1) * Math.Sinh(x[k] - centre) / (1 + k) / (1 + k);
             gradient[0] += Fault switch
             {
                 Fault.Shift => 0.01,

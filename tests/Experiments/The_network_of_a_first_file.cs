@@ -57,6 +57,13 @@ public sealed class The_network_of_a_first_file : IDisposable
     }
 
     [Fact]
+    public void Is_no_classifier_of_amounts()
+    {
+        _bench.Write("rows.csv", string.Join('\n', Enumerable.Range(0, 300).Select(row => $"{row % 7},{1000 * row}").Prepend("a,y")));
+        Should.Throw<InputException>(() => New("ring:8", null, "problem.loss=torch")).Message.ShouldContain("classes for a first network");
+    }
+
+    [Fact]
     public void Gives_the_nodes_of_a_pool_equal_shares_from_all_over_a_sorted_table()
     {
         WriteSorted("rows.csv", rows: 64 * 250, columns: 1);

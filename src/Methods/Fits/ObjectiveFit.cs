@@ -78,6 +78,9 @@ internal sealed class ObjectiveFit : LbfgsDescent
     /// <summary>The change of the values over what the gradient says of it, once the two are known to differ; else null.</summary>
     public double? WrongRatio { get; private set; }
 
+    /// <summary>Whether the loss has fallen to the edge of the numbers of float32, without a minimum.</summary>
+    public bool IsUnbounded => !HasConverged && Value < -AdaptiveStage.Largest * Math.Max(1, At.Weight);
+
     /// <summary>Whether a point without a finite loss or gradient has been tried since the last progress.</summary>
     public bool IsAtWall { get; private set; }
 

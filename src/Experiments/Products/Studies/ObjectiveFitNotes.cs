@@ -18,6 +18,9 @@ internal static class ObjectiveFitNotes
         string passes = $"{Display.Count(result.Facts.Passes)} passes";
         if (end.WrongRatio is { } ratio)
             return $"failed after {passes}: {Mismatch(ratio)}; lbfgs needs the exact gradient of the loss that is measured";
+        if (result.Reason == StopReason.Diverged)
+            return $"failed after {passes}: the loss falls without a bound, to {NumberFormat.Number(last["loss"])}; "
+                + "check its sign, or add a penalty";
         string figure = $"{(result.Facts.IsEstimate ? "about" : "at most")} {NumberFormat.Number(last[Columns.ExcessLoss])}";
         string left =
             last[Columns.ExcessLoss] < 1 && end is { IsConvex: true } or { Unmoved: 0 }

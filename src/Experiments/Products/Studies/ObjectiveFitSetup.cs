@@ -55,7 +55,7 @@ internal sealed class ObjectiveFitSetup : SumSetup
         row[Columns.ExcessLoss] is < 1 and var left ? $", {NumberFormat.Number(left)} of the first excess loss is left" : "";
 
     public override StopReason EndOf(Fit fit) =>
-        ((ObjectiveFit)fit).WrongRatio is not null ? StopReason.Diverged
+        fit is ObjectiveFit { WrongRatio: not null } or ObjectiveFit { IsUnbounded: true } ? StopReason.Diverged
         : fit.HasConverged ? StopReason.Goal
         : StopReason.Stalled;
 

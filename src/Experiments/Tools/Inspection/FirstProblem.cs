@@ -60,6 +60,13 @@ internal sealed partial class FirstProblem
         Question = QuestionOfTargets() ?? (given is null || Target is { Texts: [_, ..], Numbers: > 0 } ? _suggested.Question : null);
         if (given is null && _table.Targets.Length == 1 && Target.OnlyValue is { } only)
             throw InputException.At(data, $"only {only} in the target {Target.Name}", "a column that varies, in --target");
+        bool knowsTarget = ((string[])["problem.module", "problem.classes", "problem.categories"]).Any(document.Has);
+        if (given == Support.FirstMethod.Torch && !knowsTarget && _suggested is { Loss: "least-squares", Values: var values })
+            throw InputException.At(
+                data,
+                $"{values} in the target {Target.Name}",
+                "classes for a first network; or a problem.module of yours"
+            );
         if (Question is { Evident: null } && Loss == "softmax" && _table.Targets.Length == 1 && Source.PerNode)
             RequireOneCoding();
     }
