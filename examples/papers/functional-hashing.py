@@ -16,7 +16,7 @@ from numpy.typing import NDArray
 Array = NDArray[np.float64]
 
 INSTRUCTIONS = 3
-OPERATIONS = (np.add, np.subtract, np.multiply)
+OPERATIONS: tuple[np.ufunc, ...] = (np.add, np.subtract, np.multiply)
 
 # An instruction combines two registers into a new one. The first two registers are the inputs.
 Program = tuple[tuple[np.ufunc, int, int], ...]
