@@ -143,6 +143,8 @@ public sealed class First_files_in_any_unit : IDisposable
             .. options,
         ]);
         Succeed("run", "rows.yaml", "--out", "out");
+        if (method == "dadao")
+            File.ReadAllText(_shell["out/summary.json"]).ShouldContain("\"stop_reason\": \"goal\"", customMessage: $"unit {unit}");
         Succeed("score", "out", "new.csv", "--out", "out/scores.csv");
 
         string[][] scores = [.. File.ReadLines(_shell["out/scores.csv"]).Select(line => line.Split(','))];

@@ -419,20 +419,22 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         }
     }
 
-    /// <summary>The targets are noise around 5, so nothing beats their mean.</summary>
-    [Theory, InlineData("least-squares"), InlineData("huber"), InlineData("poisson")]
-    public void Never_loses_to_the_mean_on_wide_rows(string loss)
+    /// <summary>The targets are noise around 5, so nothing beats their mean. Their spread gives Huber's loss a delta of 2.</summary>
+    [Theory]
+    [InlineData("least-squares", 1.02), InlineData("poisson", 1.02)]
+    [InlineData("huber", 1.02, "problem.stream.delta=1"), InlineData("huber", 1.025)]
+    public void Never_loses_to_the_mean_on_wide_rows(string loss, double most, params string[] changes)
     {
         Dice dice = new(1);
         double mean = WriteWords("rows.svm").Average();
         int[] later = WriteWords("later.svm");
 
-        RunFirst("rows.svm", "", $"problem.stream.loss={loss}");
+        RunFirst("rows.svm", "", [$"problem.stream.loss={loss}", .. changes]);
 
         TrainedModel model = ModelFile.Read(_bench["out/model.json"]);
         IEnumerable<double> scores = model.Predict(ModelRows.Read(_bench["later.svm"], model).Rows).Select(row => row[0]);
         double error = scores.Zip(later, (score, y) => Math.Pow((loss == "poisson" ? Math.Exp(score) : score) - y, 2)).Average();
-        error.ShouldBeLessThan(1.02 * later.Average(y => Math.Pow(mean - y, 2)));
+        error.ShouldBeLessThan(most * later.Average(y => Math.Pow(mean - y, 2)));
 
         int[] WriteWords(string file)
         {
