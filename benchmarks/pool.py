@@ -7,7 +7,7 @@ busy      whether a healthy machine is dropped beside two busy loops
 crashes   a simulated job's time beside a machine that crashes whenever it loads, from the tests of this clone
 bucket    the seconds of training that are lost when all machines vanish with their mounts of a bucket
 plays     the figure of `crashes`, and those of simulated machines that are slow, or come and go; it runs only by name
-nodes     what the nodes of `gossip new --network pool` cost four machines, over one node for each; it runs only by name
+nodes     what the nodes of `gossip new --network pool` cost its machines, over one node for each; it runs only by name
 
 The real processes fit the breast-cancer table, or for `nodes` 768 features with 100 classes. The script fails if a figure misses its goal.
 It needs Linux, numpy and an idle machine. torchrun needs PyTorch, `nodes` needs pyarrow, and the bucket needs FUSE and rclone.
@@ -306,29 +306,40 @@ def bucket(options: argparse.Namespace) -> Figures:
     return {"seconds of training that are lost when all machines vanish": lost}
 
 
-def fit_by_four(gossip: str, table: Path, method: str, network: str) -> dict[str, float]:
-    """The CPU seconds and the peak memory of four machines together, and the bytes that they have sent."""
+def fit_by(machines: int, gossip: str, table: Path, method: str, network: str) -> dict[str, float]:
+    """The CPU seconds and the peak memory of some machines together, and the bytes that they have sent."""
     with Pool(gossip) as pool:
         command = [gossip, "new", str(table), "--method", method, "--network", network, "--purpose", "predictions", "--out", "wide.yaml"]
         subprocess.run(command, cwd=pool.folder, check=True, capture_output=True)
         command = [gossip, "node", "wide.yaml", "--nodes", "any", "--out", "out", "--name"]
-        ends = [os.wait4(machine.pid, 0) for machine in [pool.run(name, [*command, name]) for name in "abcd"]]
+        ends = [os.wait4(machine.pid, 0) for machine in [pool.run(f"m{k}", [*command, f"m{k}"]) for k in range(machines)]]
         if any(status for _, status, _ in ends):
-            raise SystemExit(pool.log("a").read_text())
+            raise SystemExit(pool.log("m0").read_text())
         with (pool.folder / "out/metrics.csv").open() as lines:
             *_, last = csv.DictReader(lines)
     cpu = sum(usage.ru_utime + usage.ru_stime for _, _, usage in ends)
     return {"CPU": cpu, "memory": sum(usage.ru_maxrss for _, _, usage in ends), "bytes": float(last["bytes"])}
 
 
-def nodes(options: argparse.Namespace) -> Figures:
-    from own_rows import write  # noqa: PLC0415, since only this figure needs pyarrow
+def write_wide(path: Path, rows: int) -> None:
+    """Rows of 768 features, whose 100 classes follow a softmax model."""
+    import numpy as np  # noqa: PLC0415
+    import pyarrow as pa  # noqa: PLC0415, since only this figure needs it
+    import pyarrow.parquet as pq  # noqa: PLC0415
 
+    random = np.random.default_rng(1)
+    features = random.standard_normal((rows, 768), np.float32)
+    labels = np.argmax(features @ random.normal(0, 0.03, (768, 100)) + random.gumbel(size=(rows, 100)), axis=1)
+    pq.write_table(pa.table({"e": pa.FixedSizeListArray.from_arrays(pa.array(features.ravel()), 768), "label": labels}), path)
+
+
+def nodes(options: argparse.Namespace) -> Figures:
     figures = collections.defaultdict(list)
     with tempfile.TemporaryDirectory() as folder:
-        write(table := Path(folder) / "rows.parquet", options.rows, 768, 100)
-        for _, method in itertools.product(range(options.runs), ("lbfgs", "dadao")):
-            many, few = (fit_by_four(options.gossip, table, method, network) for network in ("pool", "ring:4"))
+        write_wide(table := Path(folder) / "rows.parquet", options.rows)
+        for _, method in itertools.product(range(options.runs), options.methods):
+            networks = ("pool", f"ring:{options.machines}")
+            many, few = (fit_by(options.machines, options.gossip, table, method, network) for network in networks)
             for cost in many:
                 figures[f"{method}, {cost} of the pool's file over one node for each machine"].append(many[cost] / few[cost])
     return figures
@@ -375,6 +386,8 @@ def main() -> None:
     parser.add_argument("figures", nargs="*", metavar="FIGURE", default=[measure.__name__ for measure in usual])
     parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--rows", type=int, default=15_000, help="those of the table for `nodes`")
+    parser.add_argument("--machines", type=int, default=8, help="the number of machines for `nodes`")
+    parser.add_argument("--methods", nargs="+", default=["lbfgs"], help="those for `nodes`; on its table, dadao gets eight nodes")
     parser.add_argument("--gossip", type=os.path.abspath, help="the program; by default that of this clone, compiled ahead")
     options = parser.parse_args()
     options.gossip = options.gossip or str(compiled_ahead())
