@@ -13,6 +13,9 @@ internal sealed class OneWorker : IDisposable
 
     private static readonly TimeSpan s_deadlock = Effort.Patience(12);
 
+    /// <summary>One worker, and those that stayed blocked the last time. Any further one may take work while the time runs on.</summary>
+    private static int s_leastLimit = 1;
+
     private readonly ManualResetEventSlim _disposed = new();
     private readonly int _usualLimit;
     private readonly int _ports;
@@ -45,11 +48,12 @@ internal sealed class OneWorker : IDisposable
     public async Task Begin()
     {
         ThreadPool.SetMinThreads(1, 1).ShouldBeTrue();
-        for (int look = 0; look < 3 || (_limit > 2 && look < 1000); look++)
+        for (int look = 0; look < 3 || (_limit > s_leastLimit && look < 1000); look++)
         {
             Thread.Sleep(1);
             await Drain();
         }
+        s_leastLimit = _limit;
     }
 
     public void Dispose()
