@@ -63,7 +63,7 @@ public sealed class Advice_in_refusals
         }
         foreach (string key in KnownKey.Paths.Where(path => path.StartsWith("stop.", StringComparison.Ordinal)))
         {
-            if (Refusal($"{key}=1") is not { } message) continue;
+            if (Refusal(key == "stop.at-once" ? $"{key}=true" : $"{key}=1") is not { } message) continue;
             message.ShouldContain(key);
             if (message.Contains("does not apply", StringComparison.Ordinal)) continue;
             Match offered = Regex.Match(message, "expected a measure of this run: (.*), or another"), used = Regex.Match(message, "use (stop\\.[a-z]+)$");

@@ -105,7 +105,7 @@ internal static partial class ProgramProblems
             Nodes = nodes,
             Seed = experiment.Seed,
             IsOnline = isOnline,
-            NeedsExact = experiment.Profile.IsFit,
+            NeedsExact = experiment.Method is Methods.Fits.LbfgsOptions,
             KeepsState = experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer, State: Methods.Federated.OptimizerState.Keep },
             Devices = [.. (devices ?? Enumerable.Repeat("cpu", nodes)).Take(Math.Min(threads, nodes))],
             SpareCopies = all is null ? spare : 0,

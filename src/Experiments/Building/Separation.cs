@@ -1,7 +1,5 @@
 using Gossip.Core;
-using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Settings;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Models;
@@ -28,19 +26,14 @@ internal sealed record Separation(double[]? Start, string Note)
     /// <inheritdoc cref="Curvature.LeastScales"/>
     public double[]? LeastScales { get; private init; }
 
-    /// <summary>Whether separating levels would keep a run from its goal.</summary>
-    public static bool Matters(Experiment experiment) => WouldMatter(experiment) && experiment.Stop.Asks(Columns.ExcessLoss);
-
-    /// <summary>The same if the run had the goal <c>excess-loss</c>.</summary>
-    public static bool WouldMatter(Experiment experiment) =>
-        experiment is { IsAdaptive: true, Start.From: StartSettings.Auto, Problem: { L2: null or 0, Bias: true } }
-        && experiment.Problem.OfRows is LogisticLoss or SoftmaxLoss or Poisson;
-
     /// <summary>The separation in all rows; null for none. Invited sites keep the outcomes of their levels to themselves.</summary>
     /// <inheritdoc cref="Whitenings.For" path="/param"/>
     public static Separation? Of(Experiment experiment, Problem problem, int nodes, SetupOptions options, Func<Problem> whole)
     {
-        if (!Matters(experiment) || problem is not { Features: { Gates: [] } features, Start: null, Term: null })
+        if (
+            !Support.AdaptiveRules.HeedsSeparation(experiment)
+            || problem is not { Features: { Gates: [] } features, Start: null, Term: null }
+        )
             return null;
         bool startsFar = experiment.Start.FarLevels;
         bool hasAll = problem.Nodes == nodes;

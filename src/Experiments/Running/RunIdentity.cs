@@ -148,7 +148,7 @@ internal sealed record Difference(IdentityPart? Now, IdentityPart? Then)
     /// <summary>Whether a limit of <c>stop</c> is gone, or lies beyond the stored one.</summary>
     public bool IsLaterStop =>
         Part.Kind == PartKind.End
-        && Part.Key.Split('.') is ["stop", var limit]
+        && Part.Key.Split('.') is ["stop", var limit and not "at-once"]
         && (Now is null || (Then is not null && IsBeyond(limit, Number(Now), Number(Then))));
 
     /// <summary>The refusal to continue a run.</summary>

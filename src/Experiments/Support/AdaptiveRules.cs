@@ -8,6 +8,15 @@ namespace Gossip.Experiments.Support;
 /// <summary>What DADAO's adaptive constants refuse, and where a run takes these constants unasked.</summary>
 internal static class AdaptiveRules
 {
+    /// <summary>Whether levels that separate the classes would keep a run from its goal.</summary>
+    public static bool HeedsSeparation(Experiment experiment) =>
+        WouldHeedSeparation(experiment) && experiment.Stop.Asks(Measures.Columns.ExcessLoss);
+
+    /// <summary>The same if the run had the goal <c>excess-loss</c>.</summary>
+    public static bool WouldHeedSeparation(Experiment experiment) =>
+        experiment is { IsAdaptive: true, Start.From: Settings.StartSettings.Auto, Problem: { L2: null or 0, Bias: true } }
+        && experiment.Problem.OfRows is LogisticLoss or SoftmaxLoss or Poisson;
+
     private const string Adaptive = "method.constants=adaptive";
     private const string Instead = "auto, which takes fixed constants here";
 

@@ -116,7 +116,7 @@ internal static class ExperimentReader
         if (experiment.Stop.AtOnce && !experiment.Stop.Asks(Columns.ExcessLoss))
             document.Notes.Add("stop.at-once has no effect without stop.excess-loss");
         experiment = AutoConstants.Chosen(experiment);
-        if (experiment.Start.FarLevels && !Building.Separation.Matters(experiment))
+        if (experiment.Start.FarLevels && !AdaptiveRules.HeedsSeparation(experiment))
             document.Notes.Add(
                 "start.far-levels has no effect: it serves adaptive dadao with stop.excess-loss, on classes or counts, with bias and no l2"
             );

@@ -124,7 +124,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             FirstUnit.RequirePlainCounts(tables);
         if (plain.IsAdaptive)
             method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
-        if (Building.Separation.WouldMatter(plain))
+        if (AdaptiveRules.WouldHeedSeparation(plain))
             method = method with { OfRun = [.. method.OfRun, ("start: { far-levels: true }", "in case a level separates the classes")] };
         // In one pass, new rows count as much as those that a start has learned.
         if (plain is { Method: Methods.Online.SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InPasses(1);
