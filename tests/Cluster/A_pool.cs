@@ -40,7 +40,7 @@ public sealed class A_pool
             string report = File.ReadAllText(job[1]["out/report.html"]);
             report.ShouldContain("p1 came, which cost");
             report.ShouldMatch(@">p1 came: [\d.]+ s</text>");
-            // All members had new hands, and yet the seconds of the move count.
+            // All members had new assignments, and yet the seconds of the move count.
             using JsonDocument summary = JsonDocument.Parse(File.ReadAllText(job[1]["out/summary.json"]));
             summary.RootElement.GetProperty("seconds").GetDouble().ShouldBe(job.GradientTimes[^1] - job.GradientTimes[0], tolerance: 2);
         });

@@ -155,9 +155,9 @@ public sealed class A_pool_of_unlike_machines
     /// <summary>The number of each machine's nodes in the latest deal.</summary>
     private static int[] Counts(PoolJob job) =>
         [
-            .. from hand in job[0].LastLine("pool: p0 ").Split(';')
-            select hand.EndsWith("is a spare", StringComparison.Ordinal)
+            .. from holding in job[0].LastLine("pool: p0 ").Split(';')
+            select holding.EndsWith("is a spare", StringComparison.Ordinal)
                 ? 0
-                : NodeList.Parse(hand.Split(' ')[^1], job.Nodes, "the log").Count,
+                : NodeList.Parse(holding.Split(' ')[^1], job.Nodes, "the log").Count,
         ];
 }

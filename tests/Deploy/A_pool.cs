@@ -203,7 +203,7 @@ public sealed class A_pool(TestCluster cluster)
     private static string[] Holders(string log)
     {
         string deal = log.Split('\n').LastOrDefault(line => line.Contains("pool: spot-gossip-"), "");
-        return [.. Regex.Matches(deal, @"(spot-gossip-\S+) has node").Select(hand => hand.Groups[1].Value)];
+        return [.. Regex.Matches(deal, @"(spot-gossip-\S+) has node").Select(holding => holding.Groups[1].Value)];
     }
 
     private static string[] Pods(Operator user, string phase) =>

@@ -19,22 +19,25 @@ public sealed class A_deal
                 else
                     members.Add((new(Most: random.Next(1, 2 * nodes)) { Speed = random.GetItems([1, 1, 4, 0.3], 1)[0] }, []));
 
-                int[][] hands = Deal.Share(nodes, members);
+                int[][] assignments = Deal.Share(nodes, members);
 
-                int[] dealt = [.. hands.SelectMany(hand => hand)];
+                int[] dealt = [.. assignments.SelectMany(assignment => assignment)];
                 dealt.ShouldBeUnique();
                 dealt.Length.ShouldBe(Math.Min(nodes, members.Sum(member => member.Claim.Most)));
-                double fullest = members.Zip(hands).Max(each => each.Second.Length / each.First.Claim.Speed!.Value);
-                foreach (((Claim claim, ImmutableArray<int> before), int[] hand) in members.Zip(hands))
+                double fullest = members.Zip(assignments).Max(each => each.Second.Length / each.First.Claim.Speed!.Value);
+                foreach (((Claim claim, ImmutableArray<int> before), int[] assignment) in members.Zip(assignments))
                 {
-                    hand.Length.ShouldBeLessThanOrEqualTo(claim.Most);
-                    hand.Intersect(before).Count().ShouldBe(Math.Min(hand.Length, before.Length), "a member either gives or takes");
-                    (hand.Length == claim.Most || (hand.Length + 1.0) / claim.Speed >= fullest).ShouldBeTrue(
+                    assignment.Length.ShouldBeLessThanOrEqualTo(claim.Most);
+                    assignment
+                        .Intersect(before)
+                        .Count()
+                        .ShouldBe(Math.Min(assignment.Length, before.Length), "a member either gives or takes");
+                    (assignment.Length == claim.Most || (assignment.Length + 1.0) / claim.Speed >= fullest).ShouldBeTrue(
                         "no move would lower the load"
                     );
                 }
-                members = [.. members.Zip(hands, (member, hand) => (member.Claim, hand.ToImmutableArray()))];
-                Deal.Share(nodes, members).ShouldBe(hands, "without a change, nothing moves");
+                members = [.. members.Zip(assignments, (member, assignment) => (member.Claim, assignment.ToImmutableArray()))];
+                Deal.Share(nodes, members).ShouldBe(assignments, "without a change, nothing moves");
             }
         });
 
@@ -49,10 +52,10 @@ public sealed class A_deal
             Moves moves = Moves.Of(nodes, members);
 
             int room = members.Sum(member => member.IsHung ? Math.Min(member.Claim.Most, member.Nodes.Length) : member.Claim.Most);
-            foreach (int[][] hands in (int[][][])[moves.Urgent, moves.Even, moves.Wanted])
+            foreach (int[][] assignments in (int[][][])[moves.Urgent, moves.Even, moves.Wanted])
             {
-                hands.SelectMany(hand => hand).ShouldBeUnique();
-                hands.Sum(hand => hand.Length).ShouldBe(Math.Min(nodes, room));
+                assignments.SelectMany(assignment => assignment).ShouldBeUnique();
+                assignments.Sum(assignment => assignment.Length).ShouldBe(Math.Min(nodes, room));
             }
             bool haveRoom = members.Where(member => member.IsWorking).Sum(member => member.Claim.Most) >= nodes;
             foreach ((Applicant member, int[] urgent, int[] even) in members.Zip(moves.Urgent, moves.Even))

@@ -54,7 +54,7 @@ internal interface IMemberContext
     bool Continues { get; }
 
     /// <summary>The process's place in its pool; null outside one.</summary>
-    PoolSeat? Pool { get; }
+    PoolMembership? Pool { get; }
 
     /// <summary>Where a member of a pool keeps its progress, under the names of <see cref="PoolParts"/>; null keeps none.</summary>
     Nodes.Cluster.Node.PoolState? Kept { get; }

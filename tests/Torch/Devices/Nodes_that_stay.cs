@@ -9,7 +9,7 @@ using ParquetSharp;
 
 namespace Gossip.Torch.Tests;
 
-/// <summary>A member of a pool builds its nodes anew for each hand. Those that stay keep their rows, also on their card.</summary>
+/// <summary>A member of a pool builds its nodes anew for each assignment. Those that stay keep their rows, also on their card.</summary>
 public sealed class Nodes_that_stay : OnTheStandIn
 {
     private const int Rows = 8200;
@@ -63,7 +63,7 @@ public sealed class Nodes_that_stay : OnTheStandIn
 
     private static (long First, long Second) Held() => (StandIn.Counters.HeldFirst, StandIn.Counters.HeldSecond);
 
-    /// <summary>Builds a hand and gives it up. Returns the gradients of its nodes, and how often rows were uploaded for them.</summary>
+    /// <summary>Builds some nodes and gives them up. Returns their gradients, and how often rows were uploaded for them.</summary>
     private (double[] Answers, long Uploads) Play(string yaml, string nodes, KeptParts kept)
     {
         if (!kept.IsNone)

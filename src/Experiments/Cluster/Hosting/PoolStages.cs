@@ -18,9 +18,9 @@ using Gossip.Objectives.Programs;
 namespace Gossip.Experiments.Cluster.Hosting;
 
 /// <summary>
-/// The life of a member of a pool. It stays one member of the cluster, and takes the steps of <see cref="ProcessStages"/> for each hand
-/// that it is dealt or offered. The nodes that stay keep their <see cref="KeptParts"/>. To the others, a new hand is the return of its
-/// nodes. It ends when it has stored the result.
+/// The life of a member of a pool. It stays one member of the cluster, and takes the steps of <see cref="ProcessStages"/> for each
+/// assignment that it is dealt or offered. The nodes that stay keep their <see cref="KeptParts"/>. To the others, a new assignment is
+/// the return of its nodes. It ends when it has stored the result.
 /// </summary>
 internal sealed class PoolStages
 {
@@ -51,12 +51,12 @@ internal sealed class PoolStages
     private readonly ProcessStages _stages;
     private readonly HostOptions _options;
     private readonly PoolRun _run;
-    private readonly PoolSeat _seat;
+    private readonly PoolMembership _membership;
     private readonly PoolKeeping _keeping;
     private readonly KeptParts _kept = new();
 
-    /// <summary>Whether it may have kept rows of an earlier hand.</summary>
-    private bool _hasPlayed;
+    /// <summary>Whether it may have kept rows of an earlier assignment.</summary>
+    private bool _hasHeldNodes;
 
     /// <summary>Whether its last step has failed, although its inputs could be read afterwards.</summary>
     private bool _hasFailedToRead;
@@ -74,23 +74,23 @@ internal sealed class PoolStages
         _stopped = Background.Never.WaitAsync(stop);
         _platform = Platform.Of(_plan.Options.TimeProvider);
         _nodes = NodeCount.Of(_plan.Experiment)!.Value;
-        _stages = StagesOf(_plan, hand: null);
+        _stages = StagesOf(_plan, assignment: null);
         Claim claim = new(_plan.Options.MostNodes ?? _nodes)
         {
             Progress = _run.Time,
             // A pod that takes the place of another has a new name and address, but the same host name.
             Machine = InputFile.IsInPod ? Environment.MachineName : _plan.Options.Name ?? PoolOptions.MachineOf(_plan.Address),
         };
-        _seat = new(_nodes, claim, _platform, TellNews) { State = _run.State };
-        _seat.Work.Meter.Processors = ProcessorsOf(_plan.Experiment);
-        _options = _stages.HostOptions().For(_nodes, _nodes, 0) with { Pool = _seat };
-        _keeping = new(start.Folders, start.Keeper, _run, _seat, _options) { Ends = !_plan.Options.IsEndless };
+        _membership = new(_nodes, claim, _platform, TellNews) { State = _run.State };
+        _membership.Work.Meter.Processors = ProcessorsOf(_plan.Experiment);
+        _options = _stages.HostOptions().For(_nodes, _nodes, 0) with { Pool = _membership };
+        _keeping = new(start.Folders, start.Keeper, _run, _membership, _options) { Ends = !_plan.Options.IsEndless };
     }
 
     /// <summary>Why a new run is to take the place of the result that the process has found; null if none is.</summary>
     public string? WhyAnew { get; private set; }
 
-    /// <summary>Done when the process cannot go on with what it does, whatever its hand is.</summary>
+    /// <summary>Done when the process cannot go on with what it does, whatever its assignment is.</summary>
     private Task Interrupted => Task.WhenAny(_stopped, _host!.Ended, _keeping.Refused, _run.Finished);
 
     /// <summary>Runs to the end of the process, or until <see cref="WhyAnew"/> has a reason.</summary>
@@ -109,7 +109,7 @@ internal sealed class PoolStages
         finally
         {
             Task patience = Task.Delay(s_endPatience, _platform, CancellationToken.None);
-            await Leave(withAll: _seat.Deal.IsOver);
+            await Leave(withAll: _membership.Deal.IsOver);
             // Only a signal is in a hurry.
             await Task.WhenAny(_keeping.End(), Task.WhenAll(patience, Task.WhenAny(_stopped, Task.Delay(s_offer, _platform, _stop))));
             _kept.Clear();
@@ -135,7 +135,7 @@ internal sealed class PoolStages
     /// <summary>Does what is due now. Returns the end of the process; null if it goes on.</summary>
     private async Task<ProcessEnd?> Step()
     {
-        Task changed = _seat.Changed;
+        Task changed = _membership.Changed;
         if (_stop.IsCancellationRequested)
             return new();
         if (_keeping.Refused.IsFaulted)
@@ -146,11 +146,11 @@ internal sealed class PoolStages
             await Join();
         else if (_host.Ended.IsCompleted)
             return new(_stages.Told(await _host.Ended));
-        else if (_seat.Finisher is { } finisher)
+        else if (_membership.Finisher is { } finisher)
             await Fetch(finisher);
-        else if (_seat.Hand is { Nodes.IsEmpty: false } hand)
-            return await WhileReadable(() => Play(hand));
-        else if (_seat.Offered is var offered && offered.Except(_seat.Claim.Loaded).Any())
+        else if (_membership.Assignment is { Nodes.IsEmpty: false } assignment)
+            return await WhileReadable(() => Work(assignment));
+        else if (_membership.Offered is var offered && offered.Except(_membership.Claim.Loaded).Any())
             return await WhileReadable(() => Load(offered));
         else
             await StandBy(changed);
@@ -160,7 +160,7 @@ internal sealed class PoolStages
     private async Task ClaimResult()
     {
         await _run.Finished;
-        _seat.Amend(claim => claim with { HasResult = true });
+        _membership.Amend(claim => claim with { HasResult = true });
     }
 
     private async Task Join()
@@ -174,13 +174,13 @@ internal sealed class PoolStages
     /// <summary>A spare counts as ready, or a scheduler would end the whole job.</summary>
     private async Task StandBy(Task changed)
     {
-        bool isSpare = _seat.Hand.Life > 0;
+        bool isSpare = _membership.Assignment.Incarnation > 0;
         string standing =
             isSpare ? "waiting as a spare"
-            : _seat.Deal.Hands.IsEmpty ? "looking for the pool"
+            : _membership.Deal.Assignments.IsEmpty ? "looking for the pool"
             : "waiting for the pool's next move";
         _observer.Progress(_host!.Options.Member!.Standing = standing);
-        if (isSpare && _seat.Offered.IsEmpty)
+        if (isSpare && _membership.Offered.IsEmpty)
             KeepFor([]);
         if (isSpare)
             _health.Trust();
@@ -208,53 +208,53 @@ internal sealed class PoolStages
                 return null;
             _options.Notice($"warning: the inputs cannot be read ({cause.Message.TrimEnd('.')}); this member waits for them");
         }
-        WorkWatch.Watched waiting = _seat.Work.Begin(s_loading);
+        WorkWatch.Watched waiting = _membership.Work.Begin(s_loading);
         while (!_stopped.IsCompleted && !await _platform.OnOwnThread(_run.Inputs.AreReadable))
             await Task.WhenAny(_stopped, Task.Delay(s_handover, _platform));
         waiting.Drop();
         return null;
     }
 
-    /// <summary>Builds the nodes that a spare is offered, while all others train on. What is costly in them is kept for its hand.</summary>
+    /// <summary>Builds the nodes that a spare is offered, while all others train on. What is costly in them is kept.</summary>
     private async Task<ProcessEnd?> Load(ImmutableArray<int> nodes)
     {
         _observer.Progress(_host!.Options.Member!.Standing = "loading as a spare");
         _health.StandBy("it is loading its nodes");
-        bool hasKept = _hasPlayed;
+        bool hasKept = _hasHeldNodes;
         KeepFor(nodes);
         // The set-up tells it how to prepare its rows, and the holders what their code has answered.
-        await Task.WhenAny(Task.WhenAll(_seat.HoldersOf(nodes).Select(_keeping.Exchange.Pull)), Interrupted);
+        await Task.WhenAny(Task.WhenAll(_membership.HoldersOf(nodes).Select(_keeping.Exchange.Pull)), Interrupted);
         try
         {
             if (!Interrupted.IsCompleted && await BuildAlone(nodes, (_, _) => Task.FromResult(new ProcessEnd())) is not null)
-                _seat.Amend(claim => claim with { Loaded = nodes });
+                _membership.Amend(claim => claim with { Loaded = nodes });
             else
                 await Task.WhenAny(Interrupted, Task.Delay(s_handover, _platform));
         }
         catch (Exception cause) when (nodes.Length > 1 && IsShortage(cause))
         {
-            await MakeRoom(nodes, hasKept, cause.Message, isOutdated: () => _seat.Offered.Length < nodes.Length);
+            await MakeRoom(nodes, hasKept, cause.Message, isOutdated: () => _membership.Offered.Length < nodes.Length);
         }
         return null;
     }
 
-    /// <summary>Builds the nodes of a hand, and trains until the run or the hand is over.</summary>
-    private async Task<ProcessEnd?> Play(Hand hand)
+    /// <summary>Builds the nodes of an assignment, and trains until the run or the assignment is over.</summary>
+    private async Task<ProcessEnd?> Work(Assignment assignment)
     {
         _health.StandBy("it is loading its nodes");
-        bool hasKept = _hasPlayed;
-        KeepFor(hand.Nodes);
-        using WorkWatch.Watched loading = _seat.Work.Begin(s_loading, hand.Nodes.Length);
-        ProcessPlan plan = _plan.With(hand.Nodes, _kept);
+        bool hasKept = _hasHeldNodes;
+        KeepFor(assignment.Nodes);
+        using WorkWatch.Watched loading = _membership.Work.Begin(s_loading, assignment.Nodes.Length);
+        ProcessPlan plan = _plan.With(assignment.Nodes, _kept);
         ProcessStages stages = StagesOf(plan, ContextOf(plan, loading));
-        HostOptions options = _options with { Hand = hand, Nodes = hand.Nodes };
+        HostOptions options = _options with { Assignment = assignment, Nodes = assignment.Nodes };
         using CancellationTokenSource building = CancellationTokenSource.CreateLinkedTokenSource(_stop);
         using Member member = stages.MemberOf(options, Verdict.Keep, (_, _, _) => _host!, building.Token);
         if (member.WasOver)
             return null;
         options = options with { Member = member.State };
         await Swap(options);
-        Task fetched = Task.WhenAny(FetchCheckpoints(hand.Nodes), Task.Delay(s_handover, _platform));
+        Task fetched = Task.WhenAny(FetchCheckpoints(assignment.Nodes), Task.Delay(s_handover, _platform));
         Task<ProcessStages.Built> built = stages.BuildAside(options, member, building.Token);
         HostExit? exit;
         try
@@ -274,7 +274,7 @@ internal sealed class PoolStages
             await Swap(_options with { Member = new() });
             throw;
         }
-        catch (Exception cause) when (hand.Nodes.Length > 1 && IsShortage(cause))
+        catch (Exception cause) when (assignment.Nodes.Length > 1 && IsShortage(cause))
         {
             exit = new(1, cause.Message) { Cause = cause };
         }
@@ -286,7 +286,7 @@ internal sealed class PoolStages
         }
 
         member.Dispose();
-        bool isTooMany = hand.Nodes.Length > 1 && IsShortage(exit?.Cause);
+        bool isTooMany = assignment.Nodes.Length > 1 && IsShortage(exit?.Cause);
         try
         {
             if (_run.Result is null && (_stop.IsCancellationRequested || (exit is { IsRedealt: false } && !isTooMany)))
@@ -301,7 +301,7 @@ internal sealed class PoolStages
             Release(built);
         }
         if (isTooMany)
-            await MakeRoom(hand.Nodes, hasKept, exit!.Line, isOutdated: () => _seat.Outdates(hand));
+            await MakeRoom(assignment.Nodes, hasKept, exit!.Line, isOutdated: () => _membership.Outdates(assignment));
         return null;
     }
 
@@ -311,7 +311,7 @@ internal sealed class PoolStages
         if (ProcessStages.NeedsHost(setup, member))
             Succeed((await role.Start(setup, member, options, (LobbyHost)_host!)).Item1);
         stages.Connect(_host!, setup, member, transfer: null);
-        stages.Hand!.Loading.Dispose();
+        stages.Assignment!.Loading.Dispose();
         await using IAsyncDisposable? watching = _observer.Watch(setup, options, _host!);
         await Task.WhenAny(Interrupted, member.Ended);
         _health.StandBy("it is giving its nodes up");
@@ -320,14 +320,14 @@ internal sealed class PoolStages
     /// <summary>The members that had some nodes have their checkpoints. Those of a lost member are only in its snapshots.</summary>
     private Task FetchCheckpoints(ImmutableArray<int> nodes) =>
         Task.WhenAll([
-            .. _seat.HoldersOf(nodes).Select(_keeping.Exchange.Pull),
+            .. _membership.HoldersOf(nodes).Select(_keeping.Exchange.Pull),
             _run.State.NeedsEachNode ? _keeping.Recall() : Task.CompletedTask,
         ]);
 
     /// <summary>The last member with nodes gives its model to some spares, before they hear that it leaves.</summary>
     private async Task<ProcessEnd> LeaveWithNodes(ProcessEnd end)
     {
-        if (end.Failure is null && _seat.LanesOf(_seat.Holds) is [] && _seat.LanesOf(_ => true) is [_, ..] spares)
+        if (end.Failure is null && _membership.LanesOf(_membership.Holds) is [] && _membership.LanesOf(_ => true) is [_, ..] spares)
         {
             await Swap(_options with { Member = new() });
             await Task.WhenAny(Task.WhenAll(spares.Take(2).Select(_keeping.Exchange.Push)), Task.Delay(s_handover, _platform));
@@ -344,12 +344,12 @@ internal sealed class PoolStages
     private async Task MakeRoom(ImmutableArray<int> nodes, bool hadKept, string why, Func<bool> isOutdated)
     {
         _kept.Clear();
-        _hasPlayed = false;
+        _hasHeldNodes = false;
         if (hadKept)
             return;
         _options.Notice($"pool: {nodes.Length} nodes do not fit here, so this member takes fewer ({why})");
-        _seat.Amend(claim => claim with { Most = nodes.Length - 1 });
-        for (Task changed = _seat.Changed; !isOutdated() && !Interrupted.IsCompleted; changed = _seat.Changed)
+        _membership.Amend(claim => claim with { Most = nodes.Length - 1 });
+        for (Task changed = _membership.Changed; !isOutdated() && !Interrupted.IsCompleted; changed = _membership.Changed)
             await Task.WhenAny(changed, Interrupted);
     }
 
@@ -388,13 +388,13 @@ internal sealed class PoolStages
         await Task.WhenAny(Interrupted, Task.Delay(s_moment, _platform));
     }
 
-    /// <summary>Writes a result that no hand of this process has trained, unless the verdict is that the run starts again.</summary>
+    /// <summary>Writes a result that no assignment of this process has trained, unless the verdict is that the run starts again.</summary>
     private async Task<ProcessEnd?> WriteStored()
     {
         // One node tells the features. But only all show that the user's code is the same.
         bool hasCode = _plan.Options.RowsOf is not null || Running.IdentityParts.CodeOf(_plan.Experiment) is not null;
         int count = hasCode && _host is null ? _nodes : 1;
-        ImmutableArray<int>[] parts = [.. Enumerable.Range(0, count).Chunk(_seat.Claim.Most).Select(part => part.ToImmutableArray())];
+        ImmutableArray<int>[] parts = [.. Enumerable.Range(0, count).Chunk(_membership.Claim.Most).Select(part => part.ToImmutableArray())];
         try
         {
             foreach (ImmutableArray<int> part in parts[1..])
@@ -409,7 +409,7 @@ internal sealed class PoolStages
         catch (Exception cause) when (parts[0].Length > 1 && IsShortage(cause))
         {
             _kept.Clear();
-            _seat.Amend(claim => claim with { Most = parts[0].Length / 2 });
+            _membership.Amend(claim => claim with { Most = parts[0].Length / 2 });
             return null;
         }
     }
@@ -432,7 +432,7 @@ internal sealed class PoolStages
         member.Work!.Summary = await _keeping.Publish(member.Work.Setup, _stopped);
         if (member.Work.Summary is null && _start.Folders.Output is not null)
             return new();
-        _seat.Amend(claim => claim with { HasStored = true });
+        _membership.Amend(claim => claim with { HasStored = true });
         return new(Work: member.Work);
     }
 
@@ -442,7 +442,7 @@ internal sealed class PoolStages
     /// </summary>
     private async Task<ProcessEnd?> BuildAlone(ImmutableArray<int> nodes, Func<NodeSetup, Member, Task<ProcessEnd>> use)
     {
-        using WorkWatch.Watched loading = _seat.Work.Begin(s_loading, nodes.Length);
+        using WorkWatch.Watched loading = _membership.Work.Begin(s_loading, nodes.Length);
         ProcessPlan plan = _plan.With(nodes, _kept);
         ProcessStages stages = StagesOf(plan, ContextOf(plan, loading) with { OnlyLoads = true });
         using Member member = stages.MemberOf(_options, Verdict.Keep, (_, _, _) => throw new OperationCanceledException(), _stop);
@@ -469,7 +469,11 @@ internal sealed class PoolStages
         if (_host is null)
             return;
         Task enough = Task.WhenAny(_stopped, _host.Ended, Task.Delay(s_offer, _platform));
-        for (Task changed = _seat.Changed; !(_seat.Deal.IsOver && _seat.Deal.IsStored) && !enough.IsCompleted; changed = _seat.Changed)
+        for (
+            Task changed = _membership.Changed;
+            !(_membership.Deal.IsOver && _membership.Deal.IsStored) && !enough.IsCompleted;
+            changed = _membership.Changed
+        )
             await Task.WhenAny(changed, enough);
         await Task.Delay(s_moment, _platform);
     }
@@ -492,16 +496,16 @@ internal sealed class PoolStages
     /// <summary>Frees all that it has of other nodes, before anything is made for new ones.</summary>
     private void KeepFor(ImmutableArray<int> nodes)
     {
-        _seat.Amend(claim => claim with { Held = nodes, Loaded = [] });
-        _kept.Most = _seat.Claim.Most;
+        _membership.Amend(claim => claim with { Held = nodes, Loaded = [] });
+        _kept.Most = _membership.Claim.Most;
         _kept.KeepFor(nodes);
         _run.State.KeepFor(nodes);
-        foreach (int client in _seat.Slots.Keys.Except(nodes))
-            _seat.Slots.TryRemove(client, out _);
-        _hasPlayed |= !nodes.IsEmpty;
+        foreach (int client in _membership.Slots.Keys.Except(nodes))
+            _membership.Slots.TryRemove(client, out _);
+        _hasHeldNodes |= !nodes.IsEmpty;
     }
 
-    private HandContext ContextOf(ProcessPlan plan, WorkWatch.Watched loading)
+    private AssignmentContext ContextOf(ProcessPlan plan, WorkWatch.Watched loading)
     {
         PoolHistory history = new(_run, plan.Experiment, _start.Hashes, _start.Folders.Kept?.Path ?? _plan.Name)
         {
@@ -511,8 +515,12 @@ internal sealed class PoolStages
         return new(history, _start.Folders.Output, loading);
     }
 
-    private ProcessStages StagesOf(ProcessPlan plan, HandContext? hand) =>
-        new(plan, _start.Files, _observer, _health, new TrainingRole(plan, _start.Files), _stop) { Hashes = _start.Hashes, Hand = hand };
+    private ProcessStages StagesOf(ProcessPlan plan, AssignmentContext? assignment) =>
+        new(plan, _start.Files, _observer, _health, new TrainingRole(plan, _start.Files), _stop)
+        {
+            Hashes = _start.Hashes,
+            Assignment = assignment,
+        };
 
     private void TellNews(Deal before, Deal deal)
     {

@@ -145,7 +145,7 @@ internal sealed record ProcessPlan(
             }
             : null;
 
-    /// <summary>The plan of a member of a pool for one hand. The caller is asked only for the parts of new nodes.</summary>
+    /// <summary>The plan of a member of a pool for one assignment. The caller is asked only for the parts of new nodes.</summary>
     public ProcessPlan With(IReadOnlyList<int> nodes, KeptParts kept)
     {
         IObjective[]? objectives = Given(nameof(Options.ObjectiveOf), Options.ObjectiveOf);

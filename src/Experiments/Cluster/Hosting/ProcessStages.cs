@@ -60,11 +60,11 @@ internal sealed class ProcessStages(
     /// <summary>The plan of a run that replaces the stored one, where that has an earlier edition; else null.</summary>
     public ProcessPlan? OfNewRun { get; init; }
 
-    /// <summary>The hashes of the input files, which a member of a pool takes along from hand to hand.</summary>
+    /// <summary>The hashes of the input files, which a member of a pool takes along from assignment to assignment.</summary>
     public FileHashes Hashes { get; init; } = new();
 
     /// <summary>What a member of a pool has in the place of its folders; null outside a pool.</summary>
-    public HandContext? Hand { get; init; }
+    public AssignmentContext? Assignment { get; init; }
 
     public async Task<ProcessEnd> Run() => await RunFrom(new(HostOptions(), Verdict.Keep));
 
@@ -200,7 +200,7 @@ internal sealed class ProcessStages(
         string? said = plan.HasServer && _experiment.Clients.Count is { } clients ? $"there are {clients} clients" : null;
         return new(plan.Name, options.Notice, observer.Progress)
         {
-            Out = Hand is not null
+            Out = Assignment is not null
                 ? null
                 : _asked.Folder ?? (_asked.WithParent ? Path.Combine(files.Checkpoints!.Folder, plan.Name) : null),
             Ends = (!_asked.IsEndless || _asked.WithParent) && role.Trains,
@@ -216,7 +216,7 @@ internal sealed class ProcessStages(
             Layout = options.Layout,
             Absence = options.Absence,
             Pool = options.Pool,
-            Hand = Hand,
+            Assignment = Assignment,
             Enter = enter,
             Measured = observer.Measured,
             Members = observer.Members,
@@ -232,7 +232,7 @@ internal sealed class ProcessStages(
             return new(null, onInputs);
         NodeSetup.Refuse(_experiment, files.Ledger);
         IGate? gate = member?.Request.Gate;
-        MemoryNeeds needs = new(_experiment, layout, isInvited: gate is not null) { Hand = _asked.AnyNodes ? _asked.Nodes : null };
+        MemoryNeeds needs = new(_experiment, layout, isInvited: gate is not null) { Assignment = _asked.AnyNodes ? _asked.Nodes : null };
         SetupOptions setup = new()
         {
             Folder = _asked.Plans,

@@ -16,7 +16,7 @@ namespace Gossip.Experiments.Cluster.Members;
 
 /// <summary>
 /// A real process as a member of an <see cref="Agreement"/>: its clock, its disk and the person who watches it. It gains two things, in either
-/// order: a seat among the members, and the <see cref="MemberWork"/> of its nodes.
+/// order: a place among the members, and the <see cref="MemberWork"/> of its nodes.
 /// </summary>
 internal sealed class Member : IMember, IDisposable
 {
@@ -28,7 +28,7 @@ internal sealed class Member : IMember, IDisposable
     private readonly TaskCompletionSource<Task> _running = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HashSet<string> _said = [];
     private readonly Lock _storing = new();
-    private volatile Seat? _seat;
+    private volatile Attendee? _attendee;
     private volatile MemberWork? _work;
     private bool _isLeaving;
     private bool _isSetUpTogether;
@@ -72,7 +72,7 @@ internal sealed class Member : IMember, IDisposable
     public MemberHistory? History { get; }
 
     /// <summary>What it knows of the run so far; null for nothing.</summary>
-    public IMemberHistory? Past => Request.Hand?.History ?? History;
+    public IMemberHistory? Past => Request.Assignment?.History ?? History;
 
     /// <summary>What the process's hosts know of the run.</summary>
     public MemberState State { get; }
@@ -109,7 +109,7 @@ internal sealed class Member : IMember, IDisposable
     public MemberWork? Work => _work;
 
     /// <inheritdoc cref="IMemberContext.Lane"/>
-    public SumLane Lane => _seat!.Lane;
+    public SumLane Lane => _attendee!.Lane;
 
     public double Now => Request.Wall.GetElapsedTime(_began).TotalSeconds;
 
@@ -125,9 +125,9 @@ internal sealed class Member : IMember, IDisposable
 
     private bool IsOfPool => Request.Pool is not null;
 
-    private bool OnlyLoads => Request.Hand is { OnlyLoads: true };
+    private bool OnlyLoads => Request.Assignment is { OnlyLoads: true };
 
-    /// <summary>Compares the built nodes with those of the stored run. Then it takes the seat that a stored set-up has not needed so far.</summary>
+    /// <summary>Compares the built nodes with those of the stored run. Then it joins, if a stored set-up has spared it that.</summary>
     public Verdict CompareNodes(NodeSetup setup)
     {
         Verdict verdict = Past?.CompareNodes(SetupOf(setup), setup.Model?.Problem ?? setup.InLobby?.Data, setup.OwnNodes) ?? Verdict.Keep;
@@ -150,8 +150,8 @@ internal sealed class Member : IMember, IDisposable
     {
         _isLeaving = true;
         Request.Notice($"{Request.Name}: {trouble}; telling the other sites");
-        Seat seat = Join();
-        return seat.Lane.Run(() => seat.Agreement.Withdraw(trouble));
+        Attendee attendee = Join();
+        return attendee.Lane.Run(() => attendee.Agreement.Withdraw(trouble));
     }
 
     /// <summary>
@@ -187,7 +187,7 @@ internal sealed class Member : IMember, IDisposable
     public void Begin(NodeSetup setup, ProcessHost host)
     {
         MemberWork work = _work = new(this, SetupOf(setup), host);
-        if (_seat is null)
+        if (_attendee is null)
             Attend(host, work.Setup.Nodes, keepsState: Folder is not null || IsOfPool);
     }
 
@@ -198,14 +198,14 @@ internal sealed class Member : IMember, IDisposable
 
     public void Abandon(string reason) => new Verdict(reason).CarryOut(Request.Checkpoints!, Request.Notice);
 
-    /// <summary>A service that has its seat keeps the roll call going only for latecomers, and so takes its time.</summary>
+    /// <summary>A service that has its node keeps the roll call going only for latecomers, and so takes its time.</summary>
     public Task Delay(double seconds, CancellationToken stop) =>
         Task.Delay(TimeSpan.FromSeconds(Experiment.Serves && State.Roster is not null ? 2 : seconds), Request.Wall, stop);
 
     public void Store(AgreementState state)
     {
         lock (_storing)
-            if (_seat is { KeepsState: true })
+            if (_attendee is { KeepsState: true })
                 Past?.Store(state, Digest);
     }
 
@@ -258,12 +258,12 @@ internal sealed class Member : IMember, IDisposable
 
     public void Dispose()
     {
-        if (_seat is { } seat)
+        if (_attendee is { } attendee)
         {
             // No write may outlast the run, whose folder the next one may take at once.
             lock (_storing)
-                _seat = seat with { KeepsState = false };
-            seat.Lane.Dispose();
+                _attendee = attendee with { KeepsState = false };
+            attendee.Lane.Dispose();
         }
         _work?.Run.Dispose();
     }
@@ -271,7 +271,7 @@ internal sealed class Member : IMember, IDisposable
     private Setup SetupOf(NodeSetup setup) =>
         setup.InLobby ?? new MemberSetup(setup.Model!, setup.Warnings, Request.Ledger) { IsInvited = Request.Invitation is not null };
 
-    private Decision? Decided(string topic) => (_seat?.Agreement.AgreementState ?? _earlier)?.Log.On(topic);
+    private Decision? Decided(string topic) => (_attendee?.Agreement.AgreementState ?? _earlier)?.Log.On(topic);
 
     /// <summary>Blocks the builder until the members have decided on its question.</summary>
     private Decision Ask(Question question)
@@ -282,11 +282,11 @@ internal sealed class Member : IMember, IDisposable
         VerdictOnSetup = Past?.CompareTopic(question.Topic) ?? Verdict.Keep;
         if (VerdictOnSetup.StartsAgain)
             throw new OperationCanceledException();
-        Seat seat = Join();
-        Task<Decision> asked = seat.Lane.Run(() => seat.Agreement.Ask(question with { Sending = Sending }));
-        Request.Hand?.Loading.Pause();
+        Attendee attendee = Join();
+        Task<Decision> asked = attendee.Lane.Run(() => attendee.Agreement.Ask(question with { Sending = Sending }));
+        Request.Assignment?.Loading.Pause();
         Decision decision = Request.Platform.Wait(asked.WaitAsync(Request.Stop));
-        Request.Hand?.Loading.Resume();
+        Request.Assignment?.Loading.Resume();
         return decision;
 
         void Sending(SumRound round, Quorum quorum)
@@ -298,10 +298,10 @@ internal sealed class Member : IMember, IDisposable
     }
 
     /// <summary>Makes the process a member without a host for its nodes, unless it is one.</summary>
-    private Seat Join()
+    private Attendee Join()
     {
-        if (_seat is { } seat)
-            return seat;
+        if (_attendee is { } attendee)
+            return attendee;
         Request.Stop.ThrowIfCancellationRequested();
         // What a site has told under an invitation must outlast a crash. Other members set up again, so their folder can wait.
         if (Request.Invitation is not null)
@@ -311,12 +311,12 @@ internal sealed class Member : IMember, IDisposable
         return Attend(Request.Enter(this, Request.Given?.Invoke(nodes) ?? [], nodes), nodes, keepsState: true);
     }
 
-    private Seat Attend(ClusterHost host, int nodes, bool keepsState)
+    private Attendee Attend(ClusterHost host, int nodes, bool keepsState)
     {
         AgreementState state = _earlier ?? AgreementState.Blank;
-        Seat seat = _seat = new(new(host, state.Attempt), new(PlanOf(nodes), state, this), keepsState);
-        _running.SetResult(seat.Lane.Run(() => seat.Agreement.Run(seat.Lane.Sums)));
-        return seat;
+        Attendee attendee = _attendee = new(new(host, state.Attempt), new(PlanOf(nodes), state, this), keepsState);
+        _running.SetResult(attendee.Lane.Run(() => attendee.Agreement.Run(attendee.Lane.Sums)));
+        return attendee;
     }
 
     private AgreementPlan PlanOf(int nodes)
@@ -388,5 +388,5 @@ internal sealed class Member : IMember, IDisposable
     }
 
     /// <summary>The process's place among the members, and whether their decisions are stored.</summary>
-    private sealed record Seat(SumLane Lane, Agreement Agreement, bool KeepsState);
+    private sealed record Attendee(SumLane Lane, Agreement Agreement, bool KeepsState);
 }

@@ -28,10 +28,10 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
     public Nodes.Live.NodeAssignment? Layout { get; init; }
 
     /// <summary>The process's place in its pool; null outside one.</summary>
-    public Nodes.Cluster.Membership.PoolSeat? Pool { get; init; }
+    public Nodes.Cluster.Membership.PoolMembership? Pool { get; init; }
 
     /// <summary>What a member of a pool has in the place of its folders; null outside a pool.</summary>
-    public HandContext? Hand { get; init; }
+    public AssignmentContext? Assignment { get; init; }
 
     /// <summary>Whether the process is one of several with the same command.</summary>
     public bool IsReplica => Layout is not null || Pool is not null;
@@ -86,7 +86,7 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
 /// <param name="History">The run so far.</param>
 /// <param name="Output">The folder of the results; null for none.</param>
 /// <param name="Loading">Times the building of the nodes.</param>
-internal sealed record HandContext(IMemberHistory History, Running.IPoolOutput? Output, Nodes.Actors.WorkWatch.Watched Loading)
+internal sealed record AssignmentContext(IMemberHistory History, Running.IPoolOutput? Output, Nodes.Actors.WorkWatch.Watched Loading)
 {
     /// <summary>Whether the nodes are only built, as by a spare, and never meet the others.</summary>
     public bool OnlyLoads { get; init; }

@@ -65,12 +65,12 @@ internal sealed class MemberWork : IMemberContext
 
     public bool Ends => _request.Ends;
 
-    public PoolSeat? Pool => _request.Pool;
+    public PoolMembership? Pool => _request.Pool;
 
     /// <summary>Several models are all fitted again after a change.</summary>
     public PoolState? Kept => _member.Experiment.EachModel.Count == 0 ? Pool?.State : null;
 
-    public IPoolOutput? PoolOutput => _request.Hand?.Output;
+    public IPoolOutput? PoolOutput => _request.Assignment?.Output;
 
     public string? CheckpointFile(string ending) => _request.Checkpoints?.OwnFile(ending);
 

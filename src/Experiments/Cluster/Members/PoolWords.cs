@@ -14,10 +14,10 @@ internal static class PoolWords
     /// <summary>The lines that tell what is new in a deal of so many nodes.</summary>
     public static IEnumerable<string> News(Deal before, Deal deal, int nodes)
     {
-        if (!before.Hands.SequenceEqual(deal.Hands))
+        if (!before.Assignments.SequenceEqual(deal.Assignments))
         {
-            yield return $"pool: {Hands(deal)}";
-            int dealt = deal.Hands.Values.Sum(hand => hand.Nodes.Length);
+            yield return $"pool: {Assignments(deal)}";
+            int dealt = deal.Assignments.Values.Sum(assignment => assignment.Nodes.Length);
             if (dealt < nodes)
                 yield return $"pool: the members can hold only {dealt} of {nodes} nodes; "
                     + $"waiting for a machine with room for {nodes - dealt} more";
@@ -26,14 +26,15 @@ internal static class PoolWords
             yield return Speeds(
                 from each in deal.Ratings
                 where each.Value.Measured > 0
-                select KeyValuePair.Create(deal.Hands[each.Key].Name, each.Value.Measured)
+                select KeyValuePair.Create(deal.Assignments[each.Key].Name, each.Value.Measured)
             );
         foreach ((long member, string work) in deal.Hung.ExceptBy(before.Hung.Keys, each => each.Key))
-            yield return $"pool: the {work} of {deal.Hands[member].Name} takes far longer than usual, so others get its nodes if they can";
+            yield return $"pool: the {work} of {deal.Assignments[member].Name} takes far longer than usual, "
+                + "so others get its nodes if they can";
         foreach (
             (long member, Offer offer) in deal.Offers.ExceptBy(before.Offers.Keys, each => each.Key).Where(each => each.Value.Probation > 0)
         )
-            yield return $"pool: {deal.Hands[member].Name} keeps failing, so it stays a spare for {offer.Probation:0} s";
+            yield return $"pool: {deal.Assignments[member].Name} keeps failing, so it stays a spare for {offer.Probation:0} s";
         if (before.Version > 0 && deal.Changes is [.., var last] && last != before.Changes.LastOrDefault())
             yield return $"pool: all nodes train again; {Change(last)}";
     }
@@ -60,16 +61,16 @@ internal static class PoolWords
 
     public static IEnumerable<ReportEntry> Facts(Deal deal)
     {
-        if (!deal.Hands.IsEmpty)
-            yield return new("pool at the end", Hands(deal));
+        if (!deal.Assignments.IsEmpty)
+            yield return new("pool at the end", Assignments(deal));
         if (!deal.Changes.IsEmpty)
             yield return new("changes of the pool", string.Join("; ", deal.Changes.Select(Change)));
     }
 
-    private static string Hands(Deal deal) =>
+    private static string Assignments(Deal deal) =>
         string.Join(
             "; ",
-            from hand in deal.Hands.Values.OrderBy(hand => hand.Name, NaturalOrder.Comparer)
-            select Holding(hand.Name, hand.Nodes)
+            from assignment in deal.Assignments.Values.OrderBy(assignment => assignment.Name, NaturalOrder.Comparer)
+            select Holding(assignment.Name, assignment.Nodes)
         );
 }

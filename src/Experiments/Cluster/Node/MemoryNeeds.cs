@@ -53,7 +53,7 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     private readonly Dictionary<string, TableSize> _tables = [];
 
     /// <summary>The nodes that a pool has dealt to the process; null outside one.</summary>
-    public IReadOnlyList<int>? Hand { get; init; }
+    public IReadOnlyList<int>? Assignment { get; init; }
 
     /// <summary>The need of some nodes on a graph, whose method has so many rows of so many numbers, on the host or on devices.</summary>
     public static MemoryNeed OfNodes(Graph graph, IReadOnlyList<int> own, int rows, long dimension, bool isOnDevice = false)
@@ -127,7 +127,7 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     private MemoryNeed OfColumns(long columns)
     {
         int all = NodeCount.Of(experiment) ?? 1;
-        IReadOnlyList<int> own = isInvited ? [0] : Hand ?? layout?.Share(all) ?? [.. Enumerable.Range(0, all)];
+        IReadOnlyList<int> own = isInvited ? [0] : Assignment ?? layout?.Share(all) ?? [.. Enumerable.Range(0, all)];
         long dimension = columns * (experiment.Problem.Classes ?? 1);
         return NodeCount.GraphOf(experiment) is { } graph
             ? OfNodes(graph, own, MostRows, dimension)

@@ -10,9 +10,9 @@ namespace Gossip.Experiments.Cluster.Pools;
 
 /// <summary>Passes the run from member to member as <see cref="Snapshot"/>s, so that no change of a pool needs a folder.</summary>
 /// <param name="run">What this member knows.</param>
-/// <param name="seat">Its place in the pool.</param>
+/// <param name="membership">Its place in the pool.</param>
 /// <param name="options">The options of its hosts.</param>
-internal sealed class PoolExchange(PoolRun run, PoolSeat seat, HostOptions options)
+internal sealed class PoolExchange(PoolRun run, PoolMembership membership, HostOptions options)
 {
     /// <summary>The most bytes of a checkpoint in a message. A larger model moves only with the nodes' own sums.</summary>
     private const long MostBytes = 1 << 30;
@@ -35,7 +35,7 @@ internal sealed class PoolExchange(PoolRun run, PoolSeat seat, HostOptions optio
                 return Take(request[1..]) ? [1] : [];
             Question question = JsonSerializer.Deserialize<Question>(request.AsSpan(1), Folds.Json)!;
             long began = options.Platform.GetTimestamp();
-            while ((seat.Deal.Version < question.Deal || isSaving()) && options.Platform.GetElapsedTime(began) < s_saving)
+            while ((membership.Deal.Version < question.Deal || isSaving()) && options.Platform.GetElapsedTime(began) < s_saving)
                 await Task.Delay(s_glance, options.Platform);
             return Bytes([], run.Beyond(question.Known));
         });
@@ -43,7 +43,7 @@ internal sealed class PoolExchange(PoolRun run, PoolSeat seat, HostOptions optio
     /// <summary>Takes what a member knows beyond this one. Returns the bytes of the answer; 0 if there was none.</summary>
     public async Task<long> Pull(PeerAddress member)
     {
-        byte[] question = JsonSerializer.SerializeToUtf8Bytes(new Question(seat.Deal.Version, run.State.Progress), Folds.Json);
+        byte[] question = JsonSerializer.SerializeToUtf8Bytes(new Question(membership.Deal.Version, run.State.Progress), Folds.Json);
         return await Ask(member, [Pulling, .. question]) is { } answer && Take(answer) ? answer.Length : 0;
     }
 
@@ -70,7 +70,7 @@ internal sealed class PoolExchange(PoolRun run, PoolSeat seat, HostOptions optio
         if (bytes is [])
             return false;
         run.Merge(Snapshot.Read(new MemoryStream(bytes), "a member's answer"));
-        seat.HasTrained |= run.Time > 0;
+        membership.HasTrained |= run.Time > 0;
         return true;
     }
 

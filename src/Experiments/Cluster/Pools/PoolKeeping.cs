@@ -15,9 +15,9 @@ namespace Gossip.Experiments.Cluster.Pools;
 /// <param name="folders">The member's folders.</param>
 /// <param name="keeper">Works in them.</param>
 /// <param name="run">What the member knows.</param>
-/// <param name="seat">Its place in the pool.</param>
+/// <param name="membership">Its place in the pool.</param>
 /// <param name="options">The options of its hosts.</param>
-internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, PoolRun run, PoolSeat seat, HostOptions options)
+internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, PoolRun run, PoolMembership membership, HostOptions options)
 {
     /// <summary>Snapshots are written and fetched no faster than this, so that large ones leave room for the training.</summary>
     private const double BytesPerSecond = 1e7;
@@ -38,7 +38,7 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
     /// <summary>Whether the process wants a result.</summary>
     public required bool Ends { get; init; }
 
-    public PoolExchange Exchange { get; } = new(run, seat, options);
+    public PoolExchange Exchange { get; } = new(run, membership, options);
 
     /// <summary>Faulted once a folder has proved to belong to other inputs. It never ends otherwise.</summary>
     public Task Refused => _refused.Task;
@@ -49,7 +49,7 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
     public void Begin(ClusterHost host)
     {
         folders.Announce(host);
-        TellSeat();
+        TellMembership();
         foreach (Task loop in (Task[])[KeepCheckpoints(), KeepResults(), KeepUp()])
             _ = loop.ContinueWith(Refuse, default, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
 
@@ -69,10 +69,10 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
         if (folders.Output is not { } output)
             return null;
         double began = Clock.Seconds();
-        while (!seat.Deal.IsStored && !stopped.IsCompleted && Clock.Seconds() < began + Turn * seat.OlderFinishers)
+        while (!membership.Deal.IsStored && !stopped.IsCompleted && Clock.Seconds() < began + Turn * membership.OlderFinishers)
             await Task.WhenAny(stopped, Pause(Round));
-        setup.PoolFacts = [.. PoolWords.Facts(seat.Deal)];
-        setup.Moves = [.. seat.Deal.Changes.Select(PoolWords.Move)];
+        setup.PoolFacts = [.. PoolWords.Facts(membership.Deal)];
+        setup.Moves = [.. membership.Deal.Changes.Select(PoolWords.Move)];
         Summary? summary = null;
         while (true)
         {
@@ -108,10 +108,10 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
         }
     }
 
-    private void TellSeat()
+    private void TellMembership()
     {
-        seat.HasTrained |= folders.HasTrained;
-        seat.HasSeenFolder = folders.Kept is null || folders.HasTakenUp;
+        membership.HasTrained |= folders.HasTrained;
+        membership.HasSeenFolder = folders.Kept is null || folders.HasTakenUp;
     }
 
     private Task Pause(double seconds) => Task.Delay(TimeSpan.FromSeconds(Math.Max(0, seconds)), Clock);
@@ -156,8 +156,8 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
         for (int turn = 0; !_isOver && run.Result is null; turn++)
         {
             Task advanced = run.State.Advanced;
-            await Pause(options.CheckpointEvery * (seat.Hand.Nodes.IsEmpty ? 1 : Rarely));
-            if (!advanced.IsCompleted && !_isOver && seat.LanesOf(seat.Holds) is [_, ..] holders)
+            await Pause(options.CheckpointEvery * (membership.Assignment.Nodes.IsEmpty ? 1 : Rarely));
+            if (!advanced.IsCompleted && !_isOver && membership.LanesOf(membership.Holds) is [_, ..] holders)
                 await Pause(await Exchange.Pull(holders[turn % holders.Length]) / BytesPerSecond);
         }
     }
@@ -166,9 +166,9 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
     {
         if (folders.Kept is not { } kept)
             return;
-        await keeper.Try(kept, [.. folders.StepsInCheckpoints(run, Ends, saves, found: addresses => seat.Addresses = addresses)]);
+        await keeper.Try(kept, [.. folders.StepsInCheckpoints(run, Ends, saves, found: addresses => membership.Addresses = addresses)]);
         keeper.Trust(kept);
-        TellSeat();
+        TellMembership();
     }
 
     private async Task FollowResults(bool isLast)

@@ -193,7 +193,7 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
             folder.Delete(table);
     }
 
-    /// <summary>The file gets a new life under its old name, so that two writers never mix their bytes.</summary>
+    /// <summary>The file is made anew under its old name, so that two writers never mix their bytes.</summary>
     private void Put(string file, Stream content)
     {
         folder.Delete(file);

@@ -7,8 +7,8 @@ using Gossip.Nodes.Cluster.Node;
 namespace Gossip.Experiments.Cluster.Pools;
 
 /// <summary>
-/// The run as one member of a pool knows it, through all its hands: the inputs, the built nodes, the decisions and the state. It learns
-/// from its own nodes, and from the <see cref="Snapshot"/>s of other members. For several threads.
+/// The run as one member of a pool knows it, through all its assignments: the inputs, the built nodes, the decisions and the state.
+/// It learns from its own nodes, and from the <see cref="Snapshot"/>s of other members. For several threads.
 /// </summary>
 internal sealed class PoolRun(PoolInputs inputs, PoolState state)
 {

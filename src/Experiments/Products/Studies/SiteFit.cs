@@ -26,9 +26,9 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     private volatile bool _isDisposed;
 
     /// <summary>The process's place in its pool; null outside one.</summary>
-    public Nodes.Cluster.Membership.PoolSeat? Pool { get; init; }
+    public Nodes.Cluster.Membership.PoolMembership? Pool { get; init; }
 
-    /// <summary>Keeps the best parameters of a pool, for the member's next hand and for new machines; null keeps none.</summary>
+    /// <summary>Keeps the best parameters of a pool, for the member's next assignment and for new machines; null keeps none.</summary>
     public Nodes.Cluster.Node.PoolState? Kept
     {
         get;

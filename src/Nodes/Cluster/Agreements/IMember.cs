@@ -18,7 +18,7 @@ internal interface IMember
     /// <summary>Whether <see cref="Train"/> has let its clocks run. Until some member's have, the start is not measured and the end is not set.</summary>
     bool HasRunClocks => false;
 
-    /// <summary>The time of the run that a member of a pool has reached, with any hand; 0 outside a pool.</summary>
+    /// <summary>The time of the run that a member of a pool has reached, with any assignment; 0 outside a pool.</summary>
     double Progress => 0;
 
     /// <summary>The edition of the rules by which it reads its experiment.</summary>

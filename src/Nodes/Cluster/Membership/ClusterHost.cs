@@ -39,7 +39,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         if (options.Handover is { } place)
         {
             (Port, Wire, Roles, _digest, _seeds) = (place.Port, place.Wire, place.Roles, place.Digest, place.Known);
-            Roles = Roles with { Incarnation = options.Hand?.Life ?? Roles.Incarnation };
+            Roles = Roles with { Incarnation = options.Assignment?.Incarnation ?? Roles.Incarnation };
             return;
         }
         TransportOptions lane = new()
@@ -117,7 +117,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     internal Transport Wire { get; }
 
     /// <summary>Whether its pool has dealt its nodes anew. It then acts on no change of the members any more.</summary>
-    internal bool IsOutdated => Options is { Pool: { } pool, Hand: { } hand } && pool.Outdates(hand);
+    internal bool IsOutdated => Options is { Pool: { } pool, Assignment: { } own } && pool.Outdates(own);
 
     /// <summary>The bytes that it has sent on its lane.</summary>
     internal long BytesSent => Wire.Peers.Sum(p => p.BytesSent);
@@ -212,7 +212,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     }
 
     /// <summary>
-    /// What a member says of itself, with its hand in a pool; null where its name is not that of a site, whatever it says.
+    /// What a member says of itself, with its assignment in a pool; null where its name is not that of a site, whatever it says.
     /// </summary>
     internal MemberRoles? AdmittedRolesOf(Member member) =>
         MemberRoles.Of(member) is { } roles && Port.MayBeSite(roles.Process) ? Options.Pool?.RolesOf(member, roles) ?? roles : null;
@@ -289,7 +289,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             Notice(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"there are now {layout.Replicas} processes, not {from}: switching to the nodes of process {layout.Replica} of {layout.Replicas}"));
     }
 
-    /// <summary>Ends, to go on with its next hand in the pool.</summary>
+    /// <summary>Ends, to go on with its next assignment in the pool.</summary>
     internal void Redeal() => _ended.TrySetResult(new(0, "dealt anew") { IsRedealt = true });
 
     /// <summary>Keeps the address of another process, to find the way back through it.</summary>

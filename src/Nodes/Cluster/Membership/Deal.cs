@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Churn;
 
@@ -7,17 +8,17 @@ namespace Gossip.Nodes.Cluster.Membership;
 /// <summary>The nodes of one member of a pool.</summary>
 /// <param name="Name">The member's name.</param>
 /// <param name="Nodes">Its nodes, in order; none for a spare.</param>
-/// <param name="Life">The version of the deal that gave them. It serves as their incarnation.</param>
-internal sealed record Hand(string Name, ImmutableArray<int> Nodes, uint Life)
+/// <param name="Incarnation">The version of the deal that gave them.</param>
+internal sealed record Assignment(string Name, ImmutableArray<int> Nodes, [property: JsonPropertyName("Life")] uint Incarnation)
 {
-    public static Hand None { get; } = new("", [], 0);
+    public static Assignment None { get; } = new("", [], 0);
 
     /// <inheritdoc cref="Claim.Machine"/>
     public string Machine { get; init; } = "";
 
-    public bool Equals(Hand? other) => Life == other?.Life && Nodes.SequenceEqual(other.Nodes);
+    public bool Equals(Assignment? other) => Incarnation == other?.Incarnation && Nodes.SequenceEqual(other.Nodes);
 
-    public override int GetHashCode() => (int)Life;
+    public override int GetHashCode() => (int)Incarnation;
 }
 
 /// <summary>What a member of a pool tells the dealer of itself.</summary>
@@ -54,8 +55,8 @@ internal sealed record Claim(int Most)
     public bool HasStored { get; init; }
 }
 
-/// <summary>A change, with the latest <see cref="Hand.Life"/> that it has dealt. Several members report the same one.</summary>
-internal sealed record SeenChange(uint Life, PoolChange Change);
+/// <summary>A change, with the latest <see cref="Assignment.Incarnation"/> that it has dealt. Several members report it.</summary>
+internal sealed record SeenChange([property: JsonPropertyName("Life")] uint Incarnation, PoolChange Change);
 
 /// <summary>The nodes that a spare is to load, and the seconds of probation that its machine has earned.</summary>
 internal sealed record Offer(ImmutableArray<int> Nodes, double Probation)
@@ -69,11 +70,15 @@ internal sealed record Offer(ImmutableArray<int> Nodes, double Probation)
 /// Who has which nodes in a pool. Of two deals the later holds, so they merge in any order and need no majority.
 /// </summary>
 /// <param name="Version">Grows with each change.</param>
-/// <param name="Dealer">The life that has written it.</param>
-/// <param name="Hands">The hand of each member, by the id of its life.</param>
-internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary<long, Hand> Hands)
+/// <param name="Dealer">The incarnation that has written it.</param>
+/// <param name="Assignments">The assignment of each member, by the id of its incarnation.</param>
+internal sealed record Deal(
+    uint Version,
+    long Dealer,
+    [property: JsonPropertyName("Hands")] ImmutableSortedDictionary<long, Assignment> Assignments
+)
 {
-    public static Deal None { get; } = new(0, 0, ImmutableSortedDictionary<long, Hand>.Empty);
+    public static Deal None { get; } = new(0, 0, ImmutableSortedDictionary<long, Assignment>.Empty);
 
     /// <summary>What spares get when they are ready.</summary>
     public ImmutableSortedDictionary<long, Offer> Offers { get; init; } = ImmutableSortedDictionary<long, Offer>.Empty;
@@ -96,7 +101,7 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
     /// <summary>The latest changes, oldest first.</summary>
     public ImmutableList<PoolChange> Changes { get; init; } = [];
 
-    /// <summary>The <see cref="SeenChange.Life"/> of the last of them.</summary>
+    /// <summary>The <see cref="SeenChange.Incarnation"/> of the last of them.</summary>
     public uint Recorded { get; init; }
 
     public bool IsLater(uint version, long dealer) => (Version, Dealer).CompareTo((version, dealer)) > 0;
@@ -113,23 +118,23 @@ internal sealed record Deal(uint Version, long Dealer, ImmutableSortedDictionary
     public static int[][] Share(int nodes, IReadOnlyList<(Claim Claim, ImmutableArray<int> Nodes)> members, bool evensOut = true)
     {
         int[] counts = Counts(nodes, members, evensOut);
-        List<int>[] hands = [.. members.Select((member, k) => member.Nodes.Take(counts[k]).ToList())];
-        SortedSet<int> free = [.. Enumerable.Range(0, nodes).Except(hands.SelectMany(hand => hand))];
-        for (int k = 0; k < hands.Length; k++)
+        List<int>[] assignments = [.. members.Select((member, k) => member.Nodes.Take(counts[k]).ToList())];
+        SortedSet<int> free = [.. Enumerable.Range(0, nodes).Except(assignments.SelectMany(assignment => assignment))];
+        for (int k = 0; k < assignments.Length; k++)
             Fill(k, members[k].Claim.Held.Where(free.Contains));
-        for (int k = 0; k < hands.Length; k++)
+        for (int k = 0; k < assignments.Length; k++)
             Fill(k, free);
-        return Array.ConvertAll(hands, hand => hand.Order().ToArray());
+        return Array.ConvertAll(assignments, assignment => assignment.Order().ToArray());
 
         void Fill(int k, IEnumerable<int> offered)
         {
-            int[] taken = [.. offered.Take(counts[k] - hands[k].Count)];
-            hands[k].AddRange(taken);
+            int[] taken = [.. offered.Take(counts[k] - assignments[k].Count)];
+            assignments[k].AddRange(taken);
             free.ExceptWith(taken);
         }
     }
 
-    /// <summary>Among equal members, one whose hand changes anyway gives or takes first, since each change restarts a host.</summary>
+    /// <summary>Among equal members, one whose assignment changes anyway gives or takes first, since each change restarts a host.</summary>
     private static int[] Counts(int nodes, IReadOnlyList<(Claim Claim, ImmutableArray<int> Nodes)> members, bool evensOut)
     {
         int[] all = [.. Enumerable.Range(0, members.Count)];

@@ -7,10 +7,10 @@ namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// Decides when the nodes of a pool are dealt anew. Of the <see cref="Moves"/>, the urgent ones happen at once. Those that only even
-/// the hands out wait, so that one restart of the method serves several. All times are in seconds.
+/// the assignments out wait, so that one restart of the method serves several. All times are in seconds.
 /// </summary>
 /// <param name="nodes">The number of all nodes.</param>
-/// <param name="cluster">The life of the member that deals.</param>
+/// <param name="cluster">The incarnation of the member that deals.</param>
 /// <param name="platform">Its clock.</param>
 /// <param name="record">The failures of the machines so far.</param>
 internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform, TrackRecord record)
@@ -40,7 +40,7 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     private long[] _members = [];
     private double _changedAt;
 
-    /// <summary>Since when other hands have been wanted, and since when some of them have been possible; null while they are not.</summary>
+    /// <summary>Since when other assignments have been wanted, and since when some have been possible; null while they are not.</summary>
     private double? _wantedAt,
         _possibleAt;
     private double _lookedAt;
@@ -62,8 +62,8 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
         _members = ids;
         if (!HasExpelledUnreachable() || !ids.All(_claims.ContainsKey))
             return null;
-        if (ids.Select(id => _claims[id].Change).FirstOrDefault(seen => seen?.Life > deal.Recorded) is var (life, change))
-            return After(deal) with { Changes = [.. deal.Changes.TakeLast(KeptChanges - 1), change], Recorded = life };
+        if (ids.Select(id => _claims[id].Change).FirstOrDefault(seen => seen?.Incarnation > deal.Recorded) is var (incarnation, change))
+            return After(deal) with { Changes = [.. deal.Changes.TakeLast(KeptChanges - 1), change], Recorded = incarnation };
         ImmutableArray<long> finished = [.. ids.Where(id => _claims[id].HasResult)];
         bool isOver = finished.Length == ids.Length && !IsAnyJoining();
         bool isStored = deal.IsStored || ids.Any(id => _claims[id].HasStored);
@@ -82,9 +82,9 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
 
     private Deal? Redeal(Deal deal, Member[] present)
     {
-        if (deal.Hands.IsEmpty && Now < _changedAt + Gathering)
+        if (deal.Assignments.IsEmpty && Now < _changedAt + Gathering)
             return null;
-        Hand[] before = [.. _members.Select(id => deal.Hands.GetValueOrDefault(id, Hand.None))];
+        Assignment[] before = [.. _members.Select(id => deal.Assignments.GetValueOrDefault(id, Assignment.None))];
         Dictionary<long, string> hung = HungMembers(deal);
         record.KeepOnly(_members.Except(hung.Keys), Now);
         Deal next = After(deal) with
@@ -94,7 +94,8 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
         Moves moves = Moves.Of(nodes, [.. _members.Zip(before, ApplicantOf)]);
         // New weights have waited for their evidence already.
         bool hasNewWeights = next.Ratings.Keys.Any(id => next.WeightOf(id) != deal.WeightOf(id));
-        int[][] shares = IsDue(moves, deal, [.. before.Select(hand => hand.Nodes.ToArray())]) || hasNewWeights ? moves.Even : moves.Urgent;
+        int[][] shares =
+            IsDue(moves, deal, [.. before.Select(assignment => assignment.Nodes.ToArray())]) || hasNewWeights ? moves.Even : moves.Urgent;
         Dictionary<long, Offer> offers = [];
         foreach ((int k, long id) in _members.Index())
         {
@@ -103,34 +104,34 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
         }
         next = next with
         {
-            Hands = _members.Zip(shares.Select(HandOf)).ToImmutableSortedDictionary(pair => pair.First, pair => pair.Second),
+            Assignments = _members.Zip(shares.Select(AssignmentOf)).ToImmutableSortedDictionary(pair => pair.First, pair => pair.Second),
             Offers = offers.ToImmutableSortedDictionary(),
             Hung = hung.ToImmutableSortedDictionary(),
         };
-        bool hasSameNodes = next.Hands.SequenceEqual(deal.Hands) && next.Offers.SequenceEqual(deal.Offers);
+        bool hasSameNodes = next.Assignments.SequenceEqual(deal.Assignments) && next.Offers.SequenceEqual(deal.Offers);
         return hasSameNodes && next.Hung.SequenceEqual(deal.Hung) && next.Ratings.SequenceEqual(deal.Ratings) ? null : next;
 
-        Applicant ApplicantOf(long id, Hand hand) =>
-            new(_claims[id] with { Speed = next.WeightOf(id) }, hand.Nodes)
+        Applicant ApplicantOf(long id, Assignment assignment) =>
+            new(_claims[id] with { Speed = next.WeightOf(id) }, assignment.Nodes)
             {
                 IsHung = hung.ContainsKey(id),
                 HasFailed = record.HasFailed(_claims[id].Machine),
                 IsOnProbation = record.IsOnProbation(id, _claims[id].Machine, Now),
             };
 
-        Hand HandOf(int[] share, int k) =>
-            before[k].Life > 0 && share.SequenceEqual(before[k].Nodes)
+        Assignment AssignmentOf(int[] share, int k) =>
+            before[k].Incarnation > 0 && share.SequenceEqual(before[k].Nodes)
                 ? before[k]
                 : new(MemberRoles.Of(present[k])!.Process, [.. share], next.Version) { Machine = _claims[_members[k]].Machine };
     }
 
-    /// <summary>Whether the moves that even the hands out happen now. While further spares load, these are awaited for a while.</summary>
-    private bool IsDue(Moves moves, Deal deal, int[][] hands)
+    /// <summary>Whether the moves that even the load out happen now. While further spares load, these are awaited for a while.</summary>
+    private bool IsDue(Moves moves, Deal deal, int[][] assignments)
     {
-        _wantedAt = Moves.AreSame(moves.Wanted, hands) ? null : _wantedAt ?? Now;
-        _possibleAt = Moves.AreSame(moves.Even, hands) ? null : _possibleAt ?? Now;
+        _wantedAt = Moves.AreSame(moves.Wanted, assignments) ? null : _wantedAt ?? Now;
+        _possibleAt = Moves.AreSame(moves.Even, assignments) ? null : _possibleAt ?? Now;
         double wait = Math.Clamp(Thrift * (deal.Changes.LastOrDefault()?.Seconds ?? 0), Gathering, LongestWait);
-        bool standsStill = !Moves.AreSame(moves.Urgent, hands) || deal.Hung.Keys.Any(id => !deal.Hands[id].Nodes.IsEmpty);
+        bool standsStill = !Moves.AreSame(moves.Urgent, assignments) || deal.Hung.Keys.Any(id => !deal.Assignments[id].Nodes.IsEmpty);
         bool isDue = standsStill || Now >= (Moves.AreSame(moves.Even, moves.Wanted) ? _wantedAt : _possibleAt) + wait;
         if (isDue)
             (_wantedAt, _possibleAt) = (null, null);
@@ -142,7 +143,7 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
         Dictionary<long, string> hung = [];
         foreach (long id in _members)
         {
-            bool isSpare = deal.Hands.GetValueOrDefault(id, Hand.None).Nodes.IsEmpty && !deal.Hung.ContainsKey(id);
+            bool isSpare = deal.Assignments.GetValueOrDefault(id, Assignment.None).Nodes.IsEmpty && !deal.Hung.ContainsKey(id);
             double grace = isSpare ? GraceOfSpare : Grace;
             if (_claims[id].Running.FirstOrDefault(work => work.Seconds > grace && work.Seconds > grace + Usual(id, work)) is { } overdue)
                 hung[id] = overdue.Kind.Name;

@@ -14,15 +14,18 @@ internal sealed class DeathWatch
     private readonly Transport _lane;
 
     /// <summary>The watched lanes that have been connected, and whether they have refused a call since.</summary>
-    private readonly ConcurrentDictionary<PeerAddress, (long Life, bool HasRefused)> _watched = [];
+    private readonly ConcurrentDictionary<PeerAddress, (long Incarnation, bool HasRefused)> _watched = [];
 
     public DeathWatch(Transport lane)
     {
         _lane = lane;
         lane.Refused += refusal =>
         {
-            if (refusal is { Cause: RefusalCause.Lost, Peer: { } closed } && _watched.TryGetValue(closed, out (long Life, bool) seen))
-                _watched[closed] = (seen.Life, true);
+            if (
+                refusal is { Cause: RefusalCause.Lost, Peer: { } closed }
+                && _watched.TryGetValue(closed, out (long Incarnation, bool) seen)
+            )
+                _watched[closed] = (seen.Incarnation, true);
         };
     }
 

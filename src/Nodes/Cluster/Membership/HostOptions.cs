@@ -135,15 +135,15 @@ public sealed record HostOptions
     internal Handover? Handover { get; init; }
 
     /// <summary>The process's place in a pool; null where its nodes are given.</summary>
-    internal PoolSeat? Pool { get; init; }
+    internal PoolMembership? Pool { get; init; }
 
     /// <summary>Where its checkpoints go; null keeps none.</summary>
     internal CheckpointShelf? Shelf => Pool?.State ?? (CheckpointFolder is { } folder ? (CheckpointShelf)folder : null);
 
     /// <summary>
-    /// The hand that the host plays in that pool. It ends when the deal gives the process another. Null for a host without one.
+    /// The assignment of the host in that pool. It ends when the deal gives the process another. Null for a host without one.
     /// </summary>
-    internal Hand? Hand { get; init; }
+    internal Assignment? Assignment { get; init; }
 
     /// <summary>Told what a person should know, one line each.</summary>
     public Action<string> Notice { get; init; } = _ => { };

@@ -23,9 +23,9 @@ internal sealed record Applicant(Claim Claim, ImmutableArray<int> Nodes)
 /// Where the nodes of a pool can go. Those that lack a working member go to the other working ones at once. A spare is first offered
 /// its part, and gets it only when it has loaded that. All three lists have the nodes of each member.
 /// </summary>
-/// <param name="Urgent">The hands after the moves that cannot wait.</param>
-/// <param name="Even">The hands after the moves to the spares that are ready, too.</param>
-/// <param name="Wanted">The hands if all spares were ready.</param>
+/// <param name="Urgent">The assignments after the moves that cannot wait.</param>
+/// <param name="Even">The assignments after the moves to the spares that are ready, too.</param>
+/// <param name="Wanted">The assignments if all spares were ready.</param>
 internal sealed record Moves(int[][] Urgent, int[][] Even, int[][] Wanted)
 {
     /// <param name="nodes">The number of all nodes.</param>
@@ -43,9 +43,9 @@ internal sealed record Moves(int[][] Urgent, int[][] Even, int[][] Wanted)
 
         int[][] wanted = Share(urgent, k => IsTrusted(k) || (Holds(k) && !members[k].IsHung), evensOut: true);
         // A machine that comes and goes must not change what the others are offered, so it comes after them.
-        if (AreSame(wanted, urgent) || wanted.Sum(hand => hand.Length) < nodes)
+        if (AreSame(wanted, urgent) || wanted.Sum(assignment => assignment.Length) < nodes)
             wanted = Share(urgent, k => !members[k].IsHung, evensOut: true);
-        if (wanted.Sum(hand => hand.Length) < nodes)
+        if (wanted.Sum(assignment => assignment.Length) < nodes)
             return new(urgent, urgent, urgent);
 
         int[] spares = [.. Enumerable.Range(0, members.Count).Where(k => !Holds(k) && wanted[k].Length > 0)];
@@ -53,7 +53,7 @@ internal sealed record Moves(int[][] Urgent, int[][] Even, int[][] Wanted)
         if (ready.Length == spares.Length)
             return new(urgent, wanted, wanted);
         HashSet<int> moving = [.. ready.SelectMany(k => wanted[k])];
-        return new(urgent, [.. urgent.Select((hand, k) => ready.Contains(k) ? wanted[k] : [.. hand.Except(moving)])], wanted);
+        return new(urgent, [.. urgent.Select((assignment, k) => ready.Contains(k) ? wanted[k] : [.. assignment.Except(moving)])], wanted);
 
         bool Holds(int k) => urgent[k].Length > 0;
 
@@ -62,10 +62,14 @@ internal sealed record Moves(int[][] Urgent, int[][] Even, int[][] Wanted)
         bool IsReady(int k, int[] offered) =>
             (!hasBegun && IsTrusted(k)) || (!members[k].IsOnProbation && !offered.Except(members[k].Claim.Loaded).Any());
 
-        int[][] Share(int[][] hands, Func<int, bool> takes, bool evensOut = false) =>
+        int[][] Share(int[][] assignments, Func<int, bool> takes, bool evensOut = false) =>
             Deal.Share(
                 nodes,
-                [.. hands.Select((hand, k) => (takes(k) ? ClaimOf(k) : ClaimOf(k) with { Most = 0 }, hand.ToImmutableArray()))],
+                [
+                    .. assignments.Select(
+                        (assignment, k) => (takes(k) ? ClaimOf(k) : ClaimOf(k) with { Most = 0 }, assignment.ToImmutableArray())
+                    ),
+                ],
                 evensOut
             );
 

@@ -69,7 +69,7 @@ internal sealed class SpeedJudge(int nodes)
         }
         return ratings;
 
-        ImmutableArray<int> NodesOf(long id) => deal.Hands.GetValueOrDefault(id, Hand.None).Nodes;
+        ImmutableArray<int> NodesOf(long id) => deal.Assignments.GetValueOrDefault(id, Assignment.None).Nodes;
     }
 
     /// <summary>Members that differ by less than a move could gain count as equal.</summary>
@@ -78,7 +78,9 @@ internal sealed class SpeedJudge(int nodes)
     /// <summary>The part of the fullest member's work that a deal by the measured speeds would save.</summary>
     private double GainOf((Claim Claim, ImmutableArray<int> Nodes)[] holders)
     {
-        return 1 - Longest(Deal.Share(nodes, holders).Select(hand => hand.Length)) / Longest(holders.Select(each => each.Nodes.Length));
+        return 1
+            - Longest(Deal.Share(nodes, holders).Select(assignment => assignment.Length))
+                / Longest(holders.Select(each => each.Nodes.Length));
 
         double Longest(IEnumerable<int> counts) => counts.Zip(holders, (count, holder) => count / holder.Claim.Speed!.Value).Max();
     }

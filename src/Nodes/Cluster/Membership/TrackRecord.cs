@@ -27,18 +27,18 @@ internal sealed class TrackRecord
     /// <summary>Begins the trials of the members that have or are offered nodes in a new deal.</summary>
     public void Follow(Deal deal, double now)
     {
-        KeepOnly(deal.Hands.Keys.Except(deal.Hung.Keys), now);
-        foreach ((long member, Hand hand) in deal.Hands.ExceptBy(deal.Hung.Keys, each => each.Key))
+        KeepOnly(deal.Assignments.Keys.Except(deal.Hung.Keys), now);
+        foreach ((long member, Assignment assignment) in deal.Assignments.ExceptBy(deal.Hung.Keys, each => each.Key))
         {
-            if (!hand.Nodes.IsEmpty || deal.Offers.ContainsKey(member))
-                _trials.TryAdd(member, new(hand.Machine, now));
+            if (!assignment.Nodes.IsEmpty || deal.Offers.ContainsKey(member))
+                _trials.TryAdd(member, new(assignment.Machine, now));
         }
     }
 
     /// <summary>All members with nodes in a deal train.</summary>
     public void Train(Deal deal, double now)
     {
-        foreach (long member in deal.Hands.Keys.Where(member => !deal.Hands[member].Nodes.IsEmpty))
+        foreach (long member in deal.Assignments.Keys.Where(member => !deal.Assignments[member].Nodes.IsEmpty))
             _trials.GetValueOrDefault(member)?.TrainsSince ??= now;
     }
 

@@ -79,7 +79,7 @@ internal sealed class PaceTable
     public Pace All { get; private set; } = Pace.None;
 
     /// <summary>Whether a process that has other nodes than before is told the own pace at once.</summary>
-    public bool AnswersNewHands { get; set; }
+    public bool AnswersNewAssignments { get; set; }
 
     /// <summary>Takes the other members that can be reached, and a way to send them a line.</summary>
     public void See(IReadOnlyCollection<Akka.Cluster.UniqueAddress> members, Action<Address, string> send)
@@ -132,8 +132,8 @@ internal sealed class PaceTable
     {
         lock (_gate)
         {
-            // A member of a pool stays at its address, but has a new table for each of its hands.
-            if (AnswersNewHands && _others.GetValueOrDefault(member).Pace?.Gradients.Keys.SequenceEqual(pace.Gradients.Keys) != true)
+            // A member of a pool stays at its address, but has a new table for each of its assignments.
+            if (AnswersNewAssignments && _others.GetValueOrDefault(member).Pace?.Gradients.Keys.SequenceEqual(pace.Gradients.Keys) != true)
                 _send(member, _own.ToLine());
             _others[member] = (pace, now);
             Combine();

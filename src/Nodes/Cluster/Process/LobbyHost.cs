@@ -50,7 +50,7 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
             AllNodes = AllNodes,
             Measured = state.Measured,
             Pool = Options.Pool?.Report(),
-            IsSpare = Options is { Pool: not null, Hand: null },
+            IsSpare = Options is { Pool: not null, Assignment: null },
         };
         return Task.FromResult(state.Describe?.Invoke(report) ?? report);
     }
@@ -59,7 +59,7 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
 
     private void Obey(OperatorCommand order)
     {
-        if (Options is { Pool: not null, Hand: null } && order.Word is not ("rates" or "exclude"))
+        if (Options is { Pool: not null, Assignment: null } && order.Word is not ("rates" or "exclude"))
         {
             Adopt(Orders.After(order, Platform.GetUtcNow().ToUnixTimeMilliseconds()));
             return;

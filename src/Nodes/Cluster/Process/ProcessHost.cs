@@ -191,7 +191,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
     /// <summary>Starts a host, or disposes of it where it cannot start.</summary>
     private protected static new async Task<THost> Started<THost>(THost host) where THost : ProcessHost
     {
-        host.Pacer.Paces.AnswersNewHands = host.Options.Pool is not null;
+        host.Pacer.Paces.AnswersNewAssignments = host.Options.Pool is not null;
         host.Pacer.Beat();
         host.Options.Spending?.Host(host.OwnNodes, host.AllNodes);
         _ = host.Stopped.Register(() => host.Options.Spending?.Host([], host.AllNodes));

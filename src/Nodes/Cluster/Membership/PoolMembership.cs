@@ -22,7 +22,7 @@ namespace Gossip.Nodes.Cluster.Membership;
 /// <param name="claim">What the process says of itself at first.</param>
 /// <param name="platform">Its clock.</param>
 /// <param name="heard">Takes each new deal after the one before it, in the turn of a listener.</param>
-internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action<Deal, Deal> heard)
+internal sealed class PoolMembership(int nodes, Claim claim, Platform platform, Action<Deal, Deal> heard)
 {
     private const string Word = "pool ";
 
@@ -32,7 +32,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     private readonly Lock _gate = new();
     private TrackRecord _record = new();
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private ICluster? _life;
+    private ICluster? _cluster;
     private Dealer? _dealer;
     private DeathWatch? _deaths;
     private (Address? Dealer, Claim? Claim, double At) _told;
@@ -48,7 +48,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
 
     public Deal Deal { get; private set; } = Deal.None;
 
-    public Hand Hand => Deal.Hands.GetValueOrDefault(Self, Hand.None);
+    public Assignment Assignment => Deal.Assignments.GetValueOrDefault(Self, Assignment.None);
 
     /// <summary>Done at the next deal.</summary>
     public Task Changed => _changed.Task;
@@ -72,7 +72,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     public bool HasTrained { get; set; }
 
     /// <summary>Whether it awaits a pool's first deal or has nodes, and has not trained in this process.</summary>
-    public bool IsLoading => Seconds is null && !Claim.HasResult && (Deal.Hands.IsEmpty || !Hand.Nodes.IsEmpty);
+    public bool IsLoading => Seconds is null && !Claim.HasResult && (Deal.Assignments.IsEmpty || !Assignment.Nodes.IsEmpty);
 
     /// <summary>Whether it has compared its inputs with its folder of checkpoints, or has none. Until then, it begins no pool.</summary>
     public bool HasSeenFolder { get; set; }
@@ -83,10 +83,10 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
 
     /// <summary>How many older members have the result, or are about to have it.</summary>
     public int OlderFinishers =>
-        _life is null
+        _cluster is null
             ? 0
             : MemberRoles
-                .Present(_life)
+                .Present(_cluster)
                 .Select(Dealer.IdOf)
                 .TakeWhile(id => id != Self)
                 .Count(id => Holds(id) || Deal.Finished.Contains(id));
@@ -104,7 +104,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         }
     }
 
-    private long Self => _life?.SelfUniqueAddress.Uid ?? 0;
+    private long Self => _cluster?.SelfUniqueAddress.Uid ?? 0;
 
     public void Amend(Func<Claim, Claim> change)
     {
@@ -115,34 +115,41 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
     /// <summary>The lanes of some other members, the oldest first.</summary>
     public PeerAddress[] LanesOf(Func<long, bool> isWanted) =>
         [
-            .. from member in _life is null ? [] : MemberRoles.Present(_life)
+            .. from member in _cluster is null ? [] : MemberRoles.Present(_cluster)
             where MemberRoles.IsOfPool(member) && Dealer.IdOf(member) != Self && isWanted(Dealer.IdOf(member))
             select MemberRoles.LaneOf(member),
         ];
 
     /// <summary>Whether a member has nodes.</summary>
-    public bool Holds(long member) => Deal.Hands.GetValueOrDefault(member) is { Nodes.IsEmpty: false };
+    public bool Holds(long member) => Deal.Assignments.GetValueOrDefault(member) is { Nodes.IsEmpty: false };
 
     /// <summary>The lanes of the other members that have some nodes, or had them before their last move.</summary>
     public PeerAddress[] HoldersOf(ImmutableArray<int> wanted) =>
-        LanesOf(id => new[] { _beforeMove, Deal }.Any(deal => deal.Hands.GetValueOrDefault(id, Hand.None).Nodes.Intersect(wanted).Any()));
+        LanesOf(id =>
+            new[] { _beforeMove, Deal }.Any(deal => deal.Assignments.GetValueOrDefault(id, Assignment.None).Nodes.Intersect(wanted).Any())
+        );
 
     public PoolReport Report() =>
-        new([.. Deal.Hands.Values.Select(hand => new PoolMember(hand.Name, hand.Nodes))], Deal.Changes, Seconds, Claim.HasResult)
+        new(
+            [.. Deal.Assignments.Values.Select(assignment => new PoolMember(assignment.Name, assignment.Nodes))],
+            Deal.Changes,
+            Seconds,
+            Claim.HasResult
+        )
         {
             Speed = Work.Meter.Speed,
             Time = _advanced is var (deal, time, _) && HoldersIn(deal).SetEquals(HoldersIn(Deal)) ? time : null,
             HasLateRound = Work.IsLate(WorkKind.LocalRound, AbsencePolicy.Hung, AbsencePolicy.HungFactor),
         };
 
-    /// <summary>Whether a host with this hand has no further part in the run.</summary>
-    public bool Outdates(Hand hand) => !Claim.HasResult && (hand != Hand || Finisher is not null);
+    /// <summary>Whether a host with this assignment has no further part in the run.</summary>
+    public bool Outdates(Assignment assignment) => !Claim.HasResult && (assignment != Assignment || Finisher is not null);
 
-    /// <summary>What a member would say of itself if it had been started with its hand. A spare takes no part in sums.</summary>
+    /// <summary>What a member would say of itself if it had been started with its assignment. A spare takes no part in sums.</summary>
     public MemberRoles RolesOf(Member member, MemberRoles own)
     {
-        Hand hand = Deal.Hands.GetValueOrDefault(Dealer.IdOf(member), Hand.None);
-        return own with { Nodes = hand.Nodes, Incarnation = hand.Life, IsInSums = !hand.Nodes.IsEmpty };
+        Assignment assignment = Deal.Assignments.GetValueOrDefault(Dealer.IdOf(member), Assignment.None);
+        return own with { Nodes = assignment.Nodes, Incarnation = assignment.Incarnation, IsInSums = !assignment.Nodes.IsEmpty };
     }
 
     /// <summary>Hears that all nodes train with the members of a round, the time of the run, and the seconds of a unit of it.</summary>
@@ -163,7 +170,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
                 {
                     Until = now - _origin.Value,
                 };
-                Claim = Claim with { Change = new(HoldersIn(Deal).Max(holder => holder.Life), change) };
+                Claim = Claim with { Change = new(HoldersIn(Deal).Max(holder => holder.Incarnation), change) };
             }
             _record.Train(Deal, now);
             _advanced = (Deal, time, now);
@@ -178,8 +185,8 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         lock (_gate)
         {
             // The deal of another part of the pool means nothing in this one.
-            if (_life != cluster)
-                (_life, _dealer, _told, _record, Deal, Claim) = (cluster, null, default, new(), Deal.None, Claim with { Change = null });
+            if (_cluster != cluster)
+                (_cluster, _dealer, _told, _record, Deal, Claim) = (cluster, null, default, new(), Deal.None, Claim with { Change = null });
             Member? oldest = MemberRoles.Present(cluster).FirstOrDefault(MemberRoles.IsOfPool);
             if (cluster.SelfMember.Status != MemberStatus.Up || oldest is null)
                 return;
@@ -201,7 +208,7 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         Message message = JsonSerializer.Deserialize<Message>(line.AsSpan(Word.Length))!;
         lock (_gate)
         {
-            if (_life?.State.Members.Any(member => Dealer.IdOf(member) == message.From) != true)
+            if (_cluster?.State.Members.Any(member => Dealer.IdOf(member) == message.From) != true)
                 return true;
             if (message.Deal is { } deal && deal.IsLater(Deal.Version, Deal.Dealer))
                 Take(deal);
@@ -209,15 +216,19 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
             bool isOutdated = Deal.IsLater(message.Version, message.Dealer);
             // A new dealer must first learn of a later deal, which a member sends in answer to an earlier one.
             if (message.Claim is { } other && (isKnown || isOutdated))
-                (_dealer ??= new(nodes, _life, platform, _record)).Hear(message.From, other);
+                (_dealer ??= new(nodes, _cluster, platform, _record)).Hear(message.From, other);
             if (!isKnown)
                 Send(sender, deal: Deal);
         }
         return true;
     }
 
-    private static HashSet<(string Name, uint Life)> HoldersIn(Deal deal) =>
-        [.. deal.Hands.Values.Where(hand => !hand.Nodes.IsEmpty).Select(hand => (hand.Name, hand.Life))];
+    private static HashSet<(string Name, uint Incarnation)> HoldersIn(Deal deal) =>
+        [
+            .. deal
+                .Assignments.Values.Where(assignment => !assignment.Nodes.IsEmpty)
+                .Select(assignment => (assignment.Name, assignment.Incarnation)),
+        ];
 
     private static string CauseOf(Deal before, Deal after)
     {
@@ -225,11 +236,11 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         return causes.Length == 0 ? "nodes moved" : string.Join(", ", causes);
 
         static IEnumerable<string> Only(Deal one, Deal other, string verb) =>
-            IdsIn(one).Except(IdsIn(other)).Select(id => one.Hands[id].Name).ToArray() is [_, ..] names
+            IdsIn(one).Except(IdsIn(other)).Select(id => one.Assignments[id].Name).ToArray() is [_, ..] names
                 ? [$"{Core.WordList.Of(names, 4)} {verb}"]
                 : [];
 
-        static IEnumerable<long> IdsIn(Deal deal) => deal.Hands.Where(each => !each.Value.Nodes.IsEmpty).Select(each => each.Key);
+        static IEnumerable<long> IdsIn(Deal deal) => deal.Assignments.Where(each => !each.Value.Nodes.IsEmpty).Select(each => each.Key);
     }
 
     private Claim WithWork() => Claim with { Running = Work.Running(), Usual = Work.Usual() };
@@ -263,15 +274,15 @@ internal sealed class PoolSeat(int nodes, Claim claim, Platform platform, Action
         Deal = next;
         _record.Follow(next, platform.GetElapsedTime(0).TotalSeconds);
         // The others train on, so a spare cannot tell what a later change has cost.
-        if (Hand.Nodes.IsEmpty)
+        if (Assignment.Nodes.IsEmpty)
             _advanced = null;
-        Work.Meter.Hold(Hand.Nodes.Length);
+        Work.Meter.Hold(Assignment.Nodes.Length);
         heard(before, next);
         Interlocked.Exchange(ref _changed, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
     }
 
     private void Send(Address to, Claim? own = null, Deal? deal = null) =>
-        NodeLine.Send(_life!, to, Word + JsonSerializer.Serialize(new Message(Self, Deal.Version, Deal.Dealer, own, deal)));
+        NodeLine.Send(_cluster!, to, Word + JsonSerializer.Serialize(new Message(Self, Deal.Version, Deal.Dealer, own, deal)));
 
     /// <summary>A claim or a deal, with the version of the sender's deal.</summary>
     private sealed record Message(long From, uint Version, long Dealer, Claim? Claim, Deal? Deal);
