@@ -40,7 +40,7 @@ internal sealed record Separation(double[]? Start, string Note)
         bool lacksRows = problem.Objectives.Any(f => f is RemoteObjective);
         if (lacksRows || options.Sites is { IsInvited: true } || !(startsFar || hasAll) || LevelsOf(features) is not [_, ..] levels)
             return null;
-        bool shares = startsFar && (!hasAll || options.Sites is { IsOfPool: true });
+        bool shares = startsFar && (!hasAll || options.Sites is { NodesMove: true });
         ISites? sites =
             shares && SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not null ? options.Sites : null;
         double[] sums = sites is null

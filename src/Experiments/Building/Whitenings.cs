@@ -43,7 +43,7 @@ internal static class Whitenings
         IGradientsOnDevice? device = problem.Objectives.Select(DeviceObjective.Behind).FirstOrDefault(own => own is not null)?.Device;
         bool hasAll = here.Length == nodes;
         // A lone member of a pool stores the sums too, since later members have only some of the nodes.
-        bool shares = !hasAll || options.Sites is { IsOfPool: true };
+        bool shares = !hasAll || options.Sites is { NodesMove: true };
         ISites? sites =
             shares && SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not null ? options.Sites : null;
         (Whitening whitening, double? l) = sites is null

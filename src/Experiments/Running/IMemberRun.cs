@@ -53,14 +53,14 @@ internal interface IMemberContext
     /// <summary>Whether the files in <see cref="Folder"/> are those of an earlier start of this run.</summary>
     bool Continues { get; }
 
-    /// <summary>The process's place in its pool; null outside one.</summary>
-    PoolMembership? Pool { get; }
+    /// <summary>How the process holds its nodes.</summary>
+    Ownership Ownership { get; }
 
     /// <summary>Where a member of a pool keeps its progress, under the names of <see cref="PoolParts"/>; null keeps none.</summary>
     Nodes.Cluster.Node.PoolState? Kept { get; }
 
-    /// <summary>The output folder of a pool, which has no <see cref="Folder"/>; null for none.</summary>
-    IPoolOutput? PoolOutput { get; }
+    /// <summary>An output folder that all members share, in the place of <see cref="Folder"/>; null for none.</summary>
+    ISharedOutput? SharedOutput { get; }
 
     /// <summary>The member's file with some ending in its folder of checkpoints; null without such a folder.</summary>
     string? CheckpointFile(string ending);
@@ -79,7 +79,7 @@ internal interface IMemberContext
 }
 
 /// <summary>What the output folder of a pool hears while the pool trains.</summary>
-internal interface IPoolOutput
+internal interface ISharedOutput
 {
     /// <summary>The member trains, so the folder can be taken over.</summary>
     void Begin(Setup setup);

@@ -17,8 +17,8 @@ internal interface ISites
     /// <summary>Whether the process is one of several replicas, which leave the files of other nodes to their hosts.</summary>
     bool IsReplica => false;
 
-    /// <summary>Whether the process is a member of a pool. Later members need its answers, even if it has all nodes now.</summary>
-    bool IsOfPool => false;
+    /// <summary>Whether later members may take nodes over, as in a pool. They need its answers, even if it has all nodes now.</summary>
+    bool NodesMove => false;
 
     /// <summary>The name of an invited site; else null.</summary>
     string? OwnName => null;

@@ -20,7 +20,7 @@ internal static class SiteProblem
         if (sites.IsInvited)
             return source with { PerNode = true };
         // A member of a pool that was given the arrays of all nodes sets up like those that have only some.
-        bool areGiven = sites.IsOfPool && options.Table.Given is not null;
+        bool areGiven = sites.NodesMove && options.Table.Given is not null;
         if (source.PerNode && source.Files.Count == options.Nodes && sites.IsReplica && (areGiven || CanBeReadApart(options, source)))
             return source with { Files = [.. sites.Own.Select(node => source.Files[node])] };
         if (!source.PerNode || !(source.Files.Count < options.Nodes))

@@ -30,7 +30,7 @@ internal static class OwnParts
         };
         return experiment with { Given = given, EachModel = [.. experiment.EachModel.Select(model => model with { Given = given })] };
 
-        string PlaceOf(int? node, int k) => options.AnyNodes ? $"ObjectiveOf({node})" : $"Objectives[{k}]";
+        string PlaceOf(int? node, int k) => options.ObjectiveOf is null ? $"Objectives[{k}]" : $"ObjectiveOf({node})";
     }
 
     private static Experiment OnDevice(Experiment experiment, GossipNodeOptions options)
@@ -103,7 +103,7 @@ internal static class OwnParts
     {
         if (parts is null)
             return null;
-        int?[] nodes = options is { Nodes.Count: 0, AnyNodes: false } ? [null] : [.. options.Nodes.Cast<int?>()];
+        int?[] nodes = options is { Nodes.Count: 0, ObjectiveOf: null, RowsOf: null } ? [null] : [.. options.Nodes.Cast<int?>()];
         if (parts.Count(part => part is not null) is var found && (found != nodes.Length || found != parts.Count))
             throw InputException.At(options.Place(setting), $"{found}", $"{nodes.Length}, one for each node of this process");
         return [.. Enumerable.Range(0, nodes.Length).OrderBy(k => nodes[k]).Select(k => own(parts[k], nodes[k], k))];

@@ -81,9 +81,9 @@ internal sealed class PoolStages
             // A pod that takes the place of another has a new name and address, but the same host name.
             Machine = InputFile.IsInPod ? Environment.MachineName : _plan.Options.Name ?? PoolOptions.MachineOf(_plan.Address),
         };
-        _membership = new(_nodes, claim, _platform, TellNews) { State = _run.State };
+        _membership = new(_nodes, _run.State, claim, _platform, TellNews);
         _membership.Work.Meter.Processors = ProcessorsOf(_plan.Experiment);
-        _options = _stages.HostOptions().For(_nodes, _nodes, 0) with { Pool = _membership };
+        _options = _stages.HostOptions().For(_nodes, _nodes, 0) with { Ownership = _membership };
         _keeping = new(start.Folders, start.Keeper, _run, _membership, _options) { Ends = !_plan.Options.IsEndless };
     }
 

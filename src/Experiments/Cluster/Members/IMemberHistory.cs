@@ -31,6 +31,9 @@ internal interface IMemberHistory
     /// <summary>Gives up a run that has ended, and refuses to give up one that has not.</summary>
     Verdict Abandon(string reason);
 
+    /// <summary>The nodes have proved to be sound, so this start becomes the run.</summary>
+    void TakeOver();
+
     /// <summary>Binds the checkpoints to this start's identity. A stored result keeps the identity that it was trained with.</summary>
     void Store(RunPhase phase, byte[]? result = null);
 

@@ -72,7 +72,7 @@ internal sealed class Member : IMember, IDisposable
     public MemberHistory? History { get; }
 
     /// <summary>What it knows of the run so far; null for nothing.</summary>
-    public IMemberHistory? Past => Request.Assignment?.History ?? History;
+    public IMemberHistory? Past => Request.History ?? History;
 
     /// <summary>What the process's hosts know of the run.</summary>
     public MemberState State { get; }
@@ -121,11 +121,7 @@ internal sealed class Member : IMember, IDisposable
 
     public bool HasRunClocks => _work?.Run.HasRunClocks == true;
 
-    public double Progress => Request.Pool?.Claim.Progress ?? 0;
-
-    private bool IsOfPool => Request.Pool is not null;
-
-    private bool OnlyLoads => Request.Assignment is { OnlyLoads: true };
+    public double Progress => Request.Ownership.Progress;
 
     /// <summary>Compares the built nodes with those of the stored run. Then it joins, if a stored set-up has spared it that.</summary>
     public Verdict CompareNodes(NodeSetup setup)
@@ -133,13 +129,9 @@ internal sealed class Member : IMember, IDisposable
         Verdict verdict = Past?.CompareNodes(SetupOf(setup), setup.Model?.Problem ?? setup.InLobby?.Data, setup.OwnNodes) ?? Verdict.Keep;
         if (!verdict.StartsAgain)
             verdict = CompareConstants(setup.Model?.Problem);
-        if (verdict.StartsAgain || WasOver || OnlyLoads)
+        if (verdict.StartsAgain || WasOver || Request.OnlyLoads)
             return verdict;
-        // The nodes of a pool may be saved and dealt anew before the first measurement.
-        if (IsOfPool)
-            Past!.Store(RunPhase.Training);
-        else
-            MakeRoom();
+        MakeRoom();
         if (_isSetUpTogether)
             Join();
         return verdict;
@@ -161,7 +153,7 @@ internal sealed class Member : IMember, IDisposable
     public void Begin(NodeSetup setup)
     {
         MemberWork work = _work = new(this, SetupOf(setup), host: null);
-        if (OnlyLoads)
+        if (Request.OnlyLoads)
             return;
         if (!WasOver)
         {
@@ -188,7 +180,7 @@ internal sealed class Member : IMember, IDisposable
     {
         MemberWork work = _work = new(this, SetupOf(setup), host);
         if (_attendee is null)
-            Attend(host, work.Setup.Nodes, keepsState: Folder is not null || IsOfPool);
+            Attend(host, work.Setup.Nodes, keepsState: Folder is not null || Request.History is not null);
     }
 
     /// <summary>Writes the result of a run that <see cref="WasOver"/> again.</summary>
@@ -231,8 +223,7 @@ internal sealed class Member : IMember, IDisposable
         }
         string line = Request.Absence.AfterWait == AfterWait.Fail ? standing : standing + MemberWords.Patience(quorum, patience);
         Request.Progress(line);
-        // A pool tells of its members in its own lines.
-        if (standing != _standing && !IsOfPool)
+        if (standing != _standing && !Request.Ownership.TellsOfMembers)
             Request.Notice(line);
         _standing = standing;
     }
@@ -284,9 +275,9 @@ internal sealed class Member : IMember, IDisposable
             throw new OperationCanceledException();
         Attendee attendee = Join();
         Task<Decision> asked = attendee.Lane.Run(() => attendee.Agreement.Ask(question with { Sending = Sending }));
-        Request.Assignment?.Loading.Pause();
+        Request.Loading?.Pause();
         Decision decision = Request.Platform.Wait(asked.WaitAsync(Request.Stop));
-        Request.Assignment?.Loading.Resume();
+        Request.Loading?.Resume();
         return decision;
 
         void Sending(SumRound round, Quorum quorum)
@@ -329,14 +320,14 @@ internal sealed class Member : IMember, IDisposable
             IsOfSites = Request.Invitation is not null,
             WantsResult = Request.Ends,
             MayTrainAnew = History?.MayTrainAnew == true,
-            IsOfPool = IsOfPool,
+            PartsGoOn = Request.Ownership.PartsGoOn,
         };
     }
 
     /// <summary>Moves the checkpoints and the result of another run aside. A run that goes on to a later stop keeps its measurements.</summary>
     private void MakeRoom()
     {
-        History?.MakeRoom();
+        Past?.TakeOver();
         // A member keeps its result until the next run trains, and so does a run that starts from that result.
         bool mayWait = Request.Invitation is not null || Folder?.Replaces(Experiment.Locate(Experiment.Start.From)) == true;
         if (Continues ? Decided(Decision.Result) is not null : mayWait)

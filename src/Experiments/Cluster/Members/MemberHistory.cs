@@ -106,7 +106,7 @@ internal sealed class MemberHistory : IMemberHistory
         && !SeesAll(nodes);
 
     /// <summary>Moves the stored run aside, if that was the verdict. A mistake that the builder finds before this has changed nothing.</summary>
-    public void MakeRoom()
+    public void TakeOver()
     {
         lock (_writing)
         {

@@ -48,7 +48,7 @@ internal sealed class MemberRecord : IDisposable
             return;
         Row[] rows = [.. _rows];
         kept.Keep(PoolParts.Progress, row.Time, () => JsonSerializer.SerializeToUtf8Bytes(rows.Select(each => each.Cells()), Folds.Json));
-        _member.PoolOutput?.Show(row.Time, () => Columns.Lines(rows));
+        _member.SharedOutput?.Show(row.Time, () => Columns.Lines(rows));
     }
 
     /// <summary>Closes the file. Returns all measurements, with those of the agreed result as the last.</summary>

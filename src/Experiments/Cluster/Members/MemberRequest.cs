@@ -1,4 +1,5 @@
 using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Experiments.Cluster.Members;
@@ -27,14 +28,23 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
     /// <summary>The process's place among equal ones; null for other processes.</summary>
     public Nodes.Live.NodeAssignment? Layout { get; init; }
 
-    /// <summary>The process's place in its pool; null outside one.</summary>
-    public Nodes.Cluster.Membership.PoolMembership? Pool { get; init; }
+    /// <summary>How the process holds its nodes.</summary>
+    public Ownership Ownership { get; init; } = Ownership.Fixed;
 
-    /// <summary>What a member of a pool has in the place of its folders; null outside a pool.</summary>
-    public AssignmentContext? Assignment { get; init; }
+    /// <summary>The run so far, where the process keeps it in memory; null reads it from the <see cref="Checkpoints"/>.</summary>
+    public IMemberHistory? History { get; init; }
+
+    /// <inheritdoc cref="Running.IMemberContext.SharedOutput"/>
+    public Running.ISharedOutput? SharedOutput { get; init; }
+
+    /// <summary>Times the building of the nodes; null for nobody.</summary>
+    public Nodes.Actors.WorkWatch.Watched? Loading { get; init; }
+
+    /// <summary>Whether the nodes are only built, as by a spare, and never meet the others.</summary>
+    public bool OnlyLoads { get; init; }
 
     /// <summary>Whether the process is one of several with the same command.</summary>
-    public bool IsReplica => Layout is not null || Pool is not null;
+    public bool IsReplica => Layout is not null || Ownership.NodesMove;
 
     /// <summary>Who waits for a missing member, and for how long.</summary>
     public required AbsencePolicy Absence { get; init; }
@@ -86,7 +96,7 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
 /// <param name="History">The run so far.</param>
 /// <param name="Output">The folder of the results; null for none.</param>
 /// <param name="Loading">Times the building of the nodes.</param>
-internal sealed record AssignmentContext(IMemberHistory History, Running.IPoolOutput? Output, Nodes.Actors.WorkWatch.Watched Loading)
+internal sealed record AssignmentContext(IMemberHistory History, Running.ISharedOutput? Output, Nodes.Actors.WorkWatch.Watched Loading)
 {
     /// <summary>Whether the nodes are only built, as by a spare, and never meet the others.</summary>
     public bool OnlyLoads { get; init; }

@@ -48,7 +48,7 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
 
     internal override IMemberRun AsMember(IMemberContext member)
     {
-        MemberMeter meter = new(model) { Work = member.Pool?.Work };
+        MemberMeter meter = new(model) { Work = member.Ownership.Work };
         _record = new(model, meter.ProgramMeasures, member);
         _folder = member.Folder;
         return new MemberTraining(model, member, meter, _record, ledger);

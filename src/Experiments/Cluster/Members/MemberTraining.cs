@@ -236,7 +236,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // Where the nodes train on, the seconds between two rounds count too.
         bool hasTrainedOn = Host.Options.Absence.Mode == AbsenceMode.TrainOn && _pulsedAt is not null;
         double seconds = _seconds + (hasTrainedOn ? Wall.GetElapsedTime(_pulsedAt!.Value).TotalSeconds : 0);
-        seconds = Math.Max(seconds, _site.Pool?.Seconds ?? 0);
+        seconds = Math.Max(seconds, _site.Ownership.Seconds ?? 0);
         double[] own = [measuredAt, _record.Count, Time, seconds, known, reading.Clock, reading.WithAll];
         double[] counts = _counts.ToArray();
         double[] absences = [_pulsedAt is null ? 0 : 1, .. Host.TimeAway.Ended(_model.Nodes), .. _earlierAway];
@@ -292,7 +292,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         _absences.Keep(away, _log.Interruptions);
         _site.Kept?.Keep(PoolParts.Pulse, Time, new KeptPulse(Time, _seconds, _counts.ToArray(), away).ToBytes);
         if (pulse is { IsSettled: true, IsStarting: false } && report.Away.Count == 0)
-            _site.Pool?.Advance(_state.Round, Time, pulse.Unit, _seconds);
+            _site.Ownership.Advance(_state.Round, Time, pulse.Unit, _seconds);
     }
 
     private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, Time, _counts, _state.Pulse);
@@ -387,7 +387,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private async Task<ProcessReport> Report(Detail detail, SumRound round)
     {
         // A device that hangs may block the nodes themselves, and not only their gradients.
-        using IDisposable? watched = _reporting = _site.Pool?.Work.Begin(WorkKind.OfProcess("report"));
+        using IDisposable? watched = _reporting = _site.Ownership.Work?.Begin(WorkKind.OfProcess("report"));
         while (true)
         {
             try
@@ -435,7 +435,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         double[] away = (await round.Sum(new() { Maxima = Host.TimeAway.Seconds(_model.Nodes) })).Maxima;
         // A member that has started again has not seen the earlier absences.
         Interruption[][] seen =
-            _site.Pool is null && away.Any(seconds => seconds > 0)
+            !_site.Ownership.TellsOfMembers && away.Any(seconds => seconds > 0)
                 ? await round.Union<Interruption[]>([
                     [.. _log.Interruptions],
                 ])

@@ -65,12 +65,12 @@ internal sealed class MemberWork : IMemberContext
 
     public bool Ends => _request.Ends;
 
-    public PoolMembership? Pool => _request.Pool;
+    public Ownership Ownership => _request.Ownership;
 
     /// <summary>Several models are all fitted again after a change.</summary>
-    public PoolState? Kept => _member.Experiment.EachModel.Count == 0 ? Pool?.State : null;
+    public PoolState? Kept => _member.Experiment.EachModel.Count == 0 ? Ownership.State : null;
 
-    public IPoolOutput? PoolOutput => _request.Assignment?.Output;
+    public ISharedOutput? SharedOutput => _request.SharedOutput;
 
     public string? CheckpointFile(string ending) => _request.Checkpoints?.OwnFile(ending);
 
@@ -90,7 +90,7 @@ internal sealed class MemberWork : IMemberContext
             return;
         _hasOutput = true;
         _member.Past?.Store(RunPhase.Training);
-        PoolOutput?.Begin(Setup);
+        SharedOutput?.Begin(Setup);
         if (Folder is not null && !_request.WithParent)
             RunOutput.Prepare(Setup, Folder, Output(), isNew: !Continues, keepsNodes: true, isStored: _member.WasOver);
     }
@@ -109,7 +109,7 @@ internal sealed class MemberWork : IMemberContext
                 result
             );
         Agreed = result;
-        if (Pool is null)
+        if (!Ownership.TellsOfMembers)
             Progress($"waiting until the other {_request.Noun}s have their results");
     }
 

@@ -35,7 +35,7 @@ internal sealed class SetupExchange(
 
     public bool IsReplica { get; init; }
 
-    public bool IsOfPool => request.Pool is not null;
+    public bool NodesMove => request.Ownership.NodesMove;
 
     /// <summary>The node of each site; null before the roll call, and where processes were given their nodes.</summary>
     public IReadOnlyDictionary<string, int>? Seats { get; private set; }

@@ -59,6 +59,9 @@ internal sealed class PoolHistory(PoolRun run, Experiment experiment, FileHashes
             ? new(reason)
             : throw InputException.At(place, $"a finished run, and {reason}", $"the same run; {MemberCheckpoints.Anew}");
 
+    /// <summary>The nodes may be saved and dealt anew before the first measurement.</summary>
+    public void TakeOver() => Store(RunPhase.Training);
+
     public void Store(RunPhase phase, byte[]? result = null)
     {
         run.IsConfirmed = true;

@@ -15,7 +15,7 @@ namespace Gossip.Experiments.Cluster.Pools;
 /// <param name="owner">Its owner.</param>
 /// <param name="writer">The process, as its files name it.</param>
 /// <param name="notice">Takes the notes.</param>
-internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string writer, Action<string> notice) : IPoolOutput, IDisposable
+internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string writer, Action<string> notice) : ISharedOutput, IDisposable
 {
     private readonly RunFolder _run = new(folder.Path);
     private readonly TaskCompletionSource<string> _experiment = new(TaskCreationOptions.RunContinuationsAsynchronously);

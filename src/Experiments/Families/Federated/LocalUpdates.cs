@@ -156,7 +156,7 @@ internal static class LocalUpdates
     {
         double[] x = new double[Padding.Of(problem.Dimension)], gradient = new double[x.Length];
         start?.CopyTo(x, 0);
-        bool isShared = sites is { IsOfPool: true } || problem.Objectives.Any(f => f is RemoteObjective);
+        bool isShared = sites is { NodesMove: true } || problem.Objectives.Any(f => f is RemoteObjective);
         if (isShared) gradient = GradientOfSites(problem, x, sites!);
         else problem.Gradient(x, gradient);
         return Vectors.Norm(gradient) is > 0 and var norm ? norm / Math.Sqrt(problem.Dimension) : 1;

@@ -51,7 +51,7 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
         bool lacksSums = areUntold && !options.Standardise && LiveDefaults.LearnsFile(experiment);
         AllSums? ofFeatures = lacksSums ? SiteProblem.SumsOfTerms(options, tables.Nodes, setup.Sites!.Own) : tables.Sums;
         NodeTables own = Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.Nodes);
-        return own with { All = ofFeatures, AsksSites = own.IsPart || setup.Sites.IsOfPool };
+        return own with { All = ofFeatures, AsksSites = own.IsPart || setup.Sites.NodesMove };
     }
 
     /// <summary>How the files of a stream are read and prepared.</summary>

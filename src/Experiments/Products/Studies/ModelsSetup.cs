@@ -97,7 +97,7 @@ internal sealed class ModelsSetup : Setup
 
         public bool IsReplica => sites.IsReplica;
 
-        public bool IsOfPool => sites.IsOfPool;
+        public bool NodesMove => sites.NodesMove;
 
         public bool IsInvited => sites.IsInvited;
 

@@ -6,6 +6,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Objectives;
@@ -25,8 +26,8 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     private double[] _best = [];
     private volatile bool _isDisposed;
 
-    /// <summary>The process's place in its pool; null outside one.</summary>
-    public Nodes.Cluster.Membership.PoolMembership? Pool { get; init; }
+    /// <summary>How the process holds its nodes.</summary>
+    public Ownership Ownership { get; init; } = Ownership.Fixed;
 
     /// <summary>Keeps the best parameters of a pool, for the member's next assignment and for new machines; null keeps none.</summary>
     public Nodes.Cluster.Node.PoolState? Kept
@@ -79,7 +80,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
             FitMessage heard = FitMessage.Parse(message);
             request = Hear(heard, request);
             Kept?.Keep(PoolParts.Progress, _progress.Passes, Own().ToBytes, isModel: true);
-            Pool?.Advance(round, _progress.Passes, unit: 0);
+            Ownership.Advance(round, _progress.Passes, unit: 0);
             byte[] own = await wall.Compute(() => Answer(heard, masks, round.Over)).WaitAsync(round.Over);
             message = await round.Fold(own, heard.IsWide ? MaskedSums.AddWide : Add, total => Step(request, total));
         }
@@ -89,7 +90,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         byte[] Begin(byte[] furthest)
         {
             (FitProgress earlier, SumRequest best) = FitMessage.Parse(furthest);
-            if (Pool?.Fit is FitState kept && kept.Progress.Passes >= earlier.Passes && quorum.IsComplete)
+            if (Ownership.Fit is FitState kept && kept.Progress.Passes >= earlier.Passes && quorum.IsComplete)
             {
                 leader = new(setup, MembersOf(quorum), kept);
                 return new FitMessage(kept.Progress, new(leader.X, Wanted.None)) { GoesOn = true }.ToBytes();
@@ -102,9 +103,9 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         {
             int known = leader!.Progress.Rows.Count;
             // A step may outlast its round, and no later one may take the method in the middle of it.
-            Pool?.Fit = null;
+            Ownership.Fit = null;
             leader.Take(leader.IsWide ? MaskedSums.WideTotal(total) : TotalOf(request, total));
-            Pool?.Fit = leader.Result is null ? leader.State : null;
+            Ownership.Fit = leader.Result is null ? leader.State : null;
             FitProgress news = leader.Progress with { Rows = [.. leader.Progress.Rows.Skip(known)] };
             return leader.Result is null
                 ? new FitMessage(news, leader.Request) { IsBest = leader.X.SequenceEqual(request.X), IsWide = leader.IsWide }.ToBytes()
@@ -163,14 +164,14 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     {
         int threads = setup.Experiment.Runtime.Threads ?? setup.Parts.Threads;
         if ((setup.Experiment.Runtime.Threads ?? setup.Parts.MostThreads) is { } most)
-            Pool?.Work.Meter.Processors = Math.Min(most, Environment.ProcessorCount);
+            Ownership.Work?.Meter.Processors = Math.Min(most, Environment.ProcessorCount);
         WorkKind kind = WorkKind.OfProcess($"pass for {request.Wanted}");
         using IEnumerator<double[]> answers = setup.Parts.Answers(request, threads).GetEnumerator();
         foreach ((int place, int node) in setup.Parts.Own.Index())
         {
             if (over.IsCancellationRequested || _isDisposed)
                 throw new OperationCanceledException(over);
-            using (place % threads == 0 ? Pool?.Work.BeginGradients(kind, 1) : null)
+            using (place % threads == 0 ? Ownership.Work?.BeginGradients(kind, 1) : null)
             {
                 wall.Charge(node);
                 answers.MoveNext();

@@ -66,7 +66,7 @@ internal abstract class SumSetup(Experiment experiment, string columns, IReadOnl
         {
             WithholdsHistogram = WithholdsHistogram,
             Show = site.Show,
-            Pool = site.Pool,
+            Ownership = site.Ownership,
             Kept = site.Kept,
         };
 

@@ -85,7 +85,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         while (!_mayLeave)
         {
             Answer();
-            if (_mayLeave = plan.IsOfPool && _replicator.Log.On(Decision.Result) is not null)
+            if (_mayLeave = plan.PartsGoOn && _replicator.Log.On(Decision.Result) is not null)
                 return;
             Quorum quorum = new(plan, round.Members, _replicator.Log);
             round.Tree = quorum.Tree;
@@ -125,7 +125,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             return await Settle(round, quorum, _asked!.Value.Question);
         if ((mayDecide || !ends) && AreReady(all, ends))
             return await Train(round, quorum, ends);
-        bool mayBeLate = plan is { WantsResult: true, IsOfPool: false } && HasBegun && quorum.IsMinority;
+        bool mayBeLate = plan is { WantsResult: true, PartsGoOn: false } && HasBegun && quorum.IsMinority;
         if (mayBeLate && _patience.Waited > Doubt)
             self.Tell(MayHaveFinished);
         // An exclusion may have come since the roll call.
@@ -167,7 +167,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     private async Task<bool> Train(SumRound round, Quorum quorum, bool ends)
     {
-        if (ends && !plan.IsOfPool)
+        if (ends && !plan.PartsGoOn)
             await _replicator.NoteMembers(round, quorum);
         _hasTrained = true;
         _patience.GoOn(withoutMissing: ends);

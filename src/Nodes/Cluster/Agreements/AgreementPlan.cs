@@ -18,8 +18,8 @@ internal sealed record AgreementPlan(int Nodes, Graph? Graph, AbsencePolicy Abse
     /// <summary>Whether a finished member trains anew when its inputs change. Its stored result then no longer holds for the others.</summary>
     public bool MayTrainAnew { get; init; }
 
-    /// <summary>Whether the members are those of a pool. None is owed the result there, since each can fetch it.</summary>
-    public bool IsOfPool { get; init; }
+    /// <summary>Whether any part of the members goes on alone, as in a pool. None is then owed the result, which each can fetch.</summary>
+    public bool PartsGoOn { get; init; }
 
     /// <summary>The names of the graph's nodes; empty where they have none.</summary>
     public IReadOnlyList<string> NodeNames => Graph?.Names ?? [];

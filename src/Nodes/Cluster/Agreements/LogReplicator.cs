@@ -25,7 +25,7 @@ internal sealed class LogReplicator(AgreementPlan plan, AgreementState state, Ac
         if (withoutResult.FirstOrDefault(informed.Contains) is { } renewed)
             return renewed;
         // Each part of a pool has all nodes, and so decides alike. But one may have come further.
-        Version latest = plan.IsOfPool
+        Version latest = plan.PartsGoOn
             ? versions.MaxBy(version => (version.HasResult, version.Decisions, version.Ballot))!
             : versions.MaxBy(version => (version.Ballot, version.Decisions))!;
         if (latest.Decisions == 0)

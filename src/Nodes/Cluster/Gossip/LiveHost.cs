@@ -52,7 +52,7 @@ public sealed class LiveHost : ProcessHost
             Applied = Applied(options),
             Screen = NewScreen(),
             SharesModel = definition.SharesModel,
-            IsOfPool = options.Pool is not null,
+            IsOfPool = options.Ownership.PartsGoOn,
         })];
         Pacer = new(Clock, Clocks, _nodes, options)
         {
@@ -71,7 +71,7 @@ public sealed class LiveHost : ProcessHost
             }
             own[k].Objective.Recall(from.X);
             _nodes[k].Resume(from);
-            if (options.Pool is null)
+            if (!options.Ownership.TellsOfMembers)
                 Notice(string.Create(CultureInfo.InvariantCulture, $"node {from.Node} resumes from its checkpoint after {from.Gradients} gradients"));
         }
         if (DeviceRows.NoteOf(own[0].Objective, alone.Kernel.Method) is { } note) Notice(note);
@@ -323,8 +323,8 @@ public sealed class LiveHost : ProcessHost
     {
         if (options.Shelf is not { } shelf) return new NodeCheckpoint?[own.Count];
         int[] nodes = [.. own.Select(hosted => hosted.Node)];
-        bool inherits = options.Pool is not null && (definition.SharesModel || own[0].Objective.MemoryLength() == 0);
-        return inherits ? NodeCheckpoint.Inherit(options.Pool!.State, nodes, definition.Graph.Nodes, Find) : [.. nodes.Select(Find)];
+        bool mayInherit = definition.SharesModel || own[0].Objective.MemoryLength() == 0;
+        return mayInherit ? shelf.StartsOf(nodes, Find) : [.. nodes.Select(Find)];
 
         NodeCheckpoint? Find(int node)
         {

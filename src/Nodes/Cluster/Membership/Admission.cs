@@ -49,8 +49,8 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds for which a member must stay unreachable before it is expelled. Nobody is admitted meanwhile.</summary>
     public double StableAfter { get; init; } = ClusterConfig.LeastStableAfter;
 
-    /// <summary>Whether the process is of a pool, in which each may begin alone, after a short look for the others.</summary>
-    public bool IsOfPool { get; init; }
+    /// <summary>Whether each process may begin alone, as in a pool, after a short look for the others.</summary>
+    public bool PartsGoOn { get; init; }
 
     /// <summary>Whether it asks often even as a member, as in a pool that has yet to train.</summary>
     public bool IsEager { get; set; }
@@ -67,7 +67,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>A new life does not help where the other process hangs, so each further one waits twice as long.</summary>
     private double Mute => Math.ScaleB(LeastMute, membership.UnansweredLives);
 
-    private bool MayBegin => !OnlyJoins && (IsOfPool || wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self));
+    private bool MayBegin => !OnlyJoins && (PartsGoOn || wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self));
 
     /// <summary>To be called several times a second; true where it is time to ask those whom it <see cref="Asks"/>.</summary>
     public bool Beat(double now)
@@ -75,7 +75,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         if (double.IsNaN(_began)) _began = now;
         if (_isOver) return false;
         _isIn |= membership.IsMember;
-        bool hasOverslept = IsOfPool && membership is { IsMember: true, Members: > 1 } && now > _beatAt + s_expelled;
+        bool hasOverslept = PartsGoOn && membership is { IsMember: true, Members: > 1 } && now > _beatAt + s_expelled;
         _beatAt = now;
         if (hasOverslept) Rejoin("this process has stood still for so long that the pool has gone on without it; rejoining");
         else if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
@@ -169,8 +169,8 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// </summary>
     private bool IsTurn(double now)
     {
-        if (!IsOfPool && known.All(address => address == self || Heard(now).Any(other => other.Self == address))) return true;
-        double turn = _began + Turn + (wasMember || IsOfPool ? 0 : seeds.TakeWhile(seed => seed != self).Count() * NextTurn);
+        if (!PartsGoOn && known.All(address => address == self || Heard(now).Any(other => other.Self == address))) return true;
+        double turn = _began + Turn + (wasMember || PartsGoOn ? 0 : seeds.TakeWhile(seed => seed != self).Count() * NextTurn);
         return now > turn && (now > turn + JoinPatience || !_silent.Any(other => now < other.Value.At + Fresh && !_heard.ContainsKey(other.Key)));
     }
 

@@ -47,19 +47,15 @@ internal sealed class ClusterBootstrap : IMembership
         _admission = new(Address, host.Digest, [.. host.Options.Seeds.Select(AddressOf)], [.. host.Seeds.Select(AddressOf)], host.WasMember, this)
         {
             StableAfter = host.Options.StableAfter ?? ClusterConfig.LeastStableAfter,
-            IsOfPool = host.Options.Pool is not null,
+            PartsGoOn = host.Options.Ownership.PartsGoOn,
         };
     }
 
     private Member? Own => _cluster.State.Members.FirstOrDefault(m => m.UniqueAddress == _cluster.SelfUniqueAddress);
 
-    private PoolPhase? Phase =>
-        _host.Options.Pool switch
-        {
-            { Claim.HasResult: true } => PoolPhase.Over,
-            { HasTrained: true } => PoolPhase.Training,
-            _ => null,
-        };
+    private EntryStanding? Entry => _host.Options.Ownership.Entry;
+
+    private PoolPhase? Phase => Entry?.Phase;
 
     private string Address => _cluster.SelfAddress.ToString();
 
@@ -91,9 +87,9 @@ internal sealed class ClusterBootstrap : IMembership
     public void Beat()
     {
         TellSwitchboard();
-        _admission.IsLoading = _host.Options.Pool is { IsLoading: true };
-        _admission.IsEager = _host.Options.Pool is not null && (Phase is null || _admission.IsLoading);
-        _admission.OnlyJoins = _host.Options.Pool is { HasTrained: false, HasSeenFolder: false };
+        _admission.IsLoading = Entry is { IsLoading: true };
+        _admission.IsEager = Entry is { Phase: null } or { IsLoading: true };
+        _admission.OnlyJoins = Entry is { OnlyJoins: true };
         if (_host.Port.RelayRefusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
         if (_isHiding || !_admission.Beat(Now)) return;
         Background.Start("asking for the way into the cluster", Ask(), _host.Notice);
@@ -161,7 +157,7 @@ internal sealed class ClusterBootstrap : IMembership
         if (greeting.Digest != _host.Digest)
         {
             _admission.EndSilence(greeting.Self);
-            if (_host.Options.Pool is not null)
+            if (Entry is not null)
             {
                 MeetStranger(greeting);
                 return;

@@ -70,7 +70,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         Port = Platform.Open(lane);
         Wire = Port.OpenLane();
         Roles = new([.. nodes], incarnation) { Layout = options.Layout, Process = options.Name, IsInSums = options.Member is not null, OnlyRelays = options.OnlyRelays };
-        Roles = Roles with { IsDealt = options.Pool is not null };
+        Roles = Roles with { IsDealt = options.Ownership.NodesMove };
         if (SecretKey.IsChosen(options.Secret)) Notice("warning: a secret that a person chose can be guessed offline by anybody who reaches a port; 'gossip secret' makes a safe one");
         bool isOffGraph = options.SiteNames.Count > 0 && !options.SiteNames.Contains(options.Name);
         Wire.Refused += refusal =>
@@ -117,7 +117,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     internal Transport Wire { get; }
 
     /// <summary>Whether its pool has dealt its nodes anew. It then acts on no change of the members any more.</summary>
-    internal bool IsOutdated => Options is { Pool: { } pool, Assignment: { } own } && pool.Outdates(own);
+    internal bool IsOutdated => Options.Assignment is { } own && Options.Ownership.Outdates(own);
 
     /// <summary>The bytes that it has sent on its lane.</summary>
     internal long BytesSent => Wire.Peers.Sum(p => p.BytesSent);
@@ -151,7 +151,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     bool ICandidate.IsEnding => Ended.IsCompleted || _stopped.IsCancellationRequested;
 
-    IReadOnlyCollection<PeerAddress> ICandidate.Seeds => _seeds.Union(Options.Pool?.Addresses ?? []);
+    IReadOnlyCollection<PeerAddress> ICandidate.Seeds => _seeds.Union(Options.Ownership.Addresses);
 
     void ICandidate.Notice(string line) => Notice(line);
 
@@ -215,7 +215,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// What a member says of itself, with its assignment in a pool; null where its name is not that of a site, whatever it says.
     /// </summary>
     internal MemberRoles? AdmittedRolesOf(Member member) =>
-        MemberRoles.Of(member) is { } roles && Port.MayBeSite(roles.Process) ? Options.Pool?.RolesOf(member, roles) ?? roles : null;
+        MemberRoles.Of(member) is { } roles && Port.MayBeSite(roles.Process) ? Options.Ownership.RolesOf(member, roles) : null;
 
     /// <summary>The same, with the node that the roster gives a site.</summary>
     internal MemberRoles? RolesOf(Member member) =>
@@ -385,7 +385,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         void Tell(string line)
         {
             // Akka complains of every machine that is lost, which a pool expects.
-            if (_cluster == cluster) Notice(Options.Pool is null ? NoticeKind.General : NoticeKind.Connection, line);
+            if (_cluster == cluster) Notice(Options.Ownership.TellsOfMembers ? NoticeKind.Connection : NoticeKind.General, line);
         }
 
         // also called when the life is ended on purpose, and then it is not ours any more

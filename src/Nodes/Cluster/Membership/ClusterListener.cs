@@ -21,7 +21,7 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
     {
         _entrance.Beat();
         host.Register.Feed(cluster.State);
-        host.Options.Pool?.Follow(cluster, host.Wire);
+        host.Options.Ownership.Follow(cluster, host.Wire);
         FollowDeal();
     }
 
@@ -33,7 +33,7 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
     {
         if (NodeLine.In(text) is not { } line)
             _entrance.Heard(text, sender, answer);
-        else if (host.Options.Pool?.Heard(line, sender) != true)
+        else if (!host.Options.Ownership.Heard(line, sender))
             HearNodes(line, sender);
         else if (host.IsOutdated)
             FollowDeal();

@@ -134,15 +134,13 @@ public sealed record HostOptions
     /// <summary>The place in the cluster that the host takes over; null for a host that joins by itself.</summary>
     internal Handover? Handover { get; init; }
 
-    /// <summary>The process's place in a pool; null where its nodes are given.</summary>
-    internal PoolMembership? Pool { get; init; }
+    /// <summary>How the process holds its nodes.</summary>
+    internal Ownership Ownership { get; init; } = Ownership.Fixed;
 
     /// <summary>Where its checkpoints go; null keeps none.</summary>
-    internal CheckpointShelf? Shelf => Pool?.State ?? (CheckpointFolder is { } folder ? (CheckpointShelf)folder : null);
+    internal CheckpointShelf? Shelf => Ownership.State ?? (CheckpointFolder is { } folder ? (CheckpointShelf)folder : null);
 
-    /// <summary>
-    /// The assignment of the host in that pool. It ends when the deal gives the process another. Null for a host without one.
-    /// </summary>
+    /// <summary>The nodes that were dealt to the host. It ends when the process is dealt others. Null for a host without any.</summary>
     internal Assignment? Assignment { get; init; }
 
     /// <summary>Told what a person should know, one line each.</summary>

@@ -19,10 +19,11 @@ namespace Gossip.Nodes.Cluster.Membership;
 /// latest <see cref="Membership.Deal"/>. While it is the oldest itself, it deals. For several threads.
 /// </summary>
 /// <param name="nodes">The number of all nodes.</param>
+/// <param name="state">What the process knows of the run.</param>
 /// <param name="claim">What the process says of itself at first.</param>
 /// <param name="platform">Its clock.</param>
 /// <param name="heard">Takes each new deal after the one before it, in the turn of a listener.</param>
-internal sealed class PoolMembership(int nodes, Claim claim, Platform platform, Action<Deal, Deal> heard)
+internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Platform platform, Action<Deal, Deal> heard) : Ownership
 {
     private const string Word = "pool ";
 
@@ -56,23 +57,24 @@ internal sealed class PoolMembership(int nodes, Claim claim, Platform platform, 
     /// <summary>The nodes that it is to load as a spare; empty for none.</summary>
     public ImmutableArray<int> Offered => Deal.Offers.GetValueOrDefault(Self)?.Nodes ?? [];
 
-    /// <summary>What the process knows of the run. Its hosts save their nodes here.</summary>
-    public required PoolState State { get; init; }
+    public override bool NodesMove => true;
 
-    /// <summary>Watches the work of the process, so that the dealer learns of a hang.</summary>
-    public WorkWatch Work { get; } = new(platform);
+    public override bool PartsGoOn => true;
 
-    /// <summary>The last slot of each own client of a server, with the state of its optimizer.</summary>
-    public ConcurrentDictionary<int, double[]> Slots { get; } = [];
+    public override bool TellsOfMembers => true;
 
-    /// <summary>The state of the fit that it has led last; null for none.</summary>
-    public object? Fit { get; set; }
+    public override PoolState State => state;
+
+    public override WorkWatch Work { get; } = new(platform);
+
+    public override ConcurrentDictionary<int, double[]> Slots { get; } = [];
+
+    public override object? Fit { get; set; }
+
+    public override double Progress => Claim.Progress;
 
     /// <summary>Whether its model has been trained with its very inputs. No process with other inputs can then turn it away.</summary>
     public bool HasTrained { get; set; }
-
-    /// <summary>Whether it awaits a pool's first deal or has nodes, and has not trained in this process.</summary>
-    public bool IsLoading => Seconds is null && !Claim.HasResult && (Deal.Assignments.IsEmpty || !Assignment.Nodes.IsEmpty);
 
     /// <summary>Whether it has compared its inputs with its folder of checkpoints, or has none. Until then, it begins no pool.</summary>
     public bool HasSeenFolder { get; set; }
@@ -91,11 +93,16 @@ internal sealed class PoolMembership(int nodes, Claim claim, Platform platform, 
                 .TakeWhile(id => id != Self)
                 .Count(id => Holds(id) || Deal.Finished.Contains(id));
 
-    /// <summary>Addresses at which other members may be, beside the seeds.</summary>
-    public IReadOnlyList<PeerAddress> Addresses { get; set; } = [];
+    public override EntryStanding? Entry =>
+        new(
+            Phase: Claim.HasResult ? PoolPhase.Over
+                : HasTrained ? PoolPhase.Training
+                : null,
+            IsLoading: Seconds is null && !Claim.HasResult && (Deal.Assignments.IsEmpty || !Assignment.Nodes.IsEmpty),
+            OnlyJoins: !HasTrained && !HasSeenFolder
+        );
 
-    /// <summary>The seconds of the run, which go on while nodes move; null before the run has advanced.</summary>
-    public double? Seconds
+    public override double? Seconds
     {
         get
         {
@@ -129,7 +136,7 @@ internal sealed class PoolMembership(int nodes, Claim claim, Platform platform, 
             new[] { _beforeMove, Deal }.Any(deal => deal.Assignments.GetValueOrDefault(id, Assignment.None).Nodes.Intersect(wanted).Any())
         );
 
-    public PoolReport Report() =>
+    public override PoolReport Report() =>
         new(
             [.. Deal.Assignments.Values.Select(assignment => new PoolMember(assignment.Name, assignment.Nodes))],
             Deal.Changes,
@@ -142,19 +149,16 @@ internal sealed class PoolMembership(int nodes, Claim claim, Platform platform, 
             HasLateRound = Work.IsLate(WorkKind.LocalRound, AbsencePolicy.Hung, AbsencePolicy.HungFactor),
         };
 
-    /// <summary>Whether a host with this assignment has no further part in the run.</summary>
-    public bool Outdates(Assignment assignment) => !Claim.HasResult && (assignment != Assignment || Finisher is not null);
+    public override bool Outdates(Assignment assignment) => !Claim.HasResult && (assignment != Assignment || Finisher is not null);
 
-    /// <summary>What a member would say of itself if it had been started with its assignment. A spare takes no part in sums.</summary>
-    public MemberRoles RolesOf(Member member, MemberRoles own)
+    /// <summary>A spare takes no part in sums.</summary>
+    public override MemberRoles RolesOf(Member member, MemberRoles own)
     {
         Assignment assignment = Deal.Assignments.GetValueOrDefault(Dealer.IdOf(member), Assignment.None);
         return own with { Nodes = assignment.Nodes, Incarnation = assignment.Incarnation, IsInSums = !assignment.Nodes.IsEmpty };
     }
 
-    /// <summary>Hears that all nodes train with the members of a round, the time of the run, and the seconds of a unit of it.</summary>
-    /// <remarks>Members that count the <paramref name="seconds"/> of the run together give these too.</remarks>
-    public void Advance(SumRound round, double time, double unit, double? seconds = null)
+    public override void Advance(SumRound round, double time, double unit, double? seconds = null)
     {
         lock (_gate)
         {
@@ -177,10 +181,8 @@ internal sealed class PoolMembership(int nodes, Claim claim, Platform platform, 
         }
     }
 
-    /// <summary>
-    /// To be called several times a second, by the listener of the process's host. The dealer and the others watch each other.
-    /// </summary>
-    public void Follow(ICluster cluster, Transport lane)
+    /// <summary>The dealer and the others watch each other.</summary>
+    public override void Follow(ICluster cluster, Transport lane)
     {
         lock (_gate)
         {
@@ -200,8 +202,7 @@ internal sealed class PoolMembership(int nodes, Claim claim, Platform platform, 
         }
     }
 
-    /// <summary>Takes a line of another process; false if it is about something else.</summary>
-    public bool Heard(string line, Address sender)
+    public override bool Heard(string line, Address sender)
     {
         if (!line.StartsWith(Word, StringComparison.Ordinal))
             return false;

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Node;
 
@@ -18,6 +19,9 @@ internal abstract class CheckpointShelf
 
     /// <summary>Keeps a checkpoint. Its <paramref name="progress"/> grows with the training.</summary>
     public abstract void Write(string name, double progress, Action<BinaryWriter> write);
+
+    /// <summary>The checkpoint that each of some nodes starts from, given how one is found; null for none.</summary>
+    public virtual NodeCheckpoint?[] StartsOf(IReadOnlyList<int> own, Func<int, NodeCheckpoint?> find) => [.. own.Select(find)];
 
     public string PlaceOf(string name) => Path.Combine(Place, name);
 

@@ -49,6 +49,9 @@ internal sealed class PoolState(int nodes, bool needsEachNode) : CheckpointShelf
     public override void Write(string name, double progress, Action<BinaryWriter> write) =>
         Put(new(name, progress, new(Blob.Of(write))) { IsModel = true });
 
+    public override NodeCheckpoint?[] StartsOf(IReadOnlyList<int> own, Func<int, NodeCheckpoint?> find) =>
+        NodeCheckpoint.Inherit(this, own, nodes, find);
+
     /// <summary>Keeps a part whose bytes are made only when somebody needs them.</summary>
     public void Keep(string name, double progress, Func<byte[]> content, bool isModel = false) =>
         Put(new(name, progress, new(() => Blob.Of(to => to.Write(content())))) { IsModel = isModel });

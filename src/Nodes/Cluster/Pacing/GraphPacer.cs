@@ -59,7 +59,10 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     private const double ObservedUnits = 32;
 
     private readonly ConcurrentDictionary<int, NodeFigures> _figures = [];
-    private readonly StragglerNotices _stragglers = new(options.NameOf, options.Notice) { NamesGradients = options.Pool is null };
+    private readonly StragglerNotices _stragglers = new(options.NameOf, options.Notice)
+    {
+        NamesGradients = !options.Ownership.TellsOfMembers,
+    };
     private readonly DeviceWatch _devices = new(nodes, ticker);
     private readonly List<(double Seconds, double Time)> _marks = [];
     private double _need;

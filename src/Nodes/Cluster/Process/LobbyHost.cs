@@ -30,6 +30,8 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
 
     internal override int AllNodes { get; }
 
+    private bool IsSpare => Options is { Ownership.NodesMove: true, Assignment: null };
+
     /// <summary>Starts a member of the run with this digest. A port that is taken is an <see cref="InputException"/>.</summary>
     public static Task<LobbyHost> Start(HostOptions options, int allNodes, ReadOnlyMemory<byte> digest) =>
         Started(new LobbyHost(options, allNodes, digest));
@@ -49,8 +51,8 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
             Standing = state.Standing,
             AllNodes = AllNodes,
             Measured = state.Measured,
-            Pool = Options.Pool?.Report(),
-            IsSpare = Options is { Pool: not null, Assignment: null },
+            Pool = Options.Ownership.Report(),
+            IsSpare = IsSpare,
         };
         return Task.FromResult(state.Describe?.Invoke(report) ?? report);
     }
@@ -59,7 +61,7 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
 
     private void Obey(OperatorCommand order)
     {
-        if (Options is { Pool: not null, Assignment: null } && order.Word is not ("rates" or "exclude"))
+        if (IsSpare && order.Word is not ("rates" or "exclude"))
         {
             Adopt(Orders.After(order, Platform.GetUtcNow().ToUnixTimeMilliseconds()));
             return;
@@ -76,7 +78,7 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
 internal sealed class LobbyListener(LobbyHost host, ICluster cluster) : ClusterListener(host, cluster)
 {
     /// <summary>A member of a pool may stay here for long, and the others rely on it to pass orders and absences on.</summary>
-    private readonly ControlReplicator? _control = host.Options.Pool is null ? null : new(host, host, cluster);
+    private readonly ControlReplicator? _control = host.Options.Ownership.NodesMove ? new(host, host, cluster) : null;
 
     protected override void HearNodes(string line, Address sender) => _control?.Heard(line, sender);
 

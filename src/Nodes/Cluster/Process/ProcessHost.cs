@@ -36,7 +36,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
         Clocks = new(Clock, checkSeconds);
         _clockThread = Platform.Drive(Clocks);
         Mean = new(options.Wall);
-        _work = options.Pool?.Work ?? new(options.Wall);
+        _work = options.Ownership.Work ?? new(options.Wall);
         TimeAway = new(() => Platform.Seconds());
     }
 
@@ -191,7 +191,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
     /// <summary>Starts a host, or disposes of it where it cannot start.</summary>
     private protected static new async Task<THost> Started<THost>(THost host) where THost : ProcessHost
     {
-        host.Pacer.Paces.AnswersNewAssignments = host.Options.Pool is not null;
+        host.Pacer.Paces.AnswersNewAssignments = host.Options.Ownership.NodesMove;
         host.Pacer.Beat();
         host.Options.Spending?.Host(host.OwnNodes, host.AllNodes);
         _ = host.Stopped.Register(() => host.Options.Spending?.Host([], host.AllNodes));
@@ -234,7 +234,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
         foreach (ActorPlan plan in plans)
         {
             // Light work cannot block, but a pool compares its members' durations.
-            actors.Add(cluster.Spawn(plan.HasLightWork && Options.Pool is null ? plan : _work.Around(plan)));
+            actors.Add(cluster.Spawn(plan.HasLightWork && Options.Ownership.Work is null ? plan : _work.Around(plan)));
             foreach (int node in plan.Nodes) places[node] = (actors[^1], plan.Inbox);
         }
         _actors = [.. actors];
@@ -264,7 +264,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
 
     private protected override bool ComesBack(string why)
     {
-        Pause(why, Options.Pool is null ? NoticeKind.Pause : NoticeKind.General);
+        Pause(why, Options.Ownership.TellsOfMembers ? NoticeKind.General : NoticeKind.Pause);
         // a gradient that waits for the members would keep the old actor system alive
         Options.Spending?.Host([], AllNodes);
         return true;
@@ -308,7 +308,7 @@ public abstract class ProcessHost : ClusterHost, IOrderKeeper
             CheckpointAge = Checkpoints?.Age(CheckpointKeys) ?? double.NaN,
             CheckpointFailures = Checkpoints?.Failures ?? 0,
             Measured = Options.Member?.Measured,
-            Pool = Options.Pool?.Report(),
+            Pool = Options.Ownership.Report(),
             Trouble = string.Join("; ", Troubles()),
         };
 

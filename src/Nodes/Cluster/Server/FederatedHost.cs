@@ -30,7 +30,7 @@ public sealed class FederatedHost : ProcessHost
         : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0, options), CheckSeconds)
     {
         All = all;
-        Rounds = new(all.Federation, clients) { Earlier = options.Pool?.Slots };
+        Rounds = new(all.Federation, clients) { Earlier = options.Ownership.Slots };
         LeaderCallbacks calls = new()
         {
             Notice = Notice,
@@ -42,11 +42,12 @@ public sealed class FederatedHost : ProcessHost
         if (options.Shelf is { } shelf
             && ServerCheckpoint.Find(shelf, CheckpointSeat, all.Digest.Span, Process.Kept,
                 Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients))
-            && options.Pool is null)
+            && !options.Ownership.TellsOfMembers)
             Notice(string.Create(CultureInfo.InvariantCulture, $"found a checkpoint of the server after {ReplicatedServerState.Counts(Process.Kept.State, all.Federation.Dimension).Rounds} rounds"));
         // The steps of the first local rounds follow the schedule from where it was.
-        if (options.Pool is not null) Clock.KeepWithin(ReplicatedServerState.TimeIn(Process.Kept.State, all.Federation), Clock.Limit);
-        Process.Server.IsOfPool = options.Pool is not null;
+        if (options.Ownership.NodesMove)
+            Clock.KeepWithin(ReplicatedServerState.TimeIn(Process.Kept.State, all.Federation), Clock.Limit);
+        Process.Server.PartsGoOn = options.Ownership.PartsGoOn;
         if (Checkpoints is not null) Process.Kept.Write = Write;
         if (Checkpoints is not null && all.Federation.Method.Privacy is not null) Process.Kept.IsSafe = WriteEachRound;
         Wire.Received = (PeerAddress _, in EdgeHeader header, ReadOnlySpan<double> vector) =>
@@ -76,7 +77,7 @@ public sealed class FederatedHost : ProcessHost
     private protected override IEnumerable<int> CheckpointKeys => [CheckpointSeat];
 
     /// <summary>The number in the name of its checkpoint. A pool has one for all seats, since these change.</summary>
-    internal int CheckpointSeat => Options.Pool is null ? Process.Seat : 0;
+    internal int CheckpointSeat => Options.Ownership.NodesMove ? 0 : Process.Seat;
 
     /// <summary>Starts a process with its clients. A port that is taken, or a damaged checkpoint, is an <see cref="InputException"/>.</summary>
     public static async Task<FederatedHost> Start(LiveFederation all, IReadOnlyList<int> clients, HostOptions options, FederatedRecording? recording = null)

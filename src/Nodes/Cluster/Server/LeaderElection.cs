@@ -25,7 +25,7 @@ internal sealed class LeaderElection
     }
 
     /// <summary>Whether parts may each have had a server. The state with the most versions then wins, and all members are heard.</summary>
-    public bool IsOfPool { get; init; }
+    public bool PartsGoOn { get; init; }
 
     /// <summary>The term asked for.</summary>
     public ulong Term { get; }
@@ -43,7 +43,7 @@ internal sealed class LeaderElection
     public void Promise(in EdgeHeader header, ReadOnlySpan<double> vector)
     {
         _promised.Add(header.From);
-        bool isNewer = IsOfPool ? header.Sequence > Version : (header.Era, header.Sequence).CompareTo((OfTerm, Version)) > 0;
+        bool isNewer = PartsGoOn ? header.Sequence > Version : (header.Era, header.Sequence).CompareTo((OfTerm, Version)) > 0;
         if (vector.Length == 0 || !isNewer) return;
         (OfTerm, Version) = (header.Era, header.Sequence);
         _state = vector.ToArray();
@@ -53,7 +53,7 @@ internal sealed class LeaderElection
     public bool IsEnough(MemberList roll, double now)
     {
         MemberEntry[] promised = [.. roll.Members.Where(m => m.Seat == _mail.Seat || _promised.Contains(m.Seat))];
-        if (IsOfPool) return promised.Sum(m => m.Clients.Length) == _clients;
+        if (PartsGoOn) return promised.Sum(m => m.Clients.Length) == _clients;
         return promised.Length >= roll.Quorum && 2 * promised.Sum(m => m.Clients.Length) > _clients && (now > _began + Patience || roll.Members.All(m => m.Seat == _mail.Seat || !m.IsReachable || _promised.Contains(m.Seat)));
     }
 

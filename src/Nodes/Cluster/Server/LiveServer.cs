@@ -24,15 +24,15 @@ internal sealed class LiveServer(LiveFederation all, Replica own, ServerMessageW
     /// <summary>The term in which it is held here; 0 where it is not.</summary>
     public ulong Term { get; private set; }
 
-    /// <summary>Whether the process is of a pool. A newcomer may then bring a better state, so each one causes an election.</summary>
-    public bool IsOfPool { get; set; }
+    /// <summary>Whether parts may each have a server. A newcomer may then bring a better state, so each causes an election.</summary>
+    public bool PartsGoOn { get; set; }
 
     /// <summary>The members have changed.</summary>
     public void See(MemberList roll, double now)
     {
         bool hasNewcomer = roll.Members.ExceptBy(_roll.Members.Select(LifeOf), LifeOf).Any();
         _roll = roll;
-        if (!IsDue || (IsOfPool && hasNewcomer)) Leave();
+        if (!IsDue || (PartsGoOn && hasNewcomer)) Leave();
         else Held?.See(roll, now);
         Beat(now);
     }
@@ -75,7 +75,7 @@ internal sealed class LiveServer(LiveFederation all, Replica own, ServerMessageW
         {
             ulong term = Terms.After(Math.Max(own.Promised, _heard), mail.Seat, own.Incarnation);
             if (!own.Promise(term, mail.Seat)) return;
-            _candidacy = new(term, all.Federation.Clients, own, mail, now) { IsOfPool = IsOfPool };
+            _candidacy = new(term, all.Federation.Clients, own, mail, now) { PartsGoOn = PartsGoOn };
         }
         if (_candidacy.IsEnough(_roll, now)) Take(now);
         else _candidacy.Beat(_roll, now);

@@ -30,7 +30,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
         )
     {
         (Federation, Agreed) = (all.Federation, all.Digest);
-        Rounds = new(Federation, OwnNodes) { Earlier = options.Pool?.Slots };
+        Rounds = new(Federation, OwnNodes) { Earlier = options.Ownership.Slots };
         Screen screen = NewScreen();
         Servers = starts.ToDictionary(
             start => start.Node,
@@ -80,9 +80,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
     public static Task<NeighbourhoodHost> Start(LiveFederation all, IReadOnlyList<int> nodes, HostOptions options)
     {
         Federation federation = all.Federation;
-        IEnumerable<NodeCheckpoint?> saved = options.Pool is { } pool
-            ? NodeCheckpoint.Inherit(pool.State, nodes, federation.Clients, Saved)
-            : nodes.Select(Saved);
+        IEnumerable<NodeCheckpoint?> saved = options.Shelf?.StartsOf(nodes, Saved) ?? nodes.Select(Saved);
         NodeCheckpoint[] starts = [.. nodes.Zip(saved, (node, found) => found ?? new(node, 0, 0, 0, all.Start ?? []))];
         return Started(new NeighbourhoodHost(all, options.For(federation.Clients, nodes.Count, 0), starts));
 
