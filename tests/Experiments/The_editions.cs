@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Members;
@@ -10,6 +11,15 @@ public sealed partial class The_editions : IDisposable
     private const string Rows = "a,b,y\n1,0,1.1\n0,1,2\n1,1,2.9\n2,1,4.2\n1,2,5.1\n2,2,5.8\n";
     private const string Timed = "graph=net.csv;links={ latencies: graph, gradient-ms: 20 }";
 
+    /// <summary>The rules that correct no wrong result. This list is closed.</summary>
+    private const string ChangedDefaults = """
+        SiteOrder NamedTarget HeaderInComment ExportedTables UnifiedTexts MatchedFiles UsersOfLeaf SparseRows ConstantColumns
+        StoredKinds FactorsOfR TruthsAsFactor RemovedColumns NearTimes SmallGroups LinkTables NamedMatrices DotDefaults
+        NumberedLabels AdjacencyLines CellsWithUnits BlankCells ZeroTimes SpacedNames ClearSeparators GrowingDomain
+        LiveLearnerOnFiles RegretOnFiles TrackedLearners CheapMeasurements FreshHessians OwnDSgd PeersByDefault BoundsByWork
+        LazyWeights MomentumStep LatestShares SlowClients DiagonalWhitening RowsInFile CheapLaunchers RoomOfServices StaleAdvice
+        """;
+
     private readonly Bench _bench = new(
         "problem: { data: rows.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:3\nmethod: extra\nstop: { time: 20 }"
     );
@@ -17,6 +27,19 @@ public sealed partial class The_editions : IDisposable
     public The_editions() => _bench.Write("rows.csv", Rows);
 
     public void Dispose() => _bench.Dispose();
+
+    [Fact]
+    public void Gain_only_rules_that_correct_a_wrong_result()
+    {
+        IEnumerable<string> others = typeof(Editions)
+            .GetFields(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)
+            .Where(field => field.GetValue(null) is EditionRule { IsCorrection: false })
+            .Select(field => field.Name);
+        string[] closed = ChangedDefaults.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
+
+        others.Except(closed).ShouldBeEmpty("a better default is no rule, but a new value of a key, which 'gossip new' writes");
+        closed.Except(others).ShouldBeEmpty("these names would admit new rules");
+    }
 
     [Fact]
     public void Are_the_table_of_the_manual()
