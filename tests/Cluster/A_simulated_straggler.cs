@@ -17,22 +17,30 @@ public sealed class A_simulated_straggler : IDisposable
     /// <summary>Ticks are random: over so many units, the fast node's gradients per unit vary by 0.03, a third of the tolerance.</summary>
     private const double Units = 1000;
 
-    /// <summary>Unlike DADAO, it has the spans on a cluster that <c>timed-gradients</c> simulates, and never comes to rest.</summary>
-    private const string Method = "method: { name: a2cid2, step-size: 0.1 }";
+    private const string Dadao = "{ name: dadao, constants: paper }";
+    private const string OnCluster = "links={ timing: cluster, gradient-ms: 150 }";
+    private const string Timed = "nodes.timed-gradients=true";
     private readonly Lab _lab = new();
 
     private static string Problem => $"problem: {{ loss: process, command: [{Python.With("numpy")}, model.py] }}\ngraph: complete:2\n";
 
     public void Dispose() => _lab.Dispose();
 
+    /// <summary>A cluster ends a slow gradient of DADAO after 3.5 units, and <c>timed-gradients</c> after the 4 of other methods.</summary>
+    [Fact]
+    public void Of_dadao_takes_an_eighth_fewer_gradients_with_timed_gradients_than_with_the_timing_of_a_cluster() =>
+        (Simulated(Dadao, Timed).Slow / Simulated(Dadao, OnCluster).Slow).ShouldBe(3.5 / 4, 0.01);
+
     /// <summary>It compares with real clocks, so it needs a quiet machine.</summary>
-    [LongFact]
-    public async Task Takes_as_many_gradients_as_a_real_one_whose_neighbour_stays_busy()
+    [Theory]
+    [LongData(Dadao, OnCluster, 0.7)]
+    [LongData("{ name: a2cid2, step-size: 0.1 }", Timed, 0.8)]
+    public async Task Takes_as_many_gradients_as_a_real_one_whose_neighbour_stays_busy(string method, string timing, double fastSpan)
     {
         CancellationToken ended = TestContext.Current.CancellationToken;
-        (double fast, double slow) = Simulated();
-        WriteModel(0.15);
-        _lab.Write("real.yaml", $"{Problem}{Method}\nstop: {{ time: 1000000 }}");
+        (double fast, double slow) = Simulated(method, timing);
+        WriteModel(0.15, noise: 0.1);
+        _lab.Write("real.yaml", $"{Problem}method: {method}\nstop: {{ time: 1000000 }}");
         string seed = JsonNode.Parse(Node("0").Prints("^{"))!["address"]!.GetValue<string>();
         Node("1", "--seeds", seed).Tells("2 of 2 nodes");
         PeerAddress[] seeds = [PeerAddress.Parse(seed, "seed")];
@@ -53,12 +61,12 @@ public sealed class A_simulated_straggler : IDisposable
         TestContext.Current.SendDiagnosticMessage("real {0:F3} and {1:F3}, simulated {2:F3} and {3:F3}", real[0], real[1], fast, slow);
 
         real[0].ShouldBe(fast, 0.1);
-        real[1].ShouldBe(slow, 0.04);
+        // The slow node is always busy, so its count hardly varies. Spans of 3.5 and 4 would differ by 0.036.
+        real[1].ShouldBe(slow, 0.02);
 
-        // a fast node's gradient lasts 0.8 units
         Dictionary<string, string> secret = new() { ["GOSSIP_SECRET"] = Secret };
         JsonNode nodes = JsonNode.Parse(InProcess.Gossip(_lab.Folder, secret, "status", "--seeds", seed, "--json").Out)!["node_list"]!;
-        nodes[0]!["busy"]!.GetValue<double>().ShouldBe(0.8 * fast, 0.23);
+        nodes[0]!["busy"]!.GetValue<double>().ShouldBe(fastSpan * fast, 0.23);
         nodes[1]!["busy"]!.GetValue<double>().ShouldBeGreaterThan(0.85);
         InProcess.Gossip(_lab.Folder, secret, "status", "--seeds", seed).Out.ShouldMatch(@" busy\n.* \d+ %\n");
 
@@ -108,22 +116,23 @@ public sealed class A_simulated_straggler : IDisposable
     }
 
     /// <summary>The gradients per unit of time of both nodes, in virtual time.</summary>
-    private (double Fast, double Slow) Simulated()
+    private (double Fast, double Slow) Simulated(string method, string timing)
     {
         const double Time = 20_000;
-        const string Text = $$"""
+        string text = $$"""
             problem: { loss: least-squares, data: shards/node-00.csv, l2: 1 }
             graph: complete:2
-            {{Method}}
-            nodes: { timed-gradients: true, speed: [1, 0.2] }
+            method: {{method}}
+            nodes: { speed: [1, 0.2] }
             """;
-        using GossipSetup setup = GossipSetup.Of(Experiment.Parse(Text, _lab["simulated.yaml"]));
+        using GossipSetup setup = GossipSetup.Of(Experiment.Parse(text, _lab["simulated.yaml"], [timing]));
         using IRuntime run = setup.Runtime();
         run.Advance(Time);
         return (run.State.GradientsOf(0) / Time, run.State.GradientsOf(1) / Time);
     }
 
-    private void WriteModel(double seconds) =>
+    /// <summary>Noisy gradients keep a run from coming to rest.</summary>
+    private void WriteModel(double seconds, double noise = 0) =>
         _lab.Write(
             "model.py",
             FormattableString.Invariant(
@@ -137,7 +146,7 @@ public sealed class A_simulated_straggler : IDisposable
                         return np.ones(3)
                     def gradient(self, x, draw):
                         time.sleep({seconds} * [1, 5][self.node])
-                        return x - self.node
+                        return x - self.node + {noise} * np.sin(draw)
                     def measure(self, x):
                         return ((x - self.node) ** 2).sum() / 2
                 gossip.serve(Sleeper)
