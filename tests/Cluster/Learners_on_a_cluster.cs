@@ -68,7 +68,7 @@ public sealed class Learners_on_a_cluster : IDisposable
         string[] settings = ["--set", "problem={ stream: { file: rows.csv, loss: least-squares, order: random, passes: 500 }, split: sorted }",
             "--set", "method={ name: adagrad, schedule: asynchronous, domain: { ball: 2 } }", "--set", "stop.rounds=2000", "--set", "record.events=true"];
         InProcess.Gossip(_lab.Folder, ["run", "net.yaml", "--out", "loop", .. settings]).Code.ShouldBe(0);
-        _lab.Interrupt("out", 30, ["cluster", "net.yaml", "--time", "virtual", "--processes", "2", .. settings]);
+        StopTwoProcesses(30, settings);
         Finished resumed = InProcess.Gossip(_lab.Folder, "run", "--resume", "out", "--set", "runtime=actors");
         resumed.Code.ShouldBe(0, resumed.Error);
         ShouldHaveTheBitsOfOneLoop("out");
@@ -91,11 +91,19 @@ public sealed class Learners_on_a_cluster : IDisposable
     {
         string[] settings = ["--set", "stop.rounds=3000", "--set", "record.every=100"];
         _lab.Start(["run", "net.yaml", "--out", "loop", .. settings]).Code().ShouldBe(0);
-        _lab.Interrupt("out", 100, ["cluster", "net.yaml", "--time", "virtual", "--processes", "2", .. settings]);
+        StopTwoProcesses(100, settings);
         Running resumed = _lab.Start(["run", "--resume", "out", "--set", "runtime={ kind: cluster, time: virtual, processes: 3 }"]);
         resumed.Code().ShouldBe(0, resumed.Said);
         _lab.Summary("out")["digest"]!.GetValue<string>().ShouldBe(_lab.Summary("loop")["digest"]!.GetValue<string>());
         File.ReadAllText(_lab["out/metrics.csv"]).ShouldBe(File.ReadAllText(_lab["loop/metrics.csv"]));
+    }
+
+    /// <summary>A stream is laid out for its rounds, so its run has an end, which a signal might miss.</summary>
+    private void StopTwoProcesses(double at, string[] settings)
+    {
+        string[] changes = [.. settings.Where(word => word != "--set"), "runtime={ kind: cluster, time: virtual, processes: 2 }"];
+        Experiments.Running.RunOptions options = new() { Folder = _lab["out"], Cluster = new() { Command = ["dotnet", Running.Program] } };
+        Midway.Stop(Experiments.Experiment.Read(_lab["net.yaml"], changes), options, at);
     }
 
     private void ShouldHaveTheBitsOfOneLoop(string folder)

@@ -43,12 +43,10 @@ public sealed class Virtual_time : IDisposable
     [LongFact]
     public void Interrupted_it_goes_on_under_another_runtime_to_the_same_bits()
     {
-        string[] stop = ["--set", "stop={ time: 1000 }", "--set", "record.every=5"];
-        Here(["run", "lab.yaml", "--out", "loop", .. stop]).Code.ShouldBe(0);
-        _lab.Interrupt("out", 5, ["cluster", "lab.yaml", "--time", "virtual", "--processes", "2", .. stop]);
-        Here(["run", "lab.yaml", "--resume", "out", "--set", "runtime=actors", .. stop]).Code.ShouldBe(0);
-        _lab.Summary("out")["digest"]!.GetValue<string>().ShouldBe(_lab.Summary("loop")["digest"]!.GetValue<string>());
-        File.ReadAllText(_lab["out/metrics.csv"]).ShouldBe(File.ReadAllText(_lab["loop/metrics.csv"]));
+        _lab.Interrupt("out", 5, "cluster", "lab.yaml", "--time", "virtual", "--processes", "2", "--set", "stop={ time: 1e12 }");
+        Midway.Resume(_lab["out"], 1000, "runtime=actors");
+        Finished replay = Here("replay", "out");
+        replay.Code.ShouldBe(0, replay.Out + replay.Error);
     }
 
     [Theory]

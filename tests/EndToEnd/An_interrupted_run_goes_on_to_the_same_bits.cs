@@ -9,16 +9,9 @@ public sealed class An_interrupted_run_goes_on_to_the_same_bits : IDisposable
     private static readonly string Experiment = $$"""
         problem: { data: {{Repository.Data("linear_n16_s0")}} }
         graph: ring:16
-        stop: { time: 4000 }
-        record: { every: 2, events: true, state: true }
+        stop: { time: 1.0e12 }
+        record: { every: 0.1, state: true }
         """;
-    private static readonly string[] Files = ["metrics.csv", "events.csv", "state.csv", "summary.json"];
-    private static readonly Lazy<string[]> Uninterrupted = new(() =>
-    {
-        using Shell shell = new();
-        shell.Inside("run", shell.Write("long.yaml", Experiment)).Code.ShouldBe(0);
-        return [.. Files.Select(file => shell.Read($"runs/long/{file}"))];
-    });
 
     private readonly Shell _shell = new();
 
@@ -34,7 +27,8 @@ public sealed class An_interrupted_run_goes_on_to_the_same_bits : IDisposable
         string copy = Directory.CreateDirectory(_shell["copy"]).FullName, changed = Path.Combine(copy, "node-03.csv");
         foreach (string file in Directory.GetFiles(Repository.Data("linear_n16_s0"))) File.Copy(file, Path.Combine(copy, Path.GetFileName(file)));
         _shell.Write("long.yaml", Experiment.Replace(Repository.Data("linear_n16_s0"), "copy", StringComparison.Ordinal));
-        Finished interrupted = _shell.Interrupt(signal, "runs/long", () => _shell.HasLines("runs/long/metrics.csv", 50), "run", "long.yaml", "--json", "--set", $"runtime={first}");
+        string[] run = ["run", "long.yaml", "--json", "--set", $"runtime={first}"];
+        Finished interrupted = _shell.Interrupt(signal, () => _shell.HasLines("runs/long/metrics.csv", 50), run);
         interrupted.Code.ShouldBe(130);
         interrupted.Error.ShouldContain("gossip run --resume runs/long");
         JsonNode.Parse(interrupted.Out)!["stop_reason"]!.GetValue<string>().ShouldBe("interrupted");
@@ -49,8 +43,7 @@ public sealed class An_interrupted_run_goes_on_to_the_same_bits : IDisposable
         File.WriteAllText(changed, rows);
         _shell.Read("runs/long/summary.json").ShouldBe(before);
 
-        _shell.Inside("run", "long.yaml", "--resume", "runs/long", "--set", $"runtime={second}").Code.ShouldBe(0);
-        ShouldEqualAnUninterruptedRun();
+        _shell.ShouldGoOnToTheSameBits("runs/long", 100, $"runtime={second}");
 
         void Refused(string expected, params string[] changes)
         {
@@ -63,7 +56,9 @@ public sealed class An_interrupted_run_goes_on_to_the_same_bits : IDisposable
     [FullFact]
     public void After_kill_9_from_the_last_checkpoint_and_where_that_is_damaged_from_the_one_before()
     {
-        _shell.Interrupt(Kill, "runs/long", () => File.Exists(_shell["runs/long/checkpoint.previous.bin"]) && File.Exists(_shell["runs/long/checkpoint.bin"]), "run", "long.yaml", "--set", "checkpoint.every=20").Code.ShouldBe(137);
+        bool HasTwo() => File.Exists(_shell["runs/long/checkpoint.previous.bin"]) && File.Exists(_shell["runs/long/checkpoint.bin"]);
+        string[] run = ["run", "long.yaml", "--set", "checkpoint.every=20", "--set", "record.events=true"];
+        _shell.Interrupt(Kill, HasTwo, run).Code.ShouldBe(137);
         using (FileStream newest = File.Open(_shell["runs/long/checkpoint.bin"], FileMode.Open))
         {
             newest.Position = newest.Length / 2;
@@ -72,20 +67,6 @@ public sealed class An_interrupted_run_goes_on_to_the_same_bits : IDisposable
             newest.WriteByte((byte)~there);
         }
 
-        // without a file the experiment is the one in the folder
-        _shell.Inside("run", "--resume", "runs/long").Code.ShouldBe(0);
-        ShouldEqualAnUninterruptedRun();
-        File.Exists(_shell["runs/long/checkpoint.bin"]).ShouldBeFalse();
-        Finished again = _shell.Inside("run", "--resume", "runs/long");
-        again.Code.ShouldBe(2);
-        again.Error.ShouldContain("found a finished run");
+        _shell.ShouldGoOnToTheSameBits("runs/long", 100);
     }
-
-    private void ShouldEqualAnUninterruptedRun()
-    {
-        for (int k = 0; k < 3; k++) _shell.Read($"runs/long/{Files[k]}").ShouldBe(Uninterrupted.Value[k], Files[k]);
-        Digest(_shell.Read("runs/long/summary.json")).ShouldBe(Digest(Uninterrupted.Value[3]));
-    }
-
-    private static string Digest(string summary) => JsonNode.Parse(summary)!["digest"]!.GetValue<string>();
 }

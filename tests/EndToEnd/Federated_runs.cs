@@ -153,18 +153,26 @@ public sealed class Federated_runs : IDisposable
     [FullFact]
     public void An_interrupted_run_goes_on_to_the_same_bits()
     {
-        string[] arguments = ["run", "softmax.yaml", "--json", "--set", "method={name: async-fedavg, local: {steps: 5, step-size: 0.01}}", "--set", "stop.time=300", "--set", "record.every=1"];
-        Finished interrupted = _shell.Interrupt(2, "runs/softmax", () => _shell.HasLines("runs/softmax/metrics.csv", 20), arguments);
+        string method = "method={name: async-fedavg, local: {steps: 5, step-size: 0.01}}";
+        string[] run = ["run", "softmax.yaml", "--set", method, "--set", "stop.time=1e9", "--set", "record.every=1"];
+        Finished interrupted = _shell.Interrupt(2, () => _shell.HasLines("runs/softmax/metrics.csv", 20), run);
         interrupted.Code.ShouldBe(130);
         interrupted.Error.ShouldContain("gossip run --resume runs/softmax");
-        JsonNode.Parse(interrupted.Out)!["time"]!.GetValue<double>().ShouldBeLessThan(300);
-        Finished resumed = _shell.Inside([.. arguments, "--resume", "runs/softmax"]);
+        _shell.ShouldGoOnToTheSameBits("runs/softmax", 100);
+    }
+
+    /// <summary>The averaged model is laid out for the run's end, so this run needs one.</summary>
+    [FullFact]
+    public void An_interrupted_run_ends_with_the_same_averaged_model()
+    {
+        string[] changes = ["method={name: async-fedavg, local: {steps: 5, step-size: 0.01}}", "stop.time=300", "record.every=1"];
+        Midway.Stop(Experiments.Experiment.Read(_shell["softmax.yaml"], changes), new() { Folder = _shell["cut"] }, at: 5);
+        Finished resumed = _shell.Inside("run", "--resume", "cut", "--json");
         resumed.Code.ShouldBe(0, resumed.Error);
-        string metrics = _shell.Read("runs/softmax/metrics.csv"), digest = JsonNode.Parse(resumed.Out)!["digest"]!.GetValue<string>();
-        JsonObject whole = Run([.. arguments[1..], "--out", "whole"]);
-        whole["digest"]!.GetValue<string>().ShouldBe(digest);
-        _shell.Read("whole/metrics.csv").ShouldBe(metrics);
-        whole["mean_iterate"]!.ToJsonString().ShouldBe(JsonNode.Parse(resumed.Out)!["mean_iterate"]!.ToJsonString());
+        JsonObject whole = Run(["softmax.yaml", .. changes.SelectMany(change => (string[])["--set", change])]);
+        foreach (string key in (string[])["digest", "mean_iterate"])
+            JsonNode.Parse(resumed.Out)![key]!.ToJsonString().ShouldBe(whole[key]!.ToJsonString());
+        _shell.Read("cut/metrics.csv").ShouldBe(_shell.Read("runs/softmax/metrics.csv"));
     }
 
     [Fact]

@@ -83,7 +83,8 @@ public sealed class Online_networks : IDisposable
     {
         string[] settings = ["--set", "stop.rounds=40000", "--set", "graph=ring:4", "--set", $"method.schedule={pace}"];
         JsonObject whole = Run(["net.yaml", .. settings]);
-        _shell.Interrupt(2, "cut", () => _shell.HasLines("cut/metrics.csv", 10), ["run", "net.yaml", .. settings, "--set", $"runtime={runtime}", "--out", "cut"]).Code.ShouldBe(130);
+        string[] changes = [.. settings.Where(word => word != "--set"), $"runtime={runtime}"];
+        Midway.Stop(Experiments.Experiment.Read(_shell["net.yaml"], changes), new() { Folder = _shell["cut"] }, at: 10);
         Finished finished = _shell.Inside("run", "--resume", "cut", "--json");
         finished.Code.ShouldBe(0, finished.Error);
         JsonNode.Parse(finished.Out)!["digest"]!.GetValue<string>().ShouldBe(whole["digest"]!.GetValue<string>());

@@ -228,11 +228,17 @@ public sealed class Online_runs : IDisposable
     public void Go_on_after_an_interruption_to_the_same_bits()
     {
         JsonObject whole = Run("sea.yaml", "--set", "stop.rounds=1500000", "--set", "problem.stream.dimension=2");
-        _shell.Interrupt(2, "cut", () => _shell.HasLines("cut/metrics.csv", 20), "run", "sea.yaml", "--set", "stop.rounds=1500000", "--set", "problem.stream.dimension=2", "--out", "cut").Code.ShouldBe(130);
+        string[] changes = ["stop.rounds=1500000", "problem.stream.dimension=2"];
+        Midway.Stop(Experiments.Experiment.Read(_shell["sea.yaml"], changes), new() { Folder = _shell["cut"] }, at: 20);
         Finished finished = _shell.Inside("run", "--resume", "cut", "--json");
         finished.Code.ShouldBe(0, finished.Error);
         JsonNode.Parse(finished.Out)!["digest"]!.GetValue<string>().ShouldBe(whole["digest"]!.GetValue<string>());
         _shell.Read("cut/metrics.csv").ShouldBe(_shell.Read("runs/sea/metrics.csv"));
+
+        File.Exists(_shell["cut/checkpoint.bin"]).ShouldBeFalse();
+        Finished again = _shell.Inside("run", "--resume", "cut");
+        again.Code.ShouldBe(2);
+        again.Error.ShouldContain("found a finished run");
     }
 
     private static TcpClient Connect(int port)

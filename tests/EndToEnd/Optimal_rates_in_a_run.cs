@@ -71,14 +71,13 @@ public sealed class Optimal_rates_in_a_run : IDisposable
     [Fact]
     public void Go_on_after_an_interruption_without_the_solver()
     {
-        string[] longer = ["--set", "stop={time: 6000}", "--set", "record.every=2"];
-        _shell.Interrupt(2, "out", () => File.Exists(_shell["out/metrics.csv"]), ["run", "run.yaml", "--out", "out", .. longer]).Code.ShouldBe(130);
+        string[] run = ["run", "run.yaml", "--out", "out", "--set", "stop={time: 1e12}"];
+        _shell.Interrupt(2, () => File.Exists(_shell["out/metrics.csv"]), run).Code.ShouldBe(130);
         string plan = _shell.Read("out/plan.json");
         Directory.Delete(_shell.Cache, recursive: true);
-        _shell.Inside(["run", "run.yaml", "--resume", "out", .. longer]).Code.ShouldBe(0);
+        _shell.ShouldGoOnToTheSameBits("out", 20);
         // a new solution would have taken other seconds
         _shell.Read("out/plan.json").ShouldBe(plan);
-        Digest("whole", longer).ShouldBe(JsonNode.Parse(_shell.Read("out/summary.json"))!["digest"]!.GetValue<string>());
     }
 
     [Fact]

@@ -62,20 +62,28 @@ public sealed class Shell : IDisposable
         return Wait(process);
     }
 
-    /// <summary>
-    /// Starts a run into a folder and sends it a signal when it has come so far; anew where it was at its end by then, which nobody can rule out.
-    /// </summary>
-    public Finished Interrupt(int signal, string folder, Func<bool> holds, params string[] arguments)
+    /// <summary>Starts a run without an end, and sends it a signal when it has come so far. An ignored signal is a timeout.</summary>
+    public Finished Interrupt(int signal, Func<bool> holds, params string[] arguments)
     {
-        for (int attempt = 1; ; attempt++)
+        using Process process = Start(arguments);
+        try
         {
-            using Process process = Start(arguments);
             Until(() => holds() || process.HasExited, "the run does not begin");
-            _ = Kill(process.Id, signal);
-            Finished finished = Wait(process);
-            if (finished.Code != 0 || attempt == 20) return finished;
-            Directory.Delete(this[folder], recursive: true);
+            Signal(process, signal);
+            return Wait(process);
         }
+        finally
+        {
+            process.Kill(entireProcessTree: true);
+        }
+    }
+
+    /// <summary>Continues an interrupted run for some units, and holds its files against those of a run that was never stopped.</summary>
+    public void ShouldGoOnToTheSameBits(string folder, double units, params string[] changes)
+    {
+        Midway.Resume(this[folder], units, changes);
+        Finished replay = Inside("replay", folder);
+        replay.Code.ShouldBe(0, replay.Out + replay.Error);
     }
 
     /// <summary>Whether a file that a run writes has so many lines.</summary>

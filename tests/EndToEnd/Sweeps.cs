@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Gossip.Experiments.Sweeps;
 
 namespace Gossip.EndToEnd.Tests;
 
@@ -24,12 +25,32 @@ public sealed class Sweeps : IDisposable
     [FullTheory]
     [InlineData(Kill, 137, "")]
     [InlineData(Interrupt, 130, "many interrupted; finished cells are kept; resume with: gossip sweep --resume runs/many")]
-    public void Go_on_after_a_signal_to_the_same_bytes(int signal, int code, string told)
+    public void Keep_their_finished_cells_after_a_signal(int signal, int code, string told)
     {
-        Finished first = _shell.Interrupt(signal, "runs/many", () => Cells() > 3, "sweep", "many.yaml", "--threads", "2");
+        // The bias of dgd keeps its two cells from the goal for ever.
+        _shell.Write("many.yaml", $$"""
+            experiment:
+              problem: { data: {{Repository.Data("linear_n16_s0")}} }
+              graph: ring:16
+              stop: { error: 1.0e-12, time: 1.0e12 }
+              record: { every: 100 }
+            sweep:
+              graph: [ring:16, star:16]
+              method: [dadao, { name: dgd, step-size: 0.01 }]
+            seeds: 1
+            """);
+        Finished first = _shell.Interrupt(signal, () => Cells() == 2, "sweep", "many.yaml", "--threads", "2");
         first.Code.ShouldBe(code);
         first.Error.ShouldContain(told);
-        Cells().ShouldBeLessThan(24);
+        File.Exists(_shell["runs/many/results.csv"]).ShouldBeFalse();
+        StopAfter(cells: 2).ShouldContain("2 of 4 cells were already done");
+    }
+
+    [FullFact]
+    public void Go_on_after_an_interruption_to_the_same_bytes()
+    {
+        StopAfter(cells: 4);
+        Cells().ShouldBeInRange(4, 5);
         File.Exists(_shell["runs/many/results.csv"]).ShouldBeFalse();
 
         _shell.Inside("sweep", "--resume", "runs/many", "--threads", "1").Code.ShouldBe(0);
@@ -106,6 +127,21 @@ public sealed class Sweeps : IDisposable
         summary["groups"]!.AsArray().ShouldAllBe(g => g!["reached"]!.GetValue<int>() == 2);
         summary["paired"]!.AsArray().Count.ShouldBeGreaterThan(6);
         foreach (string file in (string[])["sweep.yaml", "results.csv", "results.parquet", "curves.csv", "paired.csv", "report.html"]) File.Exists(_shell[$"out/{file}"]).ShouldBeTrue(file);
+    }
+
+    /// <summary>Runs the sweep in this process until so many cells are done, and gives its notes.</summary>
+    private List<string> StopAfter(int cells)
+    {
+        using CancellationTokenSource stop = new();
+        List<string> notes = [];
+        SweepOptions options = new() { Folder = _shell["runs/many"], Threads = 2, Stop = stop.Token, Notice = notes.Add, Progress = Count };
+        Should.Throw<OperationCanceledException>(() => SweepRunner.Run(Sweep.Read(_shell["many.yaml"]), options));
+        return notes;
+
+        void Count(SweepProgress progress)
+        {
+            if (progress.Done >= cells) stop.Cancel();
+        }
     }
 
     private int Cells() => Directory.Exists(_shell["runs/many/cells"]) ? Directory.GetFiles(_shell["runs/many/cells"], "0*.json").Length : 0;

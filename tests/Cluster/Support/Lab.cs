@@ -67,18 +67,13 @@ public sealed class Lab : IDisposable
     /// <summary>Waits until a run has measured a time.</summary>
     public void WaitForTime(string folder, double time, Running run) => Wait.Until(() => Time(folder) >= time || run.HasEnded, 60, () => $"{folder} is at time {Time(folder)}\n{run.Said}");
 
-    /// <summary>Starts a run into a folder and interrupts it after a time; anew where it was at its end by then, which nobody can rule out.</summary>
+    /// <summary>Starts a run without an end into a folder, and interrupts it after a time.</summary>
     public void Interrupt(string folder, double time, params string[] arguments)
     {
-        for (int attempt = 1; ; attempt++)
-        {
-            Running run = Start([.. arguments, "--out", folder]);
-            WaitForTime(folder, time, run);
-            run.Signal(Running.Interrupt);
-            if (run.Code() == 130) return;
-            if (run.Code() != 0 || attempt == 20) throw new ShouldAssertException($"it ended with {run.Code()}\n{run.Said}");
-            Directory.Delete(this[folder], recursive: true);
-        }
+        Running run = Start([.. arguments, "--out", folder]);
+        WaitForTime(folder, time, run);
+        run.Signal(Running.Interrupt);
+        run.Code().ShouldBe(130, run.Said);
     }
 
     /// <summary>The time that a run measured last.</summary>

@@ -10,7 +10,7 @@ namespace Gossip.Cluster.Tests;
 public sealed class Running : IDisposable
 {
     public const int Interrupt = 2, Kill = 9, Terminate = 15, Thaw = 18, Freeze = 19;
-    private static readonly string Program = Path.Combine(AppContext.BaseDirectory, "gossip.dll");
+    public static readonly string Program = Path.Combine(AppContext.BaseDirectory, "gossip.dll");
     private readonly Process _process;
     private volatile bool _isDisposed;
 
