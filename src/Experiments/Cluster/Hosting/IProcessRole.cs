@@ -7,7 +7,7 @@ using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Hosting;
 
-/// <summary>What a process of a cluster does with its nodes. <see cref="ProcessStages"/> does all that roles have in common.</summary>
+/// <summary>What a process of a cluster does with its nodes. <see cref="ProcessLoop"/> does all that roles have in common.</summary>
 internal interface IProcessRole
 {
     /// <summary>Whether the process takes sums with the others.</summary>
@@ -22,8 +22,8 @@ internal interface IProcessRole
     /// <summary>Builds the nodes on the calling thread.</summary>
     NodeSetup Build(NodeSetup.OwnOf ownOf, SetupOptions options);
 
-    /// <summary>Starts their host, in the place of the lobby if there is one. Also returns what hands their checkpoints over, if anything.</summary>
-    Task<(ClusterHost, CheckpointTransfer?)> Start(NodeSetup setup, Member? member, HostOptions options, LobbyHost? lobby);
+    /// <summary>Starts their host, in the place of the lobby if there is one.</summary>
+    Task<ClusterHost> Start(NodeSetup setup, Member? member, HostOptions options, LobbyHost? lobby);
 
     /// <summary>Ends the work beside the host. It may be called at any time, and repeatedly.</summary>
     Task Stop() => Task.CompletedTask;

@@ -4,7 +4,6 @@ using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Vitals;
 
 namespace Gossip.Experiments.Cluster.Hosting;
 
@@ -16,70 +15,45 @@ internal sealed class PoolStart
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
 
-    private readonly ProcessPlan _asked;
-    private readonly ProcessObserver _observer;
-    private readonly Platform _platform;
-    private readonly CancellationToken _stop;
-
-    private PoolStart(ProcessPlan plan, ProcessFiles files, ProcessObserver observer, CancellationToken stop)
-    {
-        (_asked, Plan, Files, _observer, _stop) = (plan, plan, files, observer, stop);
-        _platform = Platform.Of(plan.Options.TimeProvider);
-        Keeper = new(_platform, Tell);
-        Folders = new(plan.CheckpointFolder, plan.Options.Folder, plan.Options.Job, NodeCount.Of(plan.Experiment)!.Value, _platform, Tell);
-    }
-
-    /// <summary>The plan, in the edition of the stored run.</summary>
-    public ProcessPlan Plan { get; private set; }
-
-    public ProcessFiles Files { get; }
-
-    public FileHashes Hashes { get; } = new();
-
-    public PoolFolders Folders { get; }
-
-    public FolderKeeper Keeper { get; }
+    private readonly RunningProcess _process;
+    private readonly PoolFolders _folders;
+    private readonly FolderKeeper _keeper;
 
     /// <summary>The run as far as its folder has it.</summary>
-    public PoolRun Stored { get; private set; } = null!;
+    private PoolRun _stored = null!;
 
-    /// <summary>Runs a member of a pool to its end.</summary>
-    /// <exception cref="InputException">The inputs are wrong, or the folders belong to others.</exception>
-    public static async Task<ProcessEnd> Run(
-        ProcessPlan plan,
-        ProcessFiles files,
-        ProcessObserver observer,
-        Health health,
-        CancellationToken stop
-    )
+    public PoolStart(RunningProcess process)
     {
-        if (plan.Options.Folder is not null)
-            Exports.RunExports.Check(plan.Experiment);
-        PoolStart start = new(plan, files, observer, stop);
-        for (Func<Task> open = start.Open; ; )
-        {
-            Task opened = open();
-            if (await Task.WhenAny(opened, Background.Never.WaitAsync(stop)) != opened || stop.IsCancellationRequested)
-                return new();
-            await opened;
-            PoolStages stages = new(start, observer, health, stop);
-            ProcessEnd end = await stages.Run();
-            if (stages.WhyAnew is not { } reason)
-                return end;
-            open = () => start.TakeUp(reason);
-        }
+        _process = process;
+        if (Plan.Options.Folder is not null)
+            Exports.RunExports.Check(Plan.Experiment);
+        int nodes = NodeCount.Of(Plan.Experiment)!.Value;
+        _keeper = new(process.Platform, process.Notice);
+        _folders = new(Plan.CheckpointFolder, Plan.Options.Folder, Plan.Options.Job, nodes, process.Platform, process.Notice);
     }
 
-    private async Task Open()
+    private ProcessPlan Plan => _process.Plan;
+
+    /// <exception cref="InputException">The inputs are wrong, or the folders belong to others.</exception>
+    public async Task<ProcessLoop> Open(Verdict earlier)
+    {
+        await (earlier.WhyAnew is { } reason ? TakeUp(reason) : Compare());
+        PoolProcess pool = new(_process, _folders, _keeper, _stored);
+        PoolResult result = new(_process, pool);
+        return new(_process, new PoolNodes(_process, pool), result, new PoolDeparture(_process, pool, result));
+    }
+
+    private async Task Compare()
     {
         (RunIdentity? stored, RunIdentity? ofResults) = (null, null);
-        bool isThere = await Insist(Folders.Kept, () => stored = Folders.StoredIdentity(), mayHang: true);
-        if (stored is null && Folders.Output is { } output)
-            await TryBriefly(output.Folder, () => ofResults = Folders.IdentityOfResults());
-        Plan = _asked.InEdition((stored ?? ofResults) is { } identity ? StoredEdition.Of(identity) : null, _observer.Tell) ?? _asked;
-        Stored = await NewRun();
+        bool isThere = await Insist(_folders.Kept, () => stored = _folders.StoredIdentity(), mayHang: true);
+        if (stored is null && _folders.Output is { } output)
+            await TryBriefly(output.Folder, () => ofResults = _folders.IdentityOfResults());
+        int? edition = (stored ?? ofResults) is { } identity ? StoredEdition.Of(identity) : null;
+        _process.Plan = Plan.InEdition(edition, _process.Observer.Tell) ?? Plan;
+        _stored = await NewRun();
         string? whyAnew = null;
-        if (isThere && await Insist(Folders.Kept, () => whyAnew = Folders.Compare(Stored.Inputs)))
+        if (isThere && await Insist(_folders.Kept, () => whyAnew = _folders.Compare(_stored.Inputs)))
             await TakeUp(whyAnew);
     }
 
@@ -87,26 +61,26 @@ internal sealed class PoolStart
     {
         if (whyAnew is not null)
         {
-            Plan = _asked;
-            Stored = await NewRun();
-            Tell($"note: this run trains anew, and the earlier one is moved aside: {whyAnew}");
+            _process.Plan = _process.Asked;
+            _stored = await NewRun();
+            _process.Notice($"note: this run trains anew, and the earlier one is moved aside: {whyAnew}");
         }
-        await Insist(Folders.Kept, () => Folders.TakeUp(Stored, whyAnew is not null, ends: !Plan.Options.IsEndless));
+        await Insist(_folders.Kept, () => _folders.TakeUp(_stored, whyAnew is not null, ends: !Plan.Options.IsEndless));
         // The training does not need this folder, so it is compared later if it cannot be read now.
-        if (Folders.Output is not { } output)
+        if (_folders.Output is not { } output)
             return;
         await TryBriefly(output.Folder, () =>
         {
-            Folders.TakeUpResults(Stored.Inputs, whyAnew is not null);
-            if (Stored.Result is null)
-                _observer.LackResult();
+            _folders.TakeUpResults(_stored.Inputs, whyAnew is not null);
+            if (_stored.Result is null)
+                _process.Observer.LackResult();
         });
     }
 
     private Task<PoolRun> NewRun() =>
-        _platform.OnOwnThread(() =>
+        _process.Platform.OnOwnThread(() =>
             new PoolRun(
-                new(Plan.Experiment, Hashes),
+                new(Plan.Experiment, _process.Hashes),
                 new(NodeCount.Of(Plan.Experiment)!.Value, AbsenceRules.NeedsEachNode(Plan.Experiment))
             )
         );
@@ -116,11 +90,13 @@ internal sealed class PoolStart
     /// </summary>
     private async Task<bool> Insist(SharedFolder? folder, Action work, bool mayHang = false)
     {
-        while (folder is not null && !await (mayHang && Plan.Address.Seeds.Count > 0 ? TryBriefly(folder, work) : Keeper.Try(folder, work)))
+        while (
+            folder is not null && !await (mayHang && Plan.Address.Seeds.Count > 0 ? TryBriefly(folder, work) : _keeper.Try(folder, work))
+        )
         {
             if (Plan.Address.Seeds.Count > 0)
                 return false;
-            await Task.Delay(s_retry, _platform, _stop);
+            await Task.Delay(s_retry, _process.Platform, _process.Stop);
         }
         return true;
     }
@@ -128,13 +104,7 @@ internal sealed class PoolStart
     /// <summary>Work in a folder that does not answer goes on, but the process does not wait for it.</summary>
     private async Task<bool> TryBriefly(SharedFolder folder, Action work)
     {
-        Task<bool> attempt = Keeper.Try(folder, work);
-        return await Task.WhenAny(attempt, Task.Delay(s_patience, _platform, _stop)) == attempt && await attempt;
-    }
-
-    private void Tell(string line)
-    {
-        _observer.Tell(line);
-        _observer.Note(line);
+        Task<bool> attempt = _keeper.Try(folder, work);
+        return await Task.WhenAny(attempt, Task.Delay(s_patience, _process.Platform, _process.Stop)) == attempt && await attempt;
     }
 }

@@ -20,18 +20,10 @@ internal sealed class TrainingRole(ProcessPlan plan, ProcessFiles files) : IProc
 
     public NodeSetup Build(NodeSetup.OwnOf ownOf, SetupOptions options) => NodeSetup.Of(plan.Experiment, ownOf, options);
 
-    public async Task<(ClusterHost, CheckpointTransfer?)> Start(NodeSetup setup, Member? member, HostOptions options, LobbyHost? lobby)
+    public async Task<ClusterHost> Start(NodeSetup setup, Member? member, HostOptions options, LobbyHost? lobby)
     {
-        ReadOnlyMemory<byte>? digest = setup.Live?.Digest ?? setup.Federated?.Digest;
-        CheckpointTransfer? transfer = CheckpointTransfer.Of(options, digest, setup.OwnNodes, setup.Dimension);
-        if (transfer is not null)
-            await transfer.FetchOwn();
         Handover? place = lobby is null ? null : await lobby.Yield();
-        return (await Host(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place }), transfer);
-    }
-
-    private async Task<ClusterHost> Host(NodeSetup setup, HostOptions own)
-    {
+        HostOptions own = options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place };
         if (setup.Federated is { Federation.Graph: not null } servers)
             return await NeighbourhoodHost.Start(servers, setup.OwnNodes, own);
         if (setup.Federated is { } federation)

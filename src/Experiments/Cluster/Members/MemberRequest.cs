@@ -91,13 +91,3 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
     /// <summary>The full path of the member's own data; null where it has named none.</summary>
     public string? Data { get; init; }
 }
-
-/// <summary>What the members of one set of nodes in a pool work with.</summary>
-/// <param name="History">The run so far.</param>
-/// <param name="Output">The folder of the results; null for none.</param>
-/// <param name="Loading">Times the building of the nodes.</param>
-internal sealed record AssignmentContext(IMemberHistory History, Running.ISharedOutput? Output, Nodes.Actors.WorkWatch.Watched Loading)
-{
-    /// <summary>Whether the nodes are only built, as by a spare, and never meet the others.</summary>
-    public bool OnlyLoads { get; init; }
-}

@@ -22,7 +22,7 @@ internal sealed class ServiceRole(ProcessPlan plan, ProcessFiles files, ProcessO
 
     public NodeSetup Build(NodeSetup.OwnOf ownOf, SetupOptions options) => NodeSetup.Of(plan.Experiment, ownOf, options, BuildLearners);
 
-    public async Task<(ClusterHost, CheckpointTransfer?)> Start(NodeSetup setup, Member? member, HostOptions options, LobbyHost? lobby)
+    public async Task<ClusterHost> Start(NodeSetup setup, Member? member, HostOptions options, LobbyHost? lobby)
     {
         ServiceParts parts = _parts!;
         (services.Notice, services.Wall) = (options.Notice, plan.Options.TimeProvider);
@@ -44,7 +44,7 @@ internal sealed class ServiceRole(ProcessPlan plan, ProcessFiles files, ProcessO
         HostOptions own = options with { Nodes = setup.OwnNodes, Handover = lobby is null ? null : await lobby.Yield() };
         ServiceHost host = await ServiceHost.Start(loop, member?.Digest ?? parts.Digest, own);
         host.Measured = _output.Show;
-        return (host, null);
+        return host;
     }
 
     public Task Stop() => services.Stop();

@@ -191,7 +191,7 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
             ProcessEnd end;
             using (ProcessFiles files = new(Plan, checkpoints, stop))
             {
-                end = await WhileHeld(files, either => Guarded(Withheld, StagesOf(files, observer, either)), stop);
+                end = await WhileHeld(files, either => Guarded(Withheld, () => Live(files, observer, either)), stop);
             }
             if (end.Failure is { Code: ProcessEnd.BadInput })
                 Undo();
@@ -231,24 +231,13 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
         bool IsLost() => files.IsLost || _held?.IsLost == true;
     }
 
-    private Func<Task<ProcessEnd>> StagesOf(ProcessFiles files, ProcessObserver observer, CancellationToken stop)
+    private Task<ProcessEnd> Live(ProcessFiles files, ProcessObserver observer, CancellationToken stop)
     {
-        if (Plan.Options.AnyNodes)
-            return () => PoolStart.Run(Plan, files, observer, Health, stop);
-        ProcessPlan? kept = InStoredEdition(files.Checkpoints, observer);
-        ProcessPlan plan = kept ?? Plan;
-        ProcessPlan? ofNewRun = kept is null ? null : Plan;
-        IProcessRole role = plan.Experiment.Serves ? new ServiceRole(plan, files, observer, Services) : new TrainingRole(plan, files);
-        return new ProcessStages(plan, files, observer, Health, role, stop) { OfNewRun = ofNewRun }.Run;
-    }
+        RunningProcess process = new(Plan, files, observer, Health, stop) { RoleOf = RoleOf };
+        return ProcessLoop.Run(process, Plan.Options.AnyNodes ? new PoolStart(process).Open : earlier => FixedNodes.Open(process, earlier));
 
-    /// <summary>The plan in the earlier edition of a stored run; null where it has none, or the experiment names one.</summary>
-    private ProcessPlan? InStoredEdition(MemberCheckpoints? checkpoints, ProcessObserver observer)
-    {
-        if (checkpoints is null || Plan.Experiment.Serves || Plan.Experiment.Source.IsGiven(Settings.ReadingRules.Key))
-            return null;
-        int? edition = StoredEdition.Of(checkpoints.Read(), Plan.Options.Folder);
-        return Plan.InEdition(edition, observer.Tell);
+        IProcessRole RoleOf(ProcessPlan plan) =>
+            plan.Experiment.Serves ? new ServiceRole(plan, files, observer, Services) : new TrainingRole(plan, files);
     }
 
     private LearnerService ServiceOf(LiveRow row) =>

@@ -1,0 +1,69 @@
+using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster.Process;
+
+namespace Gossip.Experiments.Cluster.Hosting;
+
+/// <summary>The nodes of a process that joins the cluster with them: by a list, by its number among replicas, or by the roster.</summary>
+/// <param name="process">The process.</param>
+/// <param name="earlier">The verdict that has made it start again, if one has.</param>
+internal sealed class FixedNodes(RunningProcess process, Verdict earlier) : INodeSource
+{
+    public Task Interrupted => process.Stopped;
+
+    /// <summary>A run that is given up stays until the new nodes are built, so that a mistake in them changes nothing.</summary>
+    public static Task<ProcessLoop> Open(RunningProcess process, Verdict earlier)
+    {
+        if (earlier.Reopens)
+            earlier.CarryOut(process.Files.Checkpoints!, process.Notice);
+        else if (earlier.StartsAgain)
+            process.Plan = process.Asked;
+        else
+            process.Plan = InStoredEdition(process) ?? process.Asked;
+        process.Options ??= process.PlannedOptions();
+        FixedNodes source = new(process, earlier);
+        return Task.FromResult(new ProcessLoop(process, source, new FixedResult(process), new FixedDeparture(process)));
+    }
+
+    public async Task<bool> AwaitNodes()
+    {
+        process.Host = null;
+        if (process.Options.Layout is not { } layout || layout.Replica < layout.Replicas || !process.RoleOf(process.Plan).Trains)
+            return true;
+        string reason = $"process {layout.Replica} of {layout.Replicas} has no nodes; standing by";
+        process.Health.StandBy(reason);
+        process.Observer.Tell(reason);
+        await process.Stopped;
+        return false;
+    }
+
+    public Incarnation Take()
+    {
+        ProcessPlan plan = process.Plan;
+        Verdict verdict = Interlocked.Exchange(ref earlier, Verdict.Keep);
+        return new(process, plan, process.Options, request => request with { Out = plan.Options.Folder ?? OfParent(), Verdict = verdict });
+
+        string? OfParent() => plan.Options.WithParent ? Path.Combine(process.Files.Checkpoints!.Folder, plan.Name) : null;
+    }
+
+    public Task FetchCheckpoints(Incarnation nodes)
+    {
+        NodeSetup setup = nodes.Setup!;
+        ReadOnlyMemory<byte>? digest = setup.Live?.Digest ?? setup.Federated?.Digest;
+        nodes.Transfer = CheckpointTransfer.Of(nodes.Options, digest, setup.OwnNodes, setup.Dimension);
+        return nodes.Transfer?.FetchOwn() ?? Task.CompletedTask;
+    }
+
+    /// <summary>The plan in the earlier edition of a stored run; null where it has none, or the experiment names one.</summary>
+    private static ProcessPlan? InStoredEdition(RunningProcess process)
+    {
+        ProcessPlan plan = process.Asked;
+        if (
+            process.Files.Checkpoints is not { } kept
+            || plan.Experiment.Serves
+            || plan.Experiment.Source.IsGiven(Settings.ReadingRules.Key)
+        )
+            return null;
+        return plan.InEdition(StoredEdition.Of(kept.Read(), plan.Options.Folder), process.Observer.Tell);
+    }
+}
