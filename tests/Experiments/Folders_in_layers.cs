@@ -208,6 +208,23 @@ public partial class Folders_in_layers
         askers.Order(StringComparer.Ordinal).ShouldBe(Known.Split(' '));
     }
 
+    /// <summary>Shared code asks the contracts of a process instead. The page only shows the reports of other processes.</summary>
+    [Fact]
+    public void Let_at_most_25_lines_outside_the_files_of_the_pool_ask_for_one()
+    {
+        string root = Path.Combine(Repository.Root, "src");
+        string[] askers =
+        [
+            .. from file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
+            let path = Path.GetRelativePath(root, file).Replace('\\', '/')
+            where !Regex.IsMatch(path, @"^Dashboard/|/(obj/|bin/|Pool|Deal)")
+            from line in File.ReadLines(file)
+            where Regex.IsMatch(line, @"[iI]sOfPool|IsDealt|AnyNodes|\bPool(\?| is )") && !Regex.IsMatch(line, @"^\s*(//|public .*bool )")
+            select $"{path}: {line.Trim()}",
+        ];
+        askers.Length.ShouldBeInRange(1, 25, string.Join('\n', askers));
+    }
+
     private static IEnumerable<(string User, string Used)> Pairs() =>
         from line in s_exceptions
         let parts = line.Split(": ")

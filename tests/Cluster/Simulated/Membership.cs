@@ -119,7 +119,7 @@ internal sealed class Membership(World world)
                 _lives[life].HeardAt[other] = world.Now;
         }
         double silence =
-            Silence + ClusterConfig.SilenceOf(MemberRoles.IsOfPool(MemberOf(side[0], MemberStatus.Up))) - ClusterConfig.SilenceOf(false);
+            Silence + (MemberRoles.IsOfPool(MemberOf(side[0], MemberStatus.Up)) ? ClusterConfig.SilenceInPool - ClusterConfig.Silence : 0);
         Life[] unreachable = [.. roll.Keys.Where(other => side.Any(life => world.Now > _lives[life].HeardAt[other] + silence))];
         foreach (Standing standing in side.Select(life => _lives[life]).Where(standing => !standing.Unreachable.SequenceEqual(unreachable)))
             (standing.Unreachable, standing.StableSince) = (unreachable, world.Now);

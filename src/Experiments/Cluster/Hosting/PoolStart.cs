@@ -16,11 +16,6 @@ internal sealed class PoolStart
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
 
     private readonly RunningProcess _process;
-    private readonly PoolFolders _folders;
-    private readonly FolderKeeper _keeper;
-
-    /// <summary>The run as far as its folder has it.</summary>
-    private PoolRun _stored = null!;
 
     public PoolStart(RunningProcess process)
     {
@@ -28,32 +23,40 @@ internal sealed class PoolStart
         if (Plan.Options.Folder is not null)
             Exports.RunExports.Check(Plan.Experiment);
         int nodes = NodeCount.Of(Plan.Experiment)!.Value;
-        _keeper = new(process.Platform, process.Notice);
-        _folders = new(Plan.CheckpointFolder, Plan.Options.Folder, Plan.Options.Job, nodes, process.Platform, process.Notice);
+        Keeper = new(process.Platform, process.Notice);
+        Folders = new(Plan.CheckpointFolder, Plan.Options.Folder, Plan.Options.Job, nodes, process.Platform, process.Notice);
     }
 
-    private ProcessPlan Plan => _process.Plan;
+    public ProcessPlan Plan => _process.Plan;
+
+    public PoolFolders Folders { get; }
+
+    public FolderKeeper Keeper { get; }
+
+    /// <summary>The run as far as its folder has it.</summary>
+    public PoolRun Stored { get; private set; } = null!;
 
     /// <exception cref="InputException">The inputs are wrong, or the folders belong to others.</exception>
     public async Task<ProcessLoop> Open(Verdict earlier)
     {
         await (earlier.WhyAnew is { } reason ? TakeUp(reason) : Compare());
-        PoolProcess pool = new(_process, _folders, _keeper, _stored);
+        PoolProcess pool = new(_process, Folders, Keeper, Stored);
         PoolResult result = new(_process, pool);
         return new(_process, new PoolNodes(_process, pool), result, new PoolDeparture(_process, pool, result));
     }
 
-    private async Task Compare()
+    /// <summary>Compares the inputs with the folders, and takes up the run that is there.</summary>
+    public async Task Compare()
     {
         (RunIdentity? stored, RunIdentity? ofResults) = (null, null);
-        bool isThere = await Insist(_folders.Kept, () => stored = _folders.StoredIdentity(), mayHang: true);
-        if (stored is null && _folders.Output is { } output)
-            await TryBriefly(output.Folder, () => ofResults = _folders.IdentityOfResults());
+        bool isThere = await Insist(Folders.Kept, () => stored = Folders.StoredIdentity(), mayHang: true);
+        if (stored is null && Folders.Output is { } output)
+            await TryBriefly(output.Folder, () => ofResults = Folders.IdentityOfResults());
         int? edition = (stored ?? ofResults) is { } identity ? StoredEdition.Of(identity) : null;
         _process.Plan = Plan.InEdition(edition, _process.Observer.Tell) ?? Plan;
-        _stored = await NewRun();
+        Stored = await NewRun();
         string? whyAnew = null;
-        if (isThere && await Insist(_folders.Kept, () => whyAnew = _folders.Compare(_stored.Inputs)))
+        if (isThere && await Insist(Folders.Kept, () => whyAnew = Folders.Compare(Stored.Inputs)))
             await TakeUp(whyAnew);
     }
 
@@ -62,17 +65,17 @@ internal sealed class PoolStart
         if (whyAnew is not null)
         {
             _process.Plan = _process.Asked;
-            _stored = await NewRun();
+            Stored = await NewRun();
             _process.Notice($"note: this run trains anew, and the earlier one is moved aside: {whyAnew}");
         }
-        await Insist(_folders.Kept, () => _folders.TakeUp(_stored, whyAnew is not null, ends: !Plan.Options.IsEndless));
+        await Insist(Folders.Kept, () => Folders.TakeUp(Stored, whyAnew is not null, ends: !Plan.Options.IsEndless));
         // The training does not need this folder, so it is compared later if it cannot be read now.
-        if (_folders.Output is not { } output)
+        if (Folders.Output is not { } output)
             return;
         await TryBriefly(output.Folder, () =>
         {
-            _folders.TakeUpResults(_stored.Inputs, whyAnew is not null);
-            if (_stored.Result is null)
+            Folders.TakeUpResults(Stored.Inputs, whyAnew is not null);
+            if (Stored.Result is null)
                 _process.Observer.LackResult();
         });
     }
@@ -90,9 +93,7 @@ internal sealed class PoolStart
     /// </summary>
     private async Task<bool> Insist(SharedFolder? folder, Action work, bool mayHang = false)
     {
-        while (
-            folder is not null && !await (mayHang && Plan.Address.Seeds.Count > 0 ? TryBriefly(folder, work) : _keeper.Try(folder, work))
-        )
+        while (folder is not null && !await (mayHang && Plan.Address.Seeds.Count > 0 ? TryBriefly(folder, work) : Keeper.Try(folder, work)))
         {
             if (Plan.Address.Seeds.Count > 0)
                 return false;
@@ -104,7 +105,7 @@ internal sealed class PoolStart
     /// <summary>Work in a folder that does not answer goes on, but the process does not wait for it.</summary>
     private async Task<bool> TryBriefly(SharedFolder folder, Action work)
     {
-        Task<bool> attempt = _keeper.Try(folder, work);
+        Task<bool> attempt = Keeper.Try(folder, work);
         return await Task.WhenAny(attempt, Task.Delay(s_patience, _process.Platform, _process.Stop)) == attempt && await attempt;
     }
 }

@@ -160,11 +160,7 @@ internal sealed class FitParts : IFitNodes
     /// <param name="ownOf">The nodes of a process, given how many there are; null builds all.</param>
     public static FitParts Of(Experiment experiment, SetupOptions options, Func<int, IReadOnlyList<int>>? ownOf)
     {
-        Support.SupportTable.RequireAnywhere(experiment);
-        options.Begin("building the graph");
-        GraphFile graph = Networks.Graphs(experiment)[0];
-        int nodes = graph.Graph.Nodes;
-        IReadOnlyList<int>? own = ownOf?.Invoke(nodes);
+        (GraphFile graph, int nodes, IReadOnlyList<int>? own) = FitGraph.Of(experiment, options, ownOf);
         options.Begin("reading the data");
         // Centring changes the tables in place, so a pool cannot keep them for its next nodes.
         if (experiment.Problem is not ({ Standardise: true, Bias: true } or { Bias: false, OfRows: not CoxLoss }))
@@ -281,4 +277,16 @@ internal sealed class FitParts : IFitNodes
                 $"lbfgs: newton sends Hessians, and takes at most {FitOptions.MostForNewton} coefficients, not {coefficients}"
             )
             : null;
+}
+
+/// <summary>The graph of a fit, the number of its nodes, and those that a process builds; null for all.</summary>
+internal sealed record FitGraph(GraphFile File, int Nodes, IReadOnlyList<int>? Own)
+{
+    public static FitGraph Of(Experiment experiment, SetupOptions options, Func<int, IReadOnlyList<int>>? ownOf)
+    {
+        Support.SupportTable.RequireAnywhere(experiment);
+        options.Begin("building the graph");
+        GraphFile graph = Networks.Graphs(experiment)[0];
+        return new(graph, graph.Graph.Nodes, ownOf?.Invoke(graph.Graph.Nodes));
+    }
 }

@@ -50,11 +50,7 @@ internal sealed class ObjectiveNodes : IFitNodes
     /// <inheritdoc cref="FitParts.Of"/>
     public static ObjectiveNodes Of(Experiment experiment, SetupOptions options, Func<int, IReadOnlyList<int>>? ownOf)
     {
-        Support.SupportTable.RequireAnywhere(experiment);
-        options.Begin("building the graph");
-        GraphFile graph = Networks.Graphs(experiment)[0];
-        int nodes = graph.Graph.Nodes;
-        IReadOnlyList<int>? own = ownOf?.Invoke(nodes);
+        (GraphFile graph, int nodes, IReadOnlyList<int>? own) = FitGraph.Of(experiment, options, ownOf);
         // The line search holds each gradient against the values, so no further ones are spent on that.
         options = options with { Advises = false };
         Problem problem = own is null

@@ -52,7 +52,7 @@ public sealed class LiveHost : ProcessHost
             Applied = Applied(options),
             Screen = NewScreen(),
             SharesModel = definition.SharesModel,
-            IsOfPool = options.Ownership.PartsGoOn,
+            NodesMove = options.Ownership.NodesMove,
         })];
         Pacer = new(Clock, Clocks, _nodes, options)
         {

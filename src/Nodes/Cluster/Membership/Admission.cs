@@ -26,7 +26,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     private const double LeastMute = 15;
 
     /// <summary>A pool expels a member that is silent for so many seconds.</summary>
-    private static readonly double s_expelled = ClusterConfig.SilenceOf(isOfPool: true) + 1.5;
+    private static readonly double s_expelled = ClusterConfig.SilenceInPool + 1.5;
 
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;

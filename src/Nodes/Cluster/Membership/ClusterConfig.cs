@@ -12,7 +12,9 @@ internal static class ClusterConfig
     public const double LeastStableAfter = 5;
 
     /// <summary>Seconds without a heartbeat that a member is forgiven. A pool takes one back that it has expelled too soon.</summary>
-    public static double SilenceOf(bool isOfPool) => isOfPool ? 2.5 : 4;
+    public const double Silence = 4, SilenceInPool = 2.5;
+
+    private static double SilenceOf(MemberRoles roles) => roles.IsDealt ? SilenceInPool : Silence;
 
     private const string Threads = "Gossip.Nodes.Engines.Events.SleepingThreads, Gossip.Nodes";
 
@@ -70,7 +72,7 @@ internal static class ClusterConfig
             use-dispatcher = "heartbeats"
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
             split-brain-resolver { active-strategy = keep-majority, stable-after = {{(long)Math.Ceiling(1000 * (options.StableAfter ?? LeastStableAfter))}}ms, down-all-when-unstable = off }
-            failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{(int)(1000 * SilenceOf(roles.IsDealt))}}ms }
+            failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{1000 * SilenceOf(roles)}}ms }
             gossip-interval = 300ms
             leader-actions-interval = 300ms
             unreachable-nodes-reaper-interval = {{(roles.IsDealt ? 200 : 500)}}ms

@@ -127,8 +127,8 @@ internal sealed class LiveNode(
     /// <inheritdoc cref="LiveRun.SharesModel"/>
     public bool SharesModel { get; init; }
 
-    /// <summary>In a pool, absent nodes always return, and the <see cref="Weight"/> grows by units of time, not by seconds.</summary>
-    public bool IsOfPool { get; init; }
+    /// <summary>Where nodes move, absent ones always return, and the <see cref="Weight"/> grows by units of time, not seconds.</summary>
+    public bool NodesMove { get; init; }
 
     /// <summary>Length d of a row.</summary>
     public int Dimension => Epoch.Kernel.Dimension;
@@ -218,7 +218,7 @@ internal sealed class LiveNode(
         Invariants.Assert(time >= Time && time <= NextTick.Time && Exchange.Link is null, "time passes no event");
         if (Epoch.Away.IsEmpty)
             TimeWithAll += time - Time;
-        if (IsOfPool && Model.HasLearned)
+        if (NodesMove && Model.HasLearned)
             Model.AddWeight(time - Time);
         Time = time;
     }
@@ -302,7 +302,7 @@ internal sealed class LiveNode(
     {
         // A node that nobody hears still counts all members, for as long as it hears them. But its exchange never ends.
         bool isUnanswered = Exchange.Link is not null && now > Exchange.BegunAt + Cluster.Churn.AbsencePolicy.Silence;
-        if (!IsOfPool && Model.HasLearned && HasStarted && !isUnanswered && now < _checkedAt + Asleep)
+        if (!NodesMove && Model.HasLearned && HasStarted && !isUnanswered && now < _checkedAt + Asleep)
             Model.AddWeight(now - _checkedAt);
         _checkedAt = now;
         // The others no longer answer in this era, so a message that is lost stays lost.
@@ -518,7 +518,7 @@ internal sealed class LiveNode(
             _stages?.Join(_census, isOwn: _census.Current.Contains(Id));
             SkipTo(_means.Time);
             // Without the pull of the absent nodes, the others would train towards an optimum that nobody wants.
-            if (IsOfPool && HasDualRows && !_census.HasRows && !Epoch.Away.IsEmpty)
+            if (NodesMove && HasDualRows && !_census.HasRows && !Epoch.Away.IsEmpty)
             {
                 Become(NodeState.Waiting);
                 return;
