@@ -160,10 +160,18 @@ public sealed class What_happened
         RunStatus after = See(4, Process("a", 0, 1, 2, 3) with { Epoch = 8, Pool = moved }, dead).Present;
         (after.State, after.Words).ShouldBe(("running", ""));
         after.Pool!.Members.ShouldBe(["a has nodes 0-3"]);
-        after.Pool.Changes.ShouldBe(["at time 88, b went, which cost 3.0 s"]);
+        after.Pool.Changes.ShouldBe(["after 21 s, b went, which cost 3.0 s"]);
         after.Absences.ShouldBe([new("b went: 3.0 s", 1, 1, 20.5, 23.5)]);
         after.Processes.Select(process => process.Nodes).ShouldBe(["0-3", ""]);
     }
+
+    [Theory]
+    [InlineData(0, 4, 0.5)]
+    [InlineData(40, 4, 2)]
+    [InlineData(1000, 4, 5)]
+    [InlineData(0, 100, 5)]
+    public void A_closed_page_looks_often_at_the_start_of_a_small_run(double seconds, int processes, double pause) =>
+        ClusterSource.Unwatched(seconds, processes).TotalSeconds.ShouldBe(pause);
 
     [Fact]
     public void A_pool_without_room_says_what_it_lacks()

@@ -104,7 +104,7 @@ public sealed class Pictures_of_runs : IDisposable
             JsonElement seen = Browser.Run("pool.mjs", address);
 
             Texts(seen, "members").Select(line => line[..11]).ShouldBe(["a has nodes", "c has nodes", "d has nodes"]);
-            Texts(seen, "changes")[1].ShouldMatch(@"^at time [\d.]+, b went, which cost [\d.]+ s$");
+            Texts(seen, "changes")[1].ShouldMatch(@"^after \d+ s, b went, which cost [\d.]+ s$");
             Texts(seen, "bands").Select(band => band.Split(':')[0]).ShouldBe(["b came", "c came", "b went", "d came"]);
             if (Approves)
                 File.WriteAllBytes(Repository.PathOf("docs/how-to/pictures/pool.png"), seen.GetProperty("picture").GetBytesFromBase64());

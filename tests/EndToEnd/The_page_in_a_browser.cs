@@ -12,6 +12,21 @@ public sealed partial class The_page_in_a_browser : IDisposable
     public void Dispose() => _shell.Dispose();
 
     [FullFact]
+    public void Draws_ticks_that_differ_accuracies_up_to_one_and_level_lines_in_a_band()
+    {
+        Browser.Require();
+        JsonElement seen = Browser.Run("charts.mjs", Repository.PathOf("src/Dashboard/Page"));
+
+        Ticks("loss").ShouldBe(["0.20987", "0.209875", "0.20988", "0.209885", "0.20989"]);
+        Ticks("seconds").ShouldBe(["1,000", "1,001", "1,002", "1,003", "1,004", "1,005", "1,006"]);
+        Ticks("accuracy")[^1].ShouldBe("1");
+        // Of six seconds, the run works for one before the band, and for three after it.
+        seen.GetProperty("shares").Deserialize<double[]>()!.ShouldBe([0, 0.25, 0.25, 1], 1e-3);
+
+        string[] Ticks(string axis) => seen.GetProperty(axis).Deserialize<string[]>()!;
+    }
+
+    [FullFact]
     public void Shows_a_cluster_live_and_its_name_as_text_turns_a_killed_node_pauses_changes_rates_stops_and_is_there_for_the_folder_later()
     {
         Browser.Require();

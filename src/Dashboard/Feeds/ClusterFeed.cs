@@ -7,6 +7,7 @@ using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -221,7 +222,11 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     private static PoolLines Lines(PoolReport pool, IReadOnlyDictionary<string, double> speeds)
     {
         IEnumerable<PoolMember> members = pool.Members.OrderBy(member => member.Name, NaturalOrder.Comparer);
-        return new([.. members.Select(LineOf)], [.. pool.Changes.Select(PoolWords.Change)]);
+        return new([.. members.Select(LineOf)], [.. pool.Changes.Select(WordsOf)]);
+
+        // The curves beside these lines count seconds, and not the run's time.
+        static string WordsOf(PoolChange change) =>
+            FormattableString.Invariant($"after {PoolWords.Move(change).From:0} s, {change.Cause}, which cost {change.Seconds:0.0} s");
 
         string LineOf(PoolMember member) =>
             PoolWords.Holding(member.Name, member.Nodes)

@@ -13,7 +13,7 @@ namespace Gossip.Dashboard.Feeds;
 
 /// <summary>
 /// Looks at a running cluster through the lanes of some of its processes, and gives it orders. While nobody looks at the page, they
-/// are asked a tenth as often. It fetches the nodes' models only for a meter, or to shade the nodes of a small run on a page that is open.
+/// are asked less often. It fetches the nodes' models only for a meter, or to shade the nodes of a small run on a page that is open.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterSource : IAsyncDisposable
@@ -55,6 +55,13 @@ public sealed class ClusterSource : IAsyncDisposable
         _stop.Dispose();
     }
 
+    /// <summary>
+    /// The time between two looks at a run of some seconds and processes. A page that is opened later needs the start, where the curves
+    /// fall fastest. But every process may have a page, so a large cluster is asked seldom from the start.
+    /// </summary>
+    internal static TimeSpan Unwatched(double seconds, int processes) =>
+        TimeSpan.FromSeconds(Math.Clamp(Math.Max(seconds / 20, processes / 8.0), Every.TotalSeconds, EveryUnwatched.TotalSeconds));
+
     private async Task Look(ClusterFeed feed, OutsideMeter? meter)
     {
         (IReadOnlyList<ProcessReport> Reports, Row? Point) last = ([], null);
@@ -62,8 +69,8 @@ public sealed class ClusterSource : IAsyncDisposable
         {
             if (Own is not null) _watch.Follow(Own());
             TimeSpan fresh = _watch.Every + Late;
-            _watch.Every = feed.IsWatched ? Every : EveryUnwatched;
             IReadOnlyList<ProcessReport> reports = _watch.Latest(fresh);
+            _watch.Every = feed.IsWatched ? Every : Unwatched(feed.Timeline.Seconds, reports.Count);
             if (meter is null) _watch.Detail = feed.IsWatched ? SmallRun.DetailAfter(reports) : Detail.Counts;
             // the same reports give the same numbers, and to measure a large model takes seconds
             if (!reports.SequenceEqual(last.Reports, ReferenceEqualityComparer.Instance))

@@ -251,14 +251,21 @@ function sample(kind) {
 
 // ---- the charts ---------------------------------------------------------------------------------------------------
 
-const L = 64, R = 28, T = 12, B = 40;
+const LEAST_MARGIN = 64, R = 28, T = 12, B = 40;
 const raised = n => String(n).replace(/[-0-9]/g, c => '⁻⁰¹²³⁴⁵⁶⁷⁸⁹'['-0123456789'.indexOf(c)]);
 
-function shown(value) {
+function shown(value, digits = 3) {
   if (value === 0) return '0';
   const exponent = Math.floor(Math.log10(Math.abs(value)));
-  if (exponent < -3 || exponent > 5) return `${Number((value / 10 ** exponent).toPrecision(3))} × 10${raised(exponent)}`;
-  return Number(value.toPrecision(3)).toLocaleString('en-US', { maximumFractionDigits: 6 });
+  if (exponent < -3 || exponent > 5) return `${Number((value / 10 ** exponent).toPrecision(digits))} × 10${raised(exponent)}`;
+  return Number(value.toPrecision(digits)).toLocaleString('en-US', { maximumFractionDigits: 12 });
+}
+
+/** The labels of evenly spaced ticks, with as many digits as it takes to write each one exactly. */
+function labelsOf(ticks) {
+  let digits = 3;
+  while (digits < 12 && ticks.some(v => Number(v.toPrecision(digits)) !== v)) digits++;
+  return ticks.map(v => shown(v, digits));
 }
 
 /** Round values that divide a range into some four parts. */
@@ -266,7 +273,7 @@ function steps(least, most) {
   const rough = (most - least) / 7.5 || 1, power = 10 ** Math.floor(Math.log10(rough));
   const step = [1, 2, 5, 10].map(m => m * power).find(s => s >= rough);
   const ticks = [];
-  for (let v = Math.ceil(least / step) * step; v <= most + step * 1e-9; v += step) ticks.push(Number(v.toPrecision(12)));
+  for (let k = Math.ceil(least / step - 1e-9); k * step <= most + step * 1e-9; k++) ticks.push(Number((k * step).toPrecision(12)));
   return ticks;
 }
 
@@ -329,8 +336,11 @@ function plot({ c, curves, stages }) {
   const measured = curves.filter(k => k.s.column !== 'bound').flatMap(k => k.dots.map(d => c.isLog ? Math.log10(d[1]) : d[1]));
   if (c.isLog && measured.length > 0) [y0, y1] = [Math.max(y0, measured.reduce((a, b) => Math.min(a, b)) - 1), Math.min(y1, measured.reduce((a, b) => Math.max(a, b)) + 3)];
   if (c.isLog) [y0, y1] = [Math.floor(y0), Math.ceil(y1)];
-  // a change by rounding alone is drawn as none
-  if (!(y1 - y0 > 1e-9 * Math.abs(y1))) [y0, y1] = c.isLog ? [y0 - 1, y1 + 1] : [y0 - (Math.abs(y0) || 1) * 0.1, y1 + (Math.abs(y1) || 1) * 0.1];
+  // a change beyond the fifth digit is drawn as none
+  if (!(y1 - y0 > 1e-5 * Math.abs(y1))) [y0, y1] = c.isLog ? [y0 - 1, y1 + 1] : [y0 - (Math.abs(y0) || 1) * 0.1, y1 + (Math.abs(y1) || 1) * 0.1];
+  if (curves.every(k => /accuracy|r2$/.test(k.s.column))) y1 = Math.min(y1, 1);
+  const ticks = c.isLog ? powers(y0, y1) : steps(y0, y1), labels = c.isLog ? ticks.map(v => `10${raised(v)}`) : labelsOf(ticks);
+  const L = Math.max(LEAST_MARGIN, ...labels.map(label => 10 + 7.5 * label.length));
   const X = x => L + (W - L - R) * (x - x0) / (x1 - x0);
   const Y = v => T + (H - T - B) * (1 - (v - y0) / (y1 - y0));
 
@@ -338,12 +348,12 @@ function plot({ c, curves, stages }) {
   const svg = draw('svg', { class: 'figure', viewBox: `0 0 ${W} ${H}`, role: 'img', 'aria-label': `${c.title} over ${c.acrossName}; last: ${last}` });
   const clip = `clip-${c.title}`;
   svg.append(draw('clipPath', { id: clip }, draw('rect', { x: L, y: T, width: W - L - R, height: H - T - B })));
-  const ticks = c.isLog ? powers(y0, y1) : steps(y0, y1);
-  for (const v of ticks) {
+  for (const [n, v] of ticks.entries()) {
     svg.append(draw('path', { class: 'grid', d: `M${L} ${Y(v)}H${W - R}` }));
-    svg.append(drawText({ class: 'tick', x: L - 8, y: Y(v) + 4, 'text-anchor': 'end' }, c.isLog ? `10${raised(v)}` : shown(v)));
+    svg.append(drawText({ class: 'tick', x: L - 8, y: Y(v) + 4, 'text-anchor': 'end' }, labels[n]));
   }
-  for (const v of steps(x0, x1).filter((_, n, all) => W >= 480 || n % 2 === 0 || all.length < 4)) svg.append(drawText({ class: 'tick', x: X(v), y: H - B + 18, 'text-anchor': 'middle' }, shown(v)));
+  const across = steps(x0, x1).filter((_, n, all) => W >= 480 || n % 2 === 0 || all.length < 4);
+  for (const [n, label] of labelsOf(across).entries()) svg.append(drawText({ class: 'tick', x: X(across[n]), y: H - B + 18, 'text-anchor': 'middle' }, label));
   svg.append(drawText({ x: (L + W - R) / 2, y: H - 4, 'text-anchor': 'middle' }, c.acrossName));
   svg.append(draw('path', { class: 'axis', fill: 'none', d: `M${L} ${T}V${H - B}H${W - R}` }));
   const inside = draw('g', { 'clip-path': `url(#${clip})` }), dots = draw('g', {});
@@ -354,7 +364,8 @@ function plot({ c, curves, stages }) {
   inside.append(...bands(X, x0, x1, H - B, isHighAt));
   for (const x of new Set(stages.map(at => Math.round(X(at))))) inside.append(draw('path', { class: 'stage', d: `M${x} ${H - B}v-8` }));
   for (const k of curves) {
-    const path = thin(k.dots).map(([x, y], n) => `${n ? 'L' : 'M'}${X(x).toFixed(1)} ${Y(c.isLog ? Math.log10(y) : y).toFixed(1)}`).join('');
+    const corners = levelInBands(thin(k.dots).map(([x, y]) => [x, c.isLog ? Math.log10(y) : y]));
+    const path = corners.map(([x, v], n) => `${n ? 'L' : 'M'}${X(x).toFixed(1)} ${Y(v).toFixed(1)}`).join('');
     inside.append(draw('path', { class: `curve ${k.s.style}`, d: path }));
     const [x, y] = k.dots.at(-1), v = c.isLog ? Math.log10(y) : y;
     if (v >= y0 && v <= y1) dots.append(draw('circle', { class: `dot ${k.s.style}`, cx: X(x), cy: Y(v), r: 4 }));
@@ -363,16 +374,34 @@ function plot({ c, curves, stages }) {
   return svg;
 }
 
+/** Adds corners at the edges of the bands, so that the line between two dots changes only while the run goes on. */
+function levelInBands(dots) {
+  const still = world.present.absences.map(a => [a.fromSeconds, a.toSeconds ?? Infinity]);
+  const edges = still.flat().sort((a, b) => a - b);
+  return dots.flatMap(([x1, v1], n) => {
+    if (n === 0) return [[x1, v1]];
+    const [x0, v0] = dots[n - 1], xs = [x0, ...edges.filter(x => x0 < x && x < x1), x1];
+    // the seconds outside the bands, from x0 to each corner
+    const worked = [0];
+    for (let k = 1; k < xs.length; k++) {
+      const isStill = still.some(([from, to]) => from <= xs[k - 1] && xs[k] <= to);
+      worked.push(worked[k - 1] + (isStill ? 0 : xs[k] - xs[k - 1]));
+    }
+    const all = worked.at(-1);
+    return all > 0 ? xs.map((x, k) => [x, v0 + (v1 - v0) * worked[k] / all]).slice(1) : [[x1, v0], [x1, v1]];
+  });
+}
+
 /** The absences and moves between two seconds. A band has a least width, and its words where they do not touch the last ones. */
 function bands(X, x0, x1, bottom, isHighAt) {
   const marks = [];
-  let free = L;
+  let free = X(x0);
   for (const a of world.present.absences.filter(each => (each.toSeconds ?? x1) > x0 && each.fromSeconds <= x1)) {
     const left = X(Math.max(a.fromSeconds, x0)), width = Math.max(3, X(Math.min(a.toSeconds ?? x1, x1)) - left);
     const title = draw('title', {});
     title.textContent = a.words;
     marks.push(draw('rect', { class: 'away', x: left, y: T, width, height: bottom - T }, title));
-    const x = Math.min(Math.max(left + width / 2 + 4, L + 14), X(x1) - 3);
+    const x = Math.min(Math.max(left + width / 2 + 4, X(x0) + 14), X(x1) - 3);
     if (x < free) continue;
     const words = a.words.length > 32 ? `…${a.words.slice(-31)}` : a.words;
     // the words keep to the half that the first curve leaves free
