@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
@@ -9,7 +10,7 @@ public sealed partial class The_pool_of_the_tutorial : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    /// <summary>Times and costs follow the real clocks, so only the words around them are compared.</summary>
+    /// <summary>Until the end, the numbers follow the real clocks, so only the words around them are compared.</summary>
     [LongFact]
     public void Prints_what_the_page_shows_and_predicts_new_rows_from_Python()
     {
@@ -30,11 +31,14 @@ public sealed partial class The_pool_of_the_tutorial : IDisposable
         first.Code(600).ShouldBe(0, first.Said);
         string[] shown = step.Groups["output"].Value.TrimEnd().Split('\n');
         shown.Select(Words).ShouldBeSubsetOf(first.Said.Split('\n').Select(Words));
-        first.Said.ShouldContain(shown[^1]);
+        first.Said.ShouldContain(shown[^1].Split(" with ")[1]);
+        LastLoss(first.Said.Split("b went")[0]).ShouldBeGreaterThan(LastLoss(shown[^1]), "the model still learns when b is killed");
         ShouldPrintItsComments(page.Split("```python\n")[1].Split("```")[0]);
     }
 
     private static string Words(string line) => Number().Replace(line, "N");
+
+    private static double LastLoss(string text) => double.Parse(Loss().Matches(text)[^1].Value, CultureInfo.InvariantCulture);
 
     private void ShouldPrintItsComments(string script)
     {
@@ -56,6 +60,9 @@ public sealed partial class The_pool_of_the_tutorial : IDisposable
     [GeneratedRegex(@"'[^']*'|\S+")]
     private static partial Regex Word();
 
-    [GeneratedRegex(@"(?<=time |cost )[\d.]+")]
+    [GeneratedRegex(@"(?<=time |cost |loss |accuracy |norm )\d[\d.e-]*")]
     private static partial Regex Number();
+
+    [GeneratedRegex(@"(?<=loss )\d[\d.]*")]
+    private static partial Regex Loss();
 }
