@@ -1,15 +1,18 @@
-"""Holds asynchronous FedAvg with latest models against FedAvg: python benchmarks/federated.py [simulated] [fashion] [gloo]
+"""Holds asynchronous FedAvg with latest models against FedAvg: python benchmarks/federated.py [simulated] [fashion] [gloo] [tuned]
 
 simulated: the simulated time to the loss that fedavg ends with, over fedavg's time, without and with Nesterov's momentum.
     Two of the six settings need --adult, a table with the columns of ADULT_NUMBERS and ADULT_TEXTS, and the label y.
 fashion: the test accuracy of softmax over the last third of twenty units of time, each method with its best step size.
 gloo: real seconds of four processes, one five times slower, over those of FedAvg on PyTorch's gloo. Both take five local steps of
     the same size. A step sleeps for most of its time, so two cores can stand for four machines. Starting the processes is not counted.
+tuned: that race in simulated seconds, with each side's best step size and number of local steps. All-reduce also gets its best momentum,
+    and may let the slow client take fewer, longer steps. Messages take no time.
 It needs numpy, pandas and PyTorch. 'benchmarks/run.sh 9 server' measures the server's processor time.
 """
 
 import argparse
 import gzip
+import itertools
 import json
 import os
 import statistics
@@ -167,8 +170,12 @@ class Client:
         if self.steps_in_row == draw % LOCAL_STEPS + 1 == LOCAL_STEPS:  # the checks before the training take no whole round
             with open(f"models-{self.node}", "ab") as models:
                 self.received.tofile(models)
-        slopes = self.features.T @ (np.exp(self.log_probabilities(x)) - self.labels) / len(self.labels)
+        slope = self.slope(x)
         time.sleep(max(0, began + STEP_SECONDS[self.node] - time.time()))
+        return slope
+
+    def slope(self, x: Array) -> Array:
+        slopes = self.features.T @ (np.exp(self.log_probabilities(x)) - self.labels) / len(self.labels)
         return np.asarray(slopes.ravel() + L2 * x)
 
 
@@ -223,9 +230,59 @@ def compare_gloo(gossip: Path, folder: Path) -> None:
         print(f"seconds to the loss {loss:.3f}, over gloo's with momentum {momentum}: {time_ratio(latest, rivals[momentum], loss):.2f}")
 
 
+def all_reduce_curve(clients: list[Client], steps: tuple[int, ...], size: float, momentum: float, seconds: float) -> Array:
+    """The seconds and the losses of FedAvg. A client with fewer steps takes longer ones, so that each counts alike."""
+    x = before = clients[0].start()
+    round_seconds = max(np.multiply(steps, STEP_SECONDS))
+    curve = []
+    for done in range(1, round(seconds / round_seconds) + 1):
+        models = [x] * len(clients)
+        for node, client in enumerate(clients):
+            for _ in range(steps[node]):
+                models[node] = models[node] - size * max(steps) / steps[node] * client.slope(models[node])
+        mean = np.mean(models, axis=0)
+        x, before = mean + momentum * (mean - before), mean
+        curve.append((done * round_seconds, np.mean([client.measure(mean) for client in clients])))
+    return np.array(curve)
+
+
+def latest_curve(gossip: Path, folder: Path, steps: int, size: float, seconds: float) -> Array:
+    unit = steps * max(STEP_SECONDS)
+    experiment = {
+        "problem": {"loss": "softmax", "data": "rows.csv", "split": "sorted", "l2": L2},
+        "clients": {"count": len(STEP_SECONDS), "round-times": [each / max(STEP_SECONDS) for each in STEP_SECONDS]},
+        "method": {**LATEST, "local": {"steps": steps, "step-size": size}},
+        "stop": {"time": seconds / unit},
+        "record": {"every": 0.2, "optimum": "never"},
+    }
+    return np.array(run(gossip, folder, experiment)[["time", "loss"]]) * [unit, 1]
+
+
+def compare_tuned(gossip: Path, folder: Path, seconds: float = 2.5) -> None:
+    """The goal is the loss of the race on gloo, after its rounds with momentum."""
+    np.savetxt(folder / "rows.csv", table("digits"), fmt="%.5g", delimiter=",")
+    clients = [Client(node) for node in range(len(STEP_SECONDS))]
+    equal, single, uneven = (LOCAL_STEPS,) * 4, (1,) * 4, (LOCAL_STEPS,) * 3 + (1,)
+    goal = all_reduce_curve(clients, equal, STEP_SIZE, 0.9, ROUNDS * LOCAL_STEPS * max(STEP_SECONDS))[-1, 1]
+    sizes = (0.3, 0.4, 0.6, 0.8, 1.2, 1.6, 2.4, 3.2)
+
+    def report(side: str, curves: dict[str, Array]) -> None:
+        times = {name: min(curve[curve[:, 1] <= goal, 0], default=np.inf) for name, curve in curves.items()}
+        best = min(times, key=lambda name: times[name])
+        print(f"{side}: the loss {goal:.3f} after {times[best]:.2f} s, with {best}", flush=True)
+
+    for steps in (LOCAL_STEPS, 1):
+        curves = {f"the step size {size}": latest_curve(gossip, folder, steps, size, seconds) for size in sizes}
+        report(f"latest models, {steps} local steps", curves)
+    for each in (equal, single, uneven):
+        settings = itertools.product(sizes, (0.7, 0.75, 0.8, 0.85, 0.9))
+        curves = {f"the step size {a} and the momentum {b}": all_reduce_curve(clients, each, a, b, 2 * seconds) for a, b in settings}
+        report(f"all-reduce, local steps {each}", curves)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("parts", nargs="*", default=["simulated", "fashion", "gloo"])
+    parser.add_argument("parts", nargs="*", default=["simulated", "fashion", "gloo", "tuned"])
     parser.add_argument("--gossip", type=Path, help="the program; by default that of this clone, compiled ahead")
     parser.add_argument("--adult", type=Path)
     parser.add_argument("--fashion", type=Path, default=Path("/usr/share/datasets/fashion-mnist"))
@@ -248,6 +305,8 @@ def main() -> None:
                 compare_fashion(program, Path(folder), arguments.fashion)
             if "gloo" in arguments.parts:
                 compare_gloo(program, Path(folder))
+            if "tuned" in arguments.parts:
+                compare_tuned(program, Path(folder))
 
 
 if __name__ == "__main__":
