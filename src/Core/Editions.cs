@@ -4,7 +4,7 @@ namespace Gossip.Core;
 
 /// <summary>
 /// All rules that depend on the key <c>reading</c>. Code asks a rule whether it holds, and never compares editions itself. The table in
-/// docs/how-to/upgrading.md is made of these rows: <c>GOSSIP_APPROVE=1 ./test.sh -class '*The_editions'</c> rewrites it.
+/// docs/reference/editions.md is made of these rows: <c>GOSSIP_APPROVE=1 ./test.sh -class '*The_editions'</c> rewrites it.
 /// </summary>
 internal static class Editions
 {

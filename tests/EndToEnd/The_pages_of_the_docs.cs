@@ -64,6 +64,7 @@ public partial class The_pages_of_the_docs
     private static IEnumerable<string> Pages() => new[] { "docs", "deploy", "examples", "tests/data" }
         .SelectMany(folder => Directory.GetFiles(Repository.PathOf(folder), "*.md", SearchOption.AllDirectories))
         .Concat(Directory.GetFiles(Repository.Root, "*.md"))
+        .Concat(Directory.GetFiles(Repository.PathOf("benchmarks"), "*.md"))
         .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/'));
 
     private static string Text(string page) => File.ReadAllText(Repository.PathOf(page));

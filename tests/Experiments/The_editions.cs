@@ -44,7 +44,7 @@ public sealed partial class The_editions : IDisposable
     [Fact]
     public void Are_the_table_of_the_manual()
     {
-        string path = Repository.PathOf("docs/how-to/upgrading.md");
+        string path = Repository.PathOf("docs/reference/editions.md");
         IEnumerable<string> rows = Editions.All.Select(rule =>
             $"| {(rule.IsCorrection ? $"**{rule.Subject}**" : rule.Subject)} | {rule.Since} | {rule.Before} | {rule.After} |\n"
         );

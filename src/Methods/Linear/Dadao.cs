@@ -99,7 +99,7 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     /// <summary>The first stage replaces the constants before any event.</summary>
     private static LinearMethod Adaptive(Func<double, double, LinearMethod> of) => of(1, 1) with { Adaptation = new(of) };
 
-    /// <summary>The limits come from simulations, and have a margin (docs/measurements.md).</summary>
+    /// <summary>The limits come from simulations, and have a margin (benchmarks/figures.md).</summary>
     private static DelayTolerance DelaysOf(DadaoConstantSet constants) => constants switch
     {
         DadaoConstantSet.Certified => new(TypicalGradient: 0.8, LongestGradient: 2),

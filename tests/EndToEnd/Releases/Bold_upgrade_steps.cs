@@ -8,7 +8,7 @@ using Array = System.Array;
 
 namespace Gossip.EndToEnd.Tests;
 
-/// <summary>Follows the bold steps of docs/how-to/upgrading.md in the folders that the release before them has left.</summary>
+/// <summary>Follows the bold steps of docs/how-to/upgrading.md and CHANGELOG.md in the folders of the release before them.</summary>
 [Collection(nameof(InsideThisProcess))]
 public sealed class Bold_upgrade_steps : IDisposable
 {
