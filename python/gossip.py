@@ -886,7 +886,7 @@ class Table(dict):
 def join(model: Any, optimizer: Any = None, *, seeds: Union[str, List[str], Tuple[str, ...], None] = None, port: Optional[int] = None,
          peers: Optional[int] = None, every: Optional[float] = None, invitation: "Union[str, os.PathLike[str], None]" = None,
          secret: Optional[str] = None, name: Optional[str] = None, outbound_only: Optional[bool] = None, lead: Optional[float] = None,
-         steps: Optional[int] = None) -> "gossip_join.Peer":
+         steps: Optional[int] = None, folder: "Union[str, os.PathLike[str], None]" = None) -> "gossip_join.Peer":
     """Lets a PyTorch training loop train one model with its peers (docs/how-to/join-with-your-loop.md):
 
         with gossip.join(model, optimizer, seeds="10.0.0.1:4053", port=4053, peers=4) as peer:
@@ -896,6 +896,9 @@ def join(model: Any, optimizer: Any = None, *, seeds: Union[str, List[str], Tupl
     A peer exchanges its whole model once in `every` steps. An `invitation` stands for `seeds` and `secret`. `model` and `optimizer`
     may be lists. The loop waits when it is `lead` steps ahead of another; `math.inf` never waits. `steps` are those behind a model that was saved.
     With `outbound_only`, this peer listens on nothing. An argument that is None comes from its variable, such as GOSSIP_SEEDS.
+
+    With a shared `folder`, the peers are a pool (docs/how-to/pool.md). They find each other there, and keep their snapshots and the
+    final weights there. `peer.steps` then counts the steps of all peers together, and no loop waits for another.
     """
     try:
         import gossip_join
@@ -906,7 +909,8 @@ def join(model: Any, optimizer: Any = None, *, seeds: Union[str, List[str], Tupl
     gossip_join.host.Error, gossip_join.host.start, gossip_join.host.open_shared = Error, _start, _open_shared
     seeds = ",".join(seeds) if isinstance(seeds, (list, tuple)) else seeds
     return gossip_join.Peer(model, optimizer, dict(seeds=seeds, port=port, peers=peers, every=every, invitation=invitation, secret=secret, name=name,
-                                                      lead=lead, steps=steps, outboundOnly=None if outbound_only is None else bool(outbound_only)))
+                                                      lead=lead, steps=steps, folder=folder,
+                                                      outboundOnly=None if outbound_only is None else bool(outbound_only)))
 
 
 def run(experiment=None, set={}, out=None, resume=None, processes=None):

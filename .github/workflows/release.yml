@@ -58,6 +58,7 @@ jobs:
         include:
           - { suffix: '', target: final, torch: none, platforms: 'linux/amd64,linux/arm64' }
           - { suffix: '-python', target: python, torch: none, platforms: 'linux/amd64,linux/arm64' }
+          - { suffix: '-cpu', target: final, torch: cpu, platforms: linux/amd64 }
           - { suffix: '-cuda', target: final, torch: cuda, platforms: linux/amd64 }
     steps:
       - name: Make room for PyTorch, which the build holds twice

@@ -1,3 +1,3 @@
 FROM registry.example/gossip:0.8.0-python
 RUN pip install torch
-COPY deploy/example/train.py examples/data/digits.csv /app/
+COPY deploy/example/*.py examples/data/digits.csv /app/

@@ -7,6 +7,7 @@ Between two steps, this driver copies fragments out and adds corrections (src/Ex
 from __future__ import annotations
 
 import math
+import os
 from collections.abc import Sized
 from contextlib import ExitStack
 from types import TracebackType
@@ -15,13 +16,13 @@ from typing import Any
 import torch
 from torch.optim.optimizer import register_optimizer_step_post_hook, register_optimizer_step_pre_hook
 
-from . import host
+from . import host, state
 from .inputs import Inputs
 from .node import Node, plain
 from .optimizers import Optimizers
 from .ranks import Ranks
 from .shard import Shard
-from .tensors import Snapshot, Tensors, modules_of, require_pair
+from .tensors import Snapshot, Tensors, digest_of, modules_of, require_pair
 from .watch import Watch
 
 
@@ -35,18 +36,24 @@ class Peer:
         """All bytes that this peer has sent."""
         self.every = math.inf
         """The achieved H: this peer's steps for each exchange of the whole model."""
+        self.is_over = False
+        """Whether the job in the folder had ended before this peer came. The model then has the final weights, and takes no step."""
         self._modules, self._optimizers = modules_of(model), Optimizers(optimizer)
         require_pair(self._modules, self._optimizers.given)
         self._options = {name: plain(name, value) for name, value in options.items()}
         self._own_steps = self._steps = 0
         self._ahead = 0.0
+        self._stream = 0
         self._place: tuple[int, int] | None = None
         self._node: Node | None = None
         self._is_training = self._was_announced = False
 
     @property
     def steps(self) -> int:
-        """The common clock for schedulers and for the loop's end: the mean of the peers' steps. It never goes back."""
+        """The common clock for schedulers and for the loop's end: the mean of the peers' steps, or their sum with a folder.
+
+        It never goes back.
+        """
         self._steps = max(self._steps, round(self._own_steps + self._ahead))
         return self._steps
 
@@ -58,13 +65,17 @@ class Peer:
         return self._place[0]
 
     def sampler(self, dataset: Sized, seed: int = 0) -> Shard:
-        """A sampler for a DataLoader that gives each peer, and each of its ranks, its own part of a data set that all have."""
-        return Shard(len(dataset), seed, self._shards)
+        """A sampler for a DataLoader that gives each peer, and each of its ranks, its own part of a data set that all have.
+
+        With a folder, peers come and go. So each takes all rows in an order of its own, and only its ranks divide them.
+        """
+        return Shard(len(dataset), seed, self._shards, lambda: self._stream)
 
     def step(self) -> None:
         """Counts a step that no optimizer has announced: an update by hand, or the replay of a CUDA graph."""
         if not self._is_training:
             raise host.Error("peer.step: found a peer that does not train, expected it inside the block")
+        self._require_open_job()
         self._optimizers.is_captured = False
         if not self._was_announced:
             self._after_update(steps=1)
@@ -75,6 +86,7 @@ class Peer:
         self._own_steps, self._allowed, self._was_announced = 0, math.inf, False
         self._rate: float | None = None
         self._snapshots: list[tuple[str, Snapshot]] = []
+        self._state = state.State(tensors, self._optimizers.given)
         with ExitStack() as stack:
             self._ranks = stack.enter_context(Ranks(self._options))
             if self._ranks.rank == 0:
@@ -82,6 +94,8 @@ class Peer:
                 self._node = stack.enter_context(Node(request))
             self._obey(until="start")
             self._place = self._index, max(len(self.members), self._index + 1)
+            if self._options["folder"] or os.environ.get("GOSSIP_FOLDER"):
+                self._stream = int(digest_of([self._index, self.steps])[:12], 16)
             self._watch = Watch(tensors, self._ranks)
             self._inputs = Inputs(self._modules.values())
             stack.callback(self._inputs.close)
@@ -121,10 +135,17 @@ class Peer:
         """The number and the count of this peer, and of this rank within it."""
         if self._place is None:
             raise host.Error("peer.sampler: found it in use before the peer has joined, expected that inside the block")
-        return [self._place, (self._ranks.rank, self._ranks.count)]
+        return [(0, 1) if self._stream else self._place, (self._ranks.rank, self._ranks.count)]
+
+    def _require_open_job(self) -> None:
+        if self.is_over:
+            raise host.Error(
+                "folder: found a step in a job that is over, expected none while peer.is_over, or another folder for a new job"
+            )
 
     def _before_step(self, optimizer: Any, args: object, keywords: object) -> None:
         if self._optimizers.begin(optimizer, self._tensors):
+            self._require_open_job()
             # A step with a closure, as that of LBFGS, moves the weights between its backward passes.
             self._watch.stop_expecting()
             self._watch.before_update()
@@ -177,6 +198,12 @@ class Peer:
             own, clock, sent, every, index, members = rest.split(" ", 5)
             self._ahead, self._index = float(clock) - int(own), int(index)
             self.bytes_sent, self.every, self.members = int(sent), float(every), members.split("\t")
+        elif word == "save" and self._node:
+            self._state.save(rest, done=lambda: self._say("saved"))
+        elif word == "restore":
+            self._state.restore(self._ranks.share(state.read(rest) if self._node else {}))
+        elif word == "over":
+            self.is_over = True
         elif word == "error:":
             raise host.Error(rest)
 

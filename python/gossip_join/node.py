@@ -21,7 +21,7 @@ import torch
 from . import host
 
 _SECONDS_TO_LEAVE = 10
-_ORDERS = ("mirror", "copy", "add", "set", "allow", "state", "start", "end", "error:")
+_ORDERS = ("mirror", "copy", "add", "set", "allow", "state", "save", "restore", "over", "start", "end", "error:")
 
 
 def notify(line: str) -> None:
@@ -76,7 +76,7 @@ class Node:
     def say(self, line: str) -> None:
         try:
             os.write(self._input.fileno(), f"{line}\n".encode())
-        except OSError:
+        except (OSError, ValueError):
             pass  # The node has ended, and its last line says why.
 
     def hear(self, wait: bool) -> list[str]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import threading
-from typing import Any
+from typing import Any, TypeVar
 
 import torch
 import torch.distributed as dist
@@ -12,6 +12,8 @@ import torch.distributed as dist
 from . import host
 from .node import notify
 from .tensors import Tensors
+
+_T = TypeVar("_T")
 
 
 class Ranks:
@@ -42,9 +44,9 @@ class Ranks:
         if self._group is not None and dist.is_initialized():
             dist.destroy_process_group(self._group)
 
-    def share(self, lines: list[str]) -> list[str]:
-        """The lines of rank 0."""
-        box = [lines]
+    def share(self, value: _T) -> _T:
+        """The value of rank 0."""
+        box = [value]
         if self.count > 1:
             dist.broadcast_object_list(box, 0, self._group, torch.device("cpu"))
         return box[0]

@@ -9,10 +9,10 @@ import torch
 
 
 class Shard:
-    """In each epoch, all shuffle alike and take equally many rows. The first rows fill up what is missing for that."""
+    """In each epoch, all of one stream shuffle alike and take equally many rows. The first rows fill up what is missing for that."""
 
-    def __init__(self, rows: int, seed: int, places: Callable[[], list[tuple[int, int]]]) -> None:
-        self._rows, self._seed, self._places = rows, seed, places
+    def __init__(self, rows: int, seed: int, places: Callable[[], list[tuple[int, int]]], stream: Callable[[], int]) -> None:
+        self._rows, self._seed, self._places, self._stream = rows, seed, places, stream
         self._epoch = 0
 
     def set_epoch(self, epoch: int) -> None:
@@ -23,7 +23,8 @@ class Shard:
         return math.ceil(self._rows / math.prod(count for _, count in self._places()))
 
     def __iter__(self) -> Iterator[int]:
-        order = torch.randperm(self._rows, generator=torch.Generator().manual_seed(self._seed + self._epoch), device="cpu").tolist()
+        generator = torch.Generator().manual_seed(self._seed + self._stream() + self._epoch)
+        order = torch.randperm(self._rows, generator=generator, device="cpu").tolist()
         self._epoch += 1
         for number, count in self._places():
             order = [order[k % len(order)] for k in range(number, math.ceil(len(order) / count) * count, count)]

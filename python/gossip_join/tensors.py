@@ -178,6 +178,10 @@ class Tensors:
     def all(self) -> list[Any]:
         return [tensor.data for name in self._names for tensor in self.copies_of(name)]
 
+    def counters(self) -> dict[str, Any]:
+        """The buffers that are not floating-point, such as BatchNorm's count of batches. They never travel between peers."""
+        return {name: tensor for name, tensor in self._list()[1].items() if not tensor.is_floating_point()}
+
     def read(self, offset: int, mirror: Any) -> Snapshot:
         """Begins to copy a stretch of the row into its part of the mirror."""
         return Snapshot(

@@ -102,6 +102,9 @@ public sealed class Network : IModel
     /// <summary>Whether its products compute in bfloat16.</summary>
     internal bool MixesPrecision => _options.MixesPrecision;
 
+    /// <summary>All devices of this process, whether or not they have nodes.</summary>
+    internal IReadOnlyList<torch.Device> Devices => _placement.Devices;
+
     /// <summary>The type of its numbers.</summary>
     internal torch.ScalarType Type => IsSingle ? torch.ScalarType.Float32 : torch.ScalarType.Float64;
 

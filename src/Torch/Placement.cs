@@ -22,6 +22,9 @@ internal sealed class Placement
     /// <summary>Whether all nodes compute on the CPU.</summary>
     public bool IsCpu => _gpus.Count == 0;
 
+    /// <summary>Its GPUs, or the CPU.</summary>
+    public IReadOnlyList<torch.Device> Devices => IsCpu ? [torch.CPU] : _gpus;
+
     /// <summary>The names of its devices.</summary>
     public IReadOnlyList<string> Names => IsCpu ? ["cpu"] : [.. _gpus.Select(gpu => gpu.ToString())];
 

@@ -19,6 +19,8 @@ internal abstract partial class TorchRows
     /// <summary>They go to the device at their first use, so a process holds there only the rows of the nodes that it runs.</summary>
     private HeldRows<Held> _held;
 
+    private bool _staysOnHost;
+
     /// <summary>Rows of a table with their targets, as the model wants these.</summary>
     private protected TorchRows(Network network, Table data, torch.Tensor targets, double l2, torch.Device device)
     {
@@ -38,7 +40,8 @@ internal abstract partial class TorchRows
         Bytes = rows.numel() * rows.element_size() + targets.numel() * targets.element_size();
         _held = new(() => rows.IsInvalid ? throw new ObjectDisposedException("the rows of a node") : new(Moved(rows), Moved(targets)));
 
-        torch.Tensor Moved(torch.Tensor host) => device.type == DeviceType.CPU ? host : host.to(device, disposeAfter: true).DetachFromDisposeScope();
+        torch.Tensor Moved(torch.Tensor host) =>
+            device.type == DeviceType.CPU || _staysOnHost ? host : host.to(device, disposeAfter: true).DetachFromDisposeScope();
     }
 
     /// <inheritdoc/>
@@ -204,6 +207,17 @@ internal abstract partial class TorchRows
 
         // any row of each stretch: labels may alternate
         torch.Tensor Sample(int rows) => torch.tensor(Enumerable.Range(0, (int)((rows + every - 1) / every)).Select(k => (k * every + (long)(CounterStream.Mix((ulong)k) % (ulong)every)) % rows).ToArray());
+    }
+
+    /// <summary>The rows of several nodes as one objective on the host, from where they visit any device. The nodes lose theirs.</summary>
+    internal static TorchRows Joined(TorchRows[] all)
+    {
+        using DisposeScope scope = torch.NewDisposeScope();
+        Array.ForEach(all, each => each._staysOnHost = true);
+        torch.Tensor rows = torch.cat([.. all.Select(each => each.Features.cpu())]).DetachFromDisposeScope();
+        torch.Tensor targets = torch.cat([.. all.Select(each => each.Targets.cpu())]).DetachFromDisposeScope();
+        Array.ForEach(all, each => each.FreeRows());
+        return all[0].With(rows, targets);
     }
 
     /// <summary>All rows and their targets, on the device.</summary>

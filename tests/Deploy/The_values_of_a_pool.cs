@@ -36,12 +36,27 @@ public sealed class The_values_of_a_pool
             container.VolumeMounts.Single(mount => mount.MountPath == "/out").SubPath.ShouldBe("out");
     }
 
+    [Theory]
+    [InlineData("replicas=2", "", null)]
+    [InlineData("experiment=problem:\n  loss: torch\nmethod: peers", "-cpu", null)]
+    [InlineData("gpu.count=2,experiment=problem:\n  loss: torch", "-cuda", null)]
+    [InlineData("gpu.count=1,command={python,pool.py}", "-python", "/var/lib/gossip")]
+    public void Take_the_image_that_the_job_needs_and_give_a_script_the_folder(string values, string suffix, string? folder)
+    {
+        V1Container pod = Objects($"mode=pool,{values}").OfType<V1Job>().Single().Spec.Template.Spec.Containers.Single();
+
+        pod.Image.ShouldBe($"gossip:0.8.0{suffix}");
+        (pod.Env.SingleOrDefault(each => each.Name == "GOSSIP_FOLDER")?.Value).ShouldBe(folder);
+        pod.Env.ShouldNotContain(each => each.Name == "GOSSIP_PEERS");
+    }
+
     /// <summary>A node holds 45 copies of a model of 4 MiB, and the chart's example has eight nodes.</summary>
     [Theory]
     [InlineData("pool=null", 8)]
     [InlineData("pool.mostNodes=2", 2)]
     [InlineData("pool.mostNodes=20", 8)]
     [InlineData("pool.mostNodes=3,experiment=problem: x\ngraph: graph.csv", 3)]
+    [InlineData("experiment=problem: x\ngraph: ring:8\nmethod: peers", 1)]
     public void Request_memory_for_the_most_nodes_of_a_pod(string values, int nodes)
     {
         V1Job job = Objects($"mode=pool,model.parameters=1048576,{values}").OfType<V1Job>().Single();
@@ -84,7 +99,6 @@ public sealed class The_values_of_a_pool
         Chart.Refusal("--kube-version=1.30.9", "--set", "mode=pool").ShouldContain("Kubernetes is v1.30.9; 1.31 or later, or mode=job");
 
     [Theory]
-    [InlineData("command={python}", "command: a program, but a pool")]
     [InlineData("site.invitation=study", "site.invitation: a site, whose rows cannot move")]
     [InlineData("data.claimPerPod=true", "data.claimPerPod: true, but each pod of a pool must read all data")]
     [InlineData("checkpoints.accessModes={ReadWriteOnce}", "checkpoints.accessModes: ReadWriteOnce, but all machines")]
@@ -94,7 +108,6 @@ public sealed class The_values_of_a_pool
     [InlineData("mode=job,pool.mostNodes=2", "pool.mostNodes: a limit, but only the pods of a pool")]
     [InlineData("experiment=problem: x\nprivacy:\n  noise: 1", "experiment: privacy, but")]
     [InlineData("experiment=problem:\n  stream:\n    input: http", "experiment: problem.stream.input: http, but")]
-    [InlineData("experiment=problem: x\nmethod:\n  name: peers", "experiment: method: peers, whose")]
     [InlineData("experiment=problem: x\nexchange:\n  secure: true", "experiment: exchange.secure, but")]
     public void Are_refused_where_they_cannot_work(string values, string told) =>
         Chart.Refusal("--set", "mode=pool", "--set", values).ShouldContain(told);

@@ -87,7 +87,6 @@ public sealed class The_network_of_a_first_file : IDisposable
     }
 
     [Theory]
-    [InlineData("peers", "seed=1", "--network: found 'pool'")]
     [InlineData("sea-omd", "method.schedule=synchronous", "expected asynchronous")]
     [InlineData("fedavg", "exchange.secure=true", "each member of a pool can read all rows")]
     public void Is_no_pool_for_what_cannot_move(string method, string change, string told)

@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
 using TorchSharp;
+using TorchSharp.Modules;
 using static TorchSharp.torch;
 
 namespace Gossip.Torch.Tests;
@@ -55,6 +56,87 @@ public class Loops_in_CSharp_that_join
                 stop
             );
             return [.. model.weight!.data<float>()];
+        }
+    }
+
+    [Fact]
+    public void Go_on_from_the_snapshot_in_a_folder_and_give_a_late_one_the_final_weights()
+    {
+        using Lab lab = new();
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        Should.Throw<TimeoutException>(() => Join(1, (peer, step, _) =>
+            {
+                for (; Directory.GetFiles(lab["pool"], "*.gossip-snapshot") is []; Thread.Sleep(10))
+                    step();
+                throw new TimeoutException("the machine is lost");
+            }));
+
+        float[] final = Join(1, (peer, step, adam) =>
+        {
+            peer.IsOver.ShouldBeFalse();
+            peer.Steps.ShouldBeGreaterThan(0);
+            // The optimizer is copied some steps after the weights.
+            ((Adam.State)adam.state_dict().State[0]).step.ShouldBeInRange(peer.Steps, peer.Steps + 50);
+            for (long end = peer.Steps + 500; peer.Steps < end; )
+                step();
+        });
+
+        final.ShouldBe([2f, -3f], 0.05);
+        Join(1, (peer, _, _) => peer.IsOver.ShouldBeTrue()).ShouldBe(final);
+        Should.Throw<InputException>(() => Join(1, (_, step, _) => step())).Message.ShouldContain("a step in a job that is over");
+        Should.Throw<InputException>(() => Join(2, (_, _, _) => { })).Message.ShouldContain("model: found different contents");
+
+        float[] Join(int outputs, Action<Peer, Action, Adam> loop)
+        {
+            using var model = nn.Linear(2, outputs, hasBias: false);
+            using Adam adam = optim.Adam(model.parameters(), 0.05);
+            Peer.Join(model, adam, new() { Folder = lab["pool"], Notice = _ => { } }, peer => loop(peer, () => Step(peer), adam), stop);
+            return [.. model.weight!.data<float>()];
+
+            void Step(Peer peer)
+            {
+                using DisposeScope scope = NewDisposeScope();
+                peer.zero_grad();
+                (model.forward(eye(2)).flatten() - tensor([2f, -3f])).square().sum().backward();
+                peer.step();
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Need_no_loop_of_their_own_in_a_pool_of_nodes_with_a_module_and_rows()
+    {
+        using Lab lab = new();
+        const string Job = """
+            problem: { data: given, loss: torch, module: given }
+            graph: complete:4
+            method: { name: peers, step-size: 0.01 }
+            stop: { time: 50 }
+            """;
+        File.WriteAllText(lab["job.yaml"], Job);
+
+        TrainingResult trained = await Run(hidden: 8);
+        TrainingResult stored = await Run(hidden: 8);
+
+        trained.Summary.Gradients.ShouldBe(200);
+        // Each node has only one class, so the one peer has drawn from the rows of all.
+        trained.Summary.Accuracy.ShouldBe(1);
+        stored.Parameters.ShouldBe(trained.Parameters);
+        stored.Warnings[0].ShouldStartWith("this is a stored result");
+        (await Should.ThrowAsync<InputException>(() => Run(hidden: 9))).Message.ShouldContain("the pool's run");
+
+        async Task<TrainingResult> Run(int hidden)
+        {
+            GossipNodeOptions options = new()
+            {
+                AnyNodes = true,
+                Folder = lab["out"],
+                RowsOf = node => new([.. Enumerable.Range(0, 8).Select(row => (double[])[node / 2, node % 2, row])], [.. Enumerable.Repeat<double>(node, 8)]),
+                Module = () =>
+                    nn.Sequential(nn.Linear(3, hidden), nn.BatchNorm1d(hidden), nn.Linear(hidden, 4)),
+            };
+            await using GossipNode node = new(Experiment.Read(lab["job.yaml"]), options);
+            return await node.RunAsync(TestContext.Current.CancellationToken);
         }
     }
 

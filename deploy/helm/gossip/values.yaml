@@ -45,6 +45,7 @@ replicas: 4
 experiment: ""
 
 # A program that runs instead of `gossip node`, such as [python, /app/train.py]. Its pods have no probes.
+# In a pool, its `gossip.join` gets the pool's folder.
 command: []
 
 # More arguments of `gossip node`, `gossip join` or the command, such as ["--set", "cluster.checkpoint-every=10"].
@@ -54,7 +55,8 @@ image:
   repository: gossip
   # Empty: the chart's appVersion.
   version: ""
-  # The whole tag. Empty: the version, with "-python" behind it for a command or a loss in Python, or else "-cuda" where pods have a GPU.
+  # The whole tag. Empty: the version, with "-python" behind it for a command or a loss in Python, or else "-cuda" where pods have a GPU,
+  # or else "-cpu" for the network of a pool.
   tag: ""
   # "sha256:..." of the image that was pushed: pods run exactly that one, whatever the tag points at later.
   digest: ""

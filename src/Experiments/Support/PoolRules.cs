@@ -17,9 +17,6 @@ internal static class PoolRules
             Refusing("service-in-a-pool", Reason.NotBuilt, Example.Learner(Served, "stop=null", "graph=ring:4"), e =>
                 e.Serves ? new("problem.stream.input", "a file, or --replicas: a service has one node for each process") : null
             ),
-            Refusing("peers-in-a-pool", Reason.NotBuilt, Example.Network("method=peers"), e =>
-                e.Profile.IsOfPeers ? new("method", $"ad-psgd, {OrFixed}: a training loop stays with its process") : null
-            ),
             Refusing("secure-sums-in-a-pool", Reason.NoEffect, Example.Server("exchange.secure=true"), e =>
                 e.Exchange.Secure == true ? new("exchange.secure", $"false, {OrFixed}: each member of a pool can read all rows") : null
             ),

@@ -52,6 +52,21 @@ internal sealed class SimulatedPeers(ulong seed)
         return loop;
     }
 
+    /// <summary>Starts a peer of a pool, which trains until the job has so many steps.</summary>
+    public Loop AddToPool(float start, int end, double seconds = 0.01, long before = 0)
+    {
+        PeerSettings settings = new($"p{Loops.Count}", 1 + (long)(1000 * Now) + Loops.Count)
+        {
+            Counts = JobCounts.Of(before),
+            Key = 1000 * (1 + Loops.Count),
+        };
+        Loop loop = new(this, settings, start, steps: 0, seconds);
+        loop.GoesOn = () => loop.Node.Clock < end;
+        Loops.Add(loop);
+        After(0, loop.Beat);
+        return loop;
+    }
+
     public void After(double seconds, Action happen) => _events.Enqueue(happen, (Now + seconds, _draws++));
 
     /// <summary>Runs until a condition holds, which must be within a simulated hour.</summary>

@@ -92,8 +92,6 @@
 {{- $isElastic := eq (get $annotations "kueue.x-k8s.io/elastic-job") "true" -}}
 {{- if not (semverCompare ">=1.31.0-0" $version) -}}
 {{- fail (printf "mode: pool, but Kubernetes is %s; 1.31 or later, or mode=job" $version) -}}
-{{- else if .Values.command -}}
-{{- fail "command: a program, but a pool deals out the nodes of an experiment; mode=job" -}}
 {{- else if include "gossip.invitation" . -}}
 {{- fail "site.invitation: a site, whose rows cannot move in a pool; mode=job" -}}
 {{- else if .Values.data.claimPerPod -}}
@@ -114,15 +112,11 @@
 {{/* Experiments whose nodes cannot move. With extraArgs, which may change any key, only the pods can tell. */}}
 {{- define "gossip.checkPoolExperiment" -}}
 {{- $experiment := include "gossip.experiment" . | fromYaml -}}
-{{- $method := $experiment.method | default "" -}}
-{{- if kindIs "map" $method }}{{ $method = $method.name }}{{ end -}}
-{{- if .Values.extraArgs -}}
+{{- if or .Values.extraArgs .Values.command -}}
 {{- else if $experiment.privacy -}}
 {{- fail "experiment: privacy, but two parts of a pool could each spend a node's budget; mode=job" -}}
 {{- else if contains "\"input\":\"http\"" (toJson $experiment.problem) -}}
 {{- fail "experiment: problem.stream.input: http, but a pool ends with a model; mode=service" -}}
-{{- else if eq (toString $method) "peers" -}}
-{{- fail "experiment: method: peers, whose training loops cannot move in a pool; ad-psgd, or mode=job" -}}
 {{- else if contains "\"secure\":true" (toJson $experiment.exchange) -}}
 {{- fail "experiment: exchange.secure, but each pod of a pool can read all rows; false, or mode=job" -}}
 {{- end -}}

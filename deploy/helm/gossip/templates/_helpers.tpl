@@ -10,7 +10,7 @@
 {{- if has (.Values.mode | default "") (list "job" "pool") }}true{{ end -}}
 {{- end -}}
 
-{{/* "true" for a pool, else nothing. A pool is a job whose pods deal the nodes out among themselves. */}}
+{{/* "true" for a pool, else nothing. A pool is a job whose pods may come and go. */}}
 {{- define "gossip.isPool" -}}
 {{- if eq (.Values.mode | default "") "pool" }}true{{ end -}}
 {{- end -}}
@@ -99,9 +99,19 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- if or .Values.command (regexMatch `"command":\[?"python3?[" ]` $problem) }}true{{ end -}}
 {{- end -}}
 
+{{/* "true" for a pool whose experiment has a network, which needs libtorch; else nothing. */}}
+{{- define "gossip.needsTorch" -}}
+{{- $problem := (include "gossip.experiment" . | fromYaml).problem | toJson -}}
+{{- if and (include "gossip.isPool" .) (contains `"loss":"torch"` $problem) }}true{{ end -}}
+{{- end -}}
+
 {{- define "gossip.image" -}}
 {{- $version := include "gossip.text" .Values.image.version | default .Chart.AppVersion -}}
-{{- $suffix := ternary "-python" (ternary "-cuda" "" (gt (int .Values.gpu.count) 0)) (eq (include "gossip.needsPython" .) "true") -}}
+{{- $suffix := "" -}}
+{{- if include "gossip.needsPython" . }}{{ $suffix = "-python" -}}
+{{- else if gt (int .Values.gpu.count) 0 }}{{ $suffix = "-cuda" -}}
+{{- else if include "gossip.needsTorch" . }}{{ $suffix = "-cpu" -}}
+{{- end -}}
 {{- $tag := include "gossip.text" .Values.image.tag | default (print $version $suffix) -}}
 {{- printf "%s:%s%s" .Values.image.repository $tag (ternary (printf "@%s" .Values.image.digest) "" (ne .Values.image.digest "")) -}}
 {{- end -}}

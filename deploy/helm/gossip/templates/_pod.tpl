@@ -226,6 +226,9 @@ volumeMounts:
 {{/* A member of a pool goes by its pod's name and address. Nothing here may depend on the number of pods. */}}
 {{- define "gossip.poolEnv" -}}
 - { name: GOSSIP_NODES, value: any }
+{{- if .Values.command }}
+- { name: GOSSIP_FOLDER, value: /var/lib/gossip }
+{{- end }}
 {{- with int (include "gossip.mostNodes" .) }}
 - { name: GOSSIP_MOST_NODES, value: "{{ . }}" }
 {{- end }}

@@ -33,6 +33,8 @@ state is on a GPU.
 {{- if include "gossip.isPool" . -}}
 {{- $most := int (include "gossip.mostNodes" .) -}}
 {{- $nodes = ternary (min $all ($most | default $all)) (max $all $most) (gt $all 1) -}}
+{{- /* Peers are not dealt. A pod has one for each GPU. */ -}}
+{{- if eq (toString $method) "peers" }}{{ $nodes = max 1 .Values.gpu.count }}{{ end -}}
 {{- end -}}
 {{- end -}}
 {{- divf (mulf ((.Values.model).parameters | default 0) 4 (ternary 20 45 $isOnGpu) $nodes) 1048576 | ceil | int64 -}}

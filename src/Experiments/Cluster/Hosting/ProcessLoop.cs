@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// <summary>How a process has ended.</summary>
 /// <param name="Failure">Why it could not go on; null where it has finished, or was stopped.</param>
 /// <param name="Work">Its part in a run, with the result if there is one.</param>
-internal sealed record ProcessEnd(HostExit? Failure = null, MemberWork? Work = null)
+internal sealed record ProcessEnd(HostExit? Failure = null, IProcessWork? Work = null)
 {
     /// <summary>The code of a failure that is the user's mistake.</summary>
     public const int BadInput = 2;

@@ -12,8 +12,23 @@ using Gossip.Objectives.Models;
 
 namespace Gossip.Experiments.Cluster.Members;
 
+/// <summary>A process's part in a run, with the result once there is one.</summary>
+internal interface IProcessWork
+{
+    Setup Setup { get; }
+
+    /// <summary>The result that the members have agreed on; null before the end.</summary>
+    byte[]? Agreed { get; }
+
+    /// <summary>Says that the result is a stored one; null where this start has trained.</summary>
+    string? Stored { get; }
+
+    /// <summary>The summary that was written; null before the end, and where the member has no folder.</summary>
+    Summary? Summary { get; }
+}
+
 /// <summary>The part of a <see cref="Member"/> that exists once its nodes are built: their training, and the output of the result.</summary>
-internal sealed class MemberWork : IMemberContext
+internal sealed class MemberWork : IMemberContext, IProcessWork
 {
     private readonly Member _member;
     private readonly MemberRequest _request;
@@ -42,13 +57,10 @@ internal sealed class MemberWork : IMemberContext
     /// <summary>Whether the nodes have clocks.</summary>
     public bool IsHosted => _host is not null;
 
-    /// <summary>The result that the members have agreed on; null before the end.</summary>
     public byte[]? Agreed { get; private set; }
 
-    /// <summary>Says that the result is a stored one; null where this start has trained.</summary>
     public string? Stored { get; set; }
 
-    /// <summary>The summary that was written; null before the end, and where the member has no folder.</summary>
     public Summary? Summary { get; set; }
 
     public MemberState State => _member.State;

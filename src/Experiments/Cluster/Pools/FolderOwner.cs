@@ -61,7 +61,7 @@ internal sealed class FolderOwner(SharedFolder folder, string writer, string? jo
         if (First is { } first && first.Rank.CompareTo(own.Rank) >= 0)
         {
             if (run.Inputs.Conflict(first.Identity) is { } difference)
-                throw PoolInputs.Refusal(difference, folder.Path);
+                throw run.Inputs.Refusal(difference, folder.Path);
             if (first.Generation == Generation)
                 _since = first.Since;
             if (!run.IsConfirmed || !IsOfNewJob)

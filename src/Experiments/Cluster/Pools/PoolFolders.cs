@@ -62,6 +62,9 @@ internal sealed class PoolFolders
     /// <summary>Whether the run has been taken up from a snapshot with the very same inputs.</summary>
     public bool HasTrained { get; private set; }
 
+    /// <summary>The furthest snapshot of another process at the last look; null for none.</summary>
+    public SnapshotFiles.Name? FurthestOfOthers { get; private set; }
+
     /// <summary>About the bytes of all snapshots that it has written.</summary>
     public long BytesSaved { get; private set; }
 
@@ -98,9 +101,7 @@ internal sealed class PoolFolders
         );
         if ((inputs.Conflict(stored) ?? (finished is null ? null : inputs.ConflictWithResult(finished.Identity))) is not { } difference)
             return finished is { HasDiverged: true } ? "it has diverged" : null;
-        return IsOfNewJob && finished is not null
-            ? $"{difference.Part.Name} has changed"
-            : throw PoolInputs.Refusal(difference, Kept!.Path);
+        return IsOfNewJob && finished is not null ? $"{difference.Part.Name} has changed" : throw inputs.Refusal(difference, Kept!.Path);
 
         static bool IsSameRun(RunIdentity one, RunIdentity other) =>
             new RunIdentity([.. one.Parts.Where(part => !part.IsOfNode)]).DifferenceFrom(
@@ -145,7 +146,7 @@ internal sealed class PoolFolders
         Difference? difference = owner.First is { } deed ? inputs.Conflict(deed.Identity) : null;
         difference ??= mark?.Identity is { } finished ? inputs.ConflictWithResult(finished) : null;
         if (difference is not null && !owner.IsOfNewJob && !anew)
-            throw PoolInputs.Refusal(difference, folder.Path);
+            throw inputs.Refusal(difference, folder.Path);
         // Once a pool uses the folder, half of a file may be its own.
         RunOutput.Check(inputs.Experiment, new(folder.Path), isNew: owner.First is null, atSite: true);
         owner.Join(generation + (difference is not null || (anew && mark is not null) ? 1 : 0));
@@ -172,6 +173,7 @@ internal sealed class PoolFolders
                 TakeUp(run, anew: Compare(run.Inputs) is not null, ends);
             files = List(Kept!, _owner!);
             found(_addresses?.Read(files) ?? []);
+            FurthestOfOthers = SnapshotFiles.Among(files, _owner!.Generation).FirstOrDefault(name => name.Writer != _writer);
             if (ends && run.Result is null)
                 TakeResult(run, files);
         };

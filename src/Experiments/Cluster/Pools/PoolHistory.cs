@@ -77,7 +77,7 @@ internal sealed class PoolHistory(PoolRun run, Experiment experiment, FileHashes
     private Verdict Judge(Difference? difference) =>
         difference is null ? Verdict.Keep
         : HasFoundResult && MayReplace ? new($"{difference.Part.Name} has changed")
-        : throw PoolInputs.Refusal(difference, place);
+        : throw run.Inputs.Refusal(difference, place);
 
     /// <summary>The machines of a pool may round differently, and a program's files are compared anyway.</summary>
     private void AddAnswersAt(byte[] result)

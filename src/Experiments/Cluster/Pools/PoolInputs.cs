@@ -8,7 +8,8 @@ namespace Gossip.Experiments.Cluster.Pools;
 /// <summary>The settings and the files that a member of a pool starts with. It shows them before any of its numbers count.</summary>
 internal sealed class PoolInputs
 {
-    private readonly Experiment _experiment;
+    private readonly Experiment? _experiment;
+    private readonly string? _anew;
 
     /// <summary>Hashes all files.</summary>
     /// <exception cref="InputException">The data are not there.</exception>
@@ -31,7 +32,13 @@ internal sealed class PoolInputs
         );
     }
 
-    public Experiment Experiment => _experiment;
+    /// <summary>The inputs of a user's own loop, which has no experiment.</summary>
+    /// <param name="identity">All that the loops must have in common.</param>
+    /// <param name="digest">Its hash.</param>
+    /// <param name="anew">Tells the user how to start a new run.</param>
+    public PoolInputs(RunIdentity identity, byte[] digest, string anew) => (Identity, Digest, _anew) = (identity, digest, anew);
+
+    public Experiment Experiment => _experiment ?? throw new InvalidOperationException("a user's own loop has no experiment");
 
     public RunIdentity Identity { get; }
 
@@ -44,7 +51,7 @@ internal sealed class PoolInputs
     /// <summary>
     /// Whether all its files can still be read, whatever they hold. It reads them, since a mount may list a file that fails.
     /// </summary>
-    public bool AreReadable() => !Readable(Identity.Parts).Except(Readable(IdentityParts.OfInputs(_experiment, new FileHashes()))).Any();
+    public bool AreReadable() => !Readable(Identity.Parts).Except(Readable(IdentityParts.OfInputs(Experiment, new FileHashes()))).Any();
 
     /// <summary>What makes a stored run another one; null for nothing. An unfinished run may go on with another stop or script.</summary>
     public Difference? Conflict(RunIdentity stored) => Identity.DifferenceFrom(InputsOf(stored));
@@ -56,8 +63,8 @@ internal sealed class PoolInputs
     /// <summary>Whether it asks for a later stop than a run has had.</summary>
     public bool GoesBeyond(RunIdentity stored) => ChangesOfEnd(stored).Any(change => change.IsLaterStop);
 
-    public static InputException Refusal(Difference difference, string folder) =>
-        difference.Refusal(folder, $"undo the change; {MemberCheckpoints.Anew}", run: "the pool's run");
+    public InputException Refusal(Difference difference, string folder) =>
+        difference.Refusal(folder, $"undo the change; {_anew ?? MemberCheckpoints.Anew}", run: "the pool's run");
 
     /// <summary>Machines may have their programs in other places, other speeds, and editions that change nothing.</summary>
     private static bool MayDiffer(string key) =>
@@ -74,5 +81,5 @@ internal sealed class PoolInputs
         Identity.ChangesFrom(InputsOf(stored)).Where(change => change.Part.Kind >= PartKind.Script);
 
     private RunIdentity InputsOf(RunIdentity stored) =>
-        ImpliedDefaults.Mark(_experiment, new RunIdentity([.. stored.Parts.Where(part => !part.IsOfNode)]));
+        _experiment is null ? stored : ImpliedDefaults.Mark(_experiment, new RunIdentity([.. stored.Parts.Where(part => !part.IsOfNode)]));
 }

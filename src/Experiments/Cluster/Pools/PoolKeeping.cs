@@ -20,7 +20,7 @@ namespace Gossip.Experiments.Cluster.Pools;
 internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, PoolRun run, PoolMembership membership, HostOptions options)
 {
     /// <summary>Snapshots are written and fetched no faster than this, so that large ones leave room for the training.</summary>
-    private const double BytesPerSecond = 1e7;
+    public const double BytesPerSecond = 1e7;
 
     /// <summary>The seconds between two looks at a folder, and between two attempts to store the result.</summary>
     private const double Look = 5,

@@ -141,7 +141,7 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
     private void RequireSameRun(PoolRun run, RunIdentity finished)
     {
         if ((run.Inputs.ConflictWithResult(finished) ?? run.Conflict(finished.BeforeResult())) is { } difference)
-            throw PoolInputs.Refusal(difference, folder.Path);
+            throw run.Inputs.Refusal(difference, folder.Path);
     }
 
     private (SharedFolder, Summary) Make(PoolRun run, Setup setup)

@@ -36,9 +36,42 @@ internal sealed class FlatAdamW(torch.Tensor x, torch.Tensor g) : IDisposable
         x.mul_(shrink).addcdiv_(_m, denominator, step);
     }
 
+    /// <summary>Writes the number of steps, and both moments in float32.</summary>
+    public void Save(BinaryWriter to)
+    {
+        to.Write(_t);
+        ForEachPart((moment, host) => to.Write(host.copy_(moment).bytes));
+    }
+
+    public void Load(BinaryReader from)
+    {
+        _t = from.ReadInt64();
+        ForEachPart(
+            (moment, host) =>
+            {
+                from.BaseStream.ReadExactly(host.bytes);
+                moment.copy_(host);
+            }
+        );
+    }
+
     public void Dispose()
     {
         _m.Dispose();
         _v.Dispose();
+    }
+
+    /// <summary>Calls a function with each part of the moments, and with room for that part on the host.</summary>
+    private void ForEachPart(Action<torch.Tensor, torch.Tensor> work)
+    {
+        foreach (torch.Tensor moment in (torch.Tensor[])[_m, _v])
+        {
+            for (long first = 0; first < moment.numel(); first += Fragments.Longest)
+            {
+                using DisposeScope scope = torch.NewDisposeScope();
+                long count = Math.Min(Fragments.Longest, moment.numel() - first);
+                work(moment.narrow(0, first, count), torch.empty(count, torch.ScalarType.Float32, torch.CPU));
+            }
+        }
     }
 }

@@ -107,9 +107,7 @@ internal sealed class MemberPeers(PeerSetup setup, IMemberContext member) : IMem
     {
         double[][] rows = _log.Close(score);
         StopReason planned = pulse.IsStopping ? StopReason.StoppedByOperator : StopReason.Time;
-        StopReason reason = _mean is null
-            ? StopReason.Diverged
-            : new StopRule(setup.Experiment).Verdict(new(setup.Columns, rows[0]), new(setup.Columns, rows[^1]), () => 0, planned)!.Value;
+        StopReason reason = _log.Verdict(rows, score, planned);
         IEnumerable<int> lacking = _mean is null ? [] : Enumerable.Range(0, setup.Nodes).Except(_mean.Nodes);
         return new(reason, rows, [.. lacking.Select(quorum.NameOf)], _seconds ?? 0)
         {

@@ -1,93 +1,103 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
-using static TorchSharp.torch;
 
 namespace Gossip.Experiments.Products.Peers;
 
 /// <summary>The driver of a TorchSharp module in this process. The loop's thread copies and adds; a thread of the node does the arithmetic.</summary>
-internal sealed class ModuleLoop : IPeerDriver, IDisposable
+/// <param name="mirror">The module's mirror.</param>
+/// <param name="optimizer">Its optimizer.</param>
+/// <param name="notice">Takes the notices.</param>
+internal sealed class ModuleLoop(ModuleMirror mirror, IOptimizerState optimizer, Action<string> notice) : IStoredLoop, IDisposable
 {
-    private readonly Action<string> _notice;
-    private readonly ModuleMirror _mirror;
     private readonly BlockingCollection<Action> _orders = [];
     private readonly BlockingCollection<Action<PeerNode>> _events = [];
-    private readonly PeerHost _host;
-    private readonly Task _node;
+    private Func<PeerProgress> _progress = null!;
+    private Task _node = Task.CompletedTask;
     private double _allowed = double.PositiveInfinity;
     private bool _hasStarted;
-    private bool _hasEnded;
-
-    /// <summary>Starts the node, and returns when the module has the common weights.</summary>
-    public static ModuleLoop Join(nn.Module module, PeerOptions options, CancellationToken stop)
-    {
-        ModuleLoop loop = new(module, options);
-        try
-        {
-            loop.Obey(() => loop._hasStarted, stop);
-            return loop;
-        }
-        catch
-        {
-            loop.Dispose();
-            throw;
-        }
-    }
-
-    private ModuleLoop(nn.Module module, PeerOptions options)
-    {
-        ModuleTensors tensors = ModuleTensors.Of(module);
-        _notice = options.Notice ?? (line => Console.Error.WriteLine($"gossip: {line}"));
-        _mirror = new(tensors);
-        _host = Task.Run(() => PeerStart.Host(options, _mirror.Fragments, tensors.Description, this)).GetAwaiter().GetResult();
-        _ = _host.Ended.ContinueWith(ended => _orders.Add(() => throw PeerStart.FailureOf(ended.Result)), TaskScheduler.Default);
-        _node = Task.Factory.StartNew(TellNode, TaskCreationOptions.LongRunning);
-    }
+    private long _steps;
+    private long _clock;
 
     /// <summary>Where the peer stood when the node heard of the last step.</summary>
     public PeerProgress Progress { get; private set; } = null!;
 
-    /// <summary>The steps of this loop.</summary>
-    public long Steps { get; private set; }
-
-    /// <summary>Tells the node of a step and its learning rate, carries out the orders that have arrived, and waits while the loop leads too far.</summary>
-    public void Step(double rate, CancellationToken stop)
+    /// <summary>The common clock, with the own steps that the node has not heard of yet. It never goes back.</summary>
+    public long Clock
     {
-        Steps++;
+        get
+        {
+            PeerProgress told = Progress;
+            return _clock = Math.Max(_clock, (long)Math.Round(told.Steps + _steps - told.OwnSteps));
+        }
+    }
+
+    /// <summary>Whether the peer's part is over.</summary>
+    public bool HasEnded { get; private set; }
+
+    /// <summary>Why it has ended without the final mean; null otherwise.</summary>
+    public string? Failure { get; private set; }
+
+    /// <summary>Returns when the module has the common weights.</summary>
+    /// <param name="call">Calls the node.</param>
+    /// <param name="progress">Asks where the node stands.</param>
+    /// <param name="stop">Ends the waiting.</param>
+    public void Join(Action<Action<PeerNode>> call, Func<PeerProgress> progress, CancellationToken stop)
+    {
+        _progress = progress;
+        _node = Task.Factory.StartNew(() => TellNode(call), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        Obey(() => _hasStarted, stop);
+    }
+
+    /// <summary>Makes the loop throw, after the orders that have arrived.</summary>
+    public void Fail(Exception cause) => _orders.Add(() => throw cause);
+
+    /// <summary>Tells the node of a step, carries out the orders that have arrived, and waits while the loop leads too far.</summary>
+    /// <param name="rate">The step's learning rate; NaN tells none.</param>
+    /// <param name="loss">The loss of its batch; NaN tells none.</param>
+    /// <param name="stop">Ends the waiting.</param>
+    public void Step(double rate, double loss, CancellationToken stop)
+    {
+        _steps++;
         _events.Add(
             node =>
             {
                 node.UseRate(rate);
-                node.Step();
+                node.Step(loss);
             },
             stop
         );
-        for (int waiting = _orders.Count; waiting > 0; waiting--)
-            _orders.Take(stop)();
-        while (Steps >= _allowed)
+        CarryOutOrders(stop);
+        while (_steps >= _allowed)
             _orders.Take(stop)();
     }
 
-    /// <summary>Returns when the module has the final mean.</summary>
+    /// <summary>Ends the loop, and returns when the peer <see cref="HasEnded"/>.</summary>
     public void Finish(CancellationToken stop)
     {
         _events.Add(node => node.Finish(), stop);
-        Obey(() => _hasEnded, stop);
+        Obey(() => HasEnded, stop);
     }
 
+    /// <summary>Carries out the orders that have arrived.</summary>
+    public void CarryOutOrders(CancellationToken stop)
+    {
+        for (int waiting = _orders.Count; waiting > 0; waiting--)
+            _orders.Take(stop)();
+    }
+
+    /// <summary>Returns when the node has heard all that the loop has told it.</summary>
     public void Dispose()
     {
         _events.CompleteAdding();
         _node.GetAwaiter().GetResult();
-        Task.Run(Leave).GetAwaiter().GetResult();
-        _mirror.Dispose();
     }
 
-    Span<float> IPeerDriver.Mirror(long offset, int count) => _mirror[offset];
+    Span<float> IPeerDriver.Mirror(long offset, int count) => mirror[offset];
 
     void IPeerDriver.Order(DriverOrder order, int fragment, long offset, int count) =>
         _orders.Add(() =>
         {
-            _mirror.CarryOut(order, offset);
+            mirror.CarryOut(order, offset);
             _events.Add(node => node.Done(fragment));
         });
 
@@ -95,29 +105,47 @@ internal sealed class ModuleLoop : IPeerDriver, IDisposable
 
     void IPeerDriver.Allow(double steps) => _orders.Add(() => _allowed = steps);
 
-    void IPeerDriver.End(string? failure) => _orders.Add(() => _hasEnded = failure is null ? true : throw new RunFailedException(failure));
+    void IPeerDriver.End(string? failure) => _orders.Add(() => (Failure, HasEnded) = (failure, true));
 
-    void IPeerDriver.Notice(string line) => _notice(line);
+    void IPeerDriver.Notice(string line) => notice(line);
+
+    Task<Blob> IStoredLoop.SaveOptimizer()
+    {
+        TaskCompletionSource<Blob> saved = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _orders.Add(() => saved.SetResult(Blob.Of(optimizer.Save)));
+        return saved.Task;
+    }
+
+    void IStoredLoop.RestoreOptimizer(Blob state) =>
+        _orders.Add(() =>
+        {
+            using BinaryReader from = new(state.Open());
+            if (!optimizer.TryLoad(from))
+                notice("the snapshot has the state of another optimizer, so this one begins anew");
+        });
 
     private void Obey(Func<bool> isDone, CancellationToken stop)
     {
         while (!isDone())
             _orders.Take(stop)();
-        Progress = _host.Progress();
+        Progress = _progress();
     }
 
-    private void TellNode()
+    private void TellNode(Action<Action<PeerNode>> call)
     {
-        foreach (Action<PeerNode> call in _events.GetConsumingEnumerable())
+        foreach (Action<PeerNode> happened in _events.GetConsumingEnumerable())
         {
-            _host.Do(call);
-            Progress = _host.Progress();
+            call(happened);
+            Progress = _progress();
         }
     }
+}
 
-    private async Task Leave()
-    {
-        await _host.Stop(withAll: _hasEnded);
-        await _host.DisposeAsync();
-    }
+/// <summary>The state of an optimizer, as plain numbers. Only the thread of its loop uses it.</summary>
+internal interface IOptimizerState
+{
+    void Save(BinaryWriter to);
+
+    /// <summary>False for the state of another kind of optimizer.</summary>
+    bool TryLoad(BinaryReader from);
 }

@@ -41,6 +41,12 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     /// <summary>Whether this peer keeps its weights and its clock, so that only its partners move.</summary>
     public bool IsAnchor { get; set; }
 
+    /// <summary>Whether this peer keeps its weights in an exchange with a partner, so that only the partner moves.</summary>
+    public Func<string, bool> Leads { get; set; } = _ => false;
+
+    /// <summary>Whether the partner does so. This peer then takes the partner's weights.</summary>
+    public Func<string, bool> Follows { get; set; } = _ => false;
+
     /// <summary>The seconds within which an exchange with a partner is brisk.</summary>
     public Func<string, double> Brisk { get; set; } = _ => double.PositiveInfinity;
 
@@ -184,9 +190,13 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     {
         int fragment = exchange.Fragment;
         Widen(exchange.Partner, mirror.Now - exchange.OpenedAt <= Brisk(exchange.Partner) ? 1 : -1);
-        if (!IsAnchor)
+        if (!IsAnchor && !Leads(exchange.Partner))
         {
-            trail.Correct(fragment, mirror[fragment], answer, exchange.IsInitiator ? -0.5f : 0.5f);
+            float sign = exchange.IsInitiator ? -1 : 1;
+            if (Follows(exchange.Partner))
+                trail.Follow(fragment, mirror[fragment], answer, sign);
+            else
+                trail.Correct(fragment, mirror[fragment], answer, sign / 2);
             Turns[fragment] = ++Completed;
             mirror.Order(DriverOrder.Add, fragment, () => mirror.Release(fragment));
         }

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Products.Peers;
+using Gossip.Nodes.Cluster.Wire;
 using TorchSharp.Modules;
 using static TorchSharp.torch;
 
@@ -22,20 +23,18 @@ public sealed class Peer : optim.Optimizer
     private readonly optim.Optimizer _optimizer;
     private readonly ModuleLoop _loop;
     private readonly CancellationToken _stop;
-    private long _steps;
 
-    private Peer(optim.Optimizer optimizer, ModuleLoop loop, CancellationToken stop)
-        : base(IntPtr.Zero) => (_optimizer, _loop, _stop) = (optimizer, loop, stop);
+    private Peer(optim.Optimizer optimizer, ModuleLoop loop, bool isOver, CancellationToken stop)
+        : base(IntPtr.Zero) => (_optimizer, _loop, IsOver, _stop) = (optimizer, loop, isOver, stop);
 
-    /// <summary>The common clock for schedulers and for the loop's end: the mean of the peers' steps. It never goes back.</summary>
-    public long Steps
-    {
-        get
-        {
-            var told = _loop.Progress;
-            return _steps = Math.Max(_steps, (long)Math.Round(told.Steps + _loop.Steps - told.OwnSteps));
-        }
-    }
+    /// <summary>
+    /// The common clock for schedulers and for the loop's end: the mean of the peers' steps, or their sum with a
+    /// <see cref="PeerOptions.Folder"/>. It never goes back.
+    /// </summary>
+    public long Steps => _loop.Clock;
+
+    /// <summary>Whether the job in the folder had ended before this peer came. The model then has the final weights.</summary>
+    public bool IsOver { get; }
 
     /// <summary>This peer's number, from 0, which no other present peer has. Add it to a seed, so that peers read different batches.</summary>
     public int Index => _loop.Progress.Index;
@@ -57,7 +56,7 @@ public sealed class Peer : optim.Optimizer
     /// BatchNorm statistics at every peer. If the loop throws, this peer leaves, and the others go on.
     /// </summary>
     /// <param name="model">The model, on its final device. All peers need the same names, shapes and frozen weights.</param>
-    /// <param name="optimizer">The loop's optimizer. Its state stays here.</param>
+    /// <param name="optimizer">The loop's optimizer. Its state stays here, except in the snapshots of a folder.</param>
     /// <param name="options">The seeds, and how many peers to wait for.</param>
     /// <param name="loop">The training loop. It steps the peer that it is given.</param>
     /// <param name="stop">Ends the waiting for other peers.</param>
@@ -71,17 +70,47 @@ public sealed class Peer : optim.Optimizer
         CancellationToken stop = default
     )
     {
-        using ModuleLoop driver = ModuleLoop.Join(model, options, stop);
-        using Peer peer = new(optimizer, driver, stop);
-        loop(peer);
-        driver.Finish(stop);
+        ModuleTensors tensors = ModuleTensors.Of(model);
+        using ModuleMirror mirror = new(tensors);
+        ModuleLoop driver = new(mirror, new State(optimizer), options.Notice ?? (line => Console.Error.WriteLine($"gossip: {line}")));
+        LoopHost host = Task.Run(() => PeerStart.Host(options, mirror.Fragments, tensors.Description, driver, stop), stop)
+            .GetAwaiter()
+            .GetResult();
+        try
+        {
+            _ = host.Failure.ContinueWith(failure => driver.Fail(failure.Result), TaskScheduler.Default);
+            driver.Join(host.Do, host.Progress, stop);
+            using Peer peer = new(optimizer, driver, host.IsOver, stop);
+            loop(peer);
+            if (host.IsOver)
+                return;
+            driver.Finish(stop);
+            if (driver.Failure is { } failure)
+                throw new RunFailedException(failure);
+            Task.Run(() => host.Conclude(Background.Never.WaitAsync(stop)), stop).GetAwaiter().GetResult();
+            stop.ThrowIfCancellationRequested();
+            driver.CarryOutOrders(stop);
+        }
+        finally
+        {
+            driver.Dispose();
+            Task.Run(Leave, CancellationToken.None).GetAwaiter().GetResult();
+        }
+
+        async Task Leave()
+        {
+            await host.Stop(withAll: driver is { HasEnded: true, Failure: null });
+            await host.DisposeAsync();
+        }
     }
 
     /// <summary>Takes a step of the loop's optimizer, then copies and corrects the fragments that exchanges ask for.</summary>
     public override Tensor step(Func<Tensor>? closure = null)
     {
+        if (IsOver)
+            throw InputException.At("Folder", "a step in a job that is over", "none while IsOver is true, or another folder for a new job");
         Tensor loss = _optimizer.step(closure);
-        _loop.Step(ParamGroups.Select(group => group.LearningRate).DefaultIfEmpty(double.NaN).Max(), _stop);
+        _loop.Step(ParamGroups.Select(group => group.LearningRate).DefaultIfEmpty(double.NaN).Max(), loss: double.NaN, _stop);
         return loss;
     }
 
@@ -90,4 +119,29 @@ public sealed class Peer : optim.Optimizer
 
     /// <inheritdoc/>
     public override IEnumerable<Parameter> parameters() => _optimizer.parameters();
+
+    /// <summary>The state of one of TorchSharp's optimizers. Its learning rates stay as the loop has set them.</summary>
+    private sealed class State(optim.Optimizer optimizer) : IOptimizerState
+    {
+        private string Kind => string.Join(' ', [optimizer.GetType().Name, .. optimizer.parameters().Select(each => $"{each.numel()}")]);
+
+        public void Save(BinaryWriter to)
+        {
+            if (optimizer is not OptimizerHelper known)
+                return;
+            to.Write(Kind);
+            known.save_state_dict(to);
+        }
+
+        public bool TryLoad(BinaryReader from)
+        {
+            if (optimizer is not OptimizerHelper known || from.ReadString() != Kind)
+                return false;
+            (double Now, double First)[] rates = [.. known.ParamGroups.Select(group => (group.LearningRate, group.InitialLearningRate))];
+            known.load_state_dict(from);
+            foreach ((optim.ILearningRateController group, (double now, double first)) in known.ParamGroups.Zip(rates))
+                (group.LearningRate, group.InitialLearningRate) = (now, first);
+            return true;
+        }
+    }
 }

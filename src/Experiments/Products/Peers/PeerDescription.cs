@@ -35,7 +35,7 @@ internal sealed class PeerDescription(PeerSetup setup) : RunDescription
             new(
                 "achieved H",
                 Display.Number(summary.Gradients / (2.0 * summary.Communications)),
-                $"steps for each exchange of the model; planned: {Display.Number(setup.Nodes / (2 * setup.Rated.TotalRate))}"
+                $"steps for each exchange of the model; planned: {Display.Number(setup.PlannedEvery)}"
             ),
             new(
                 "bytes sent",

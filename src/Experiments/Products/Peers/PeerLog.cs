@@ -17,13 +17,15 @@ internal sealed class PeerLog(PeerSetup setup)
 
     public Row Last => new(setup.Columns, _kept.Rows[^1]);
 
+    public double Time => _kept.Time;
+
+    /// <summary>The seconds of training that it has been told of.</summary>
+    public double Seconds => _kept.Seconds;
+
     private double End => setup.Experiment.Stop.Time!.Value;
 
     /// <summary>All members take the log that has come furthest.</summary>
-    public async Task Recall(SumRound round) =>
-        _kept = Parse(
-            await round.Fold(JsonSerializer.SerializeToUtf8Bytes(_kept, Folds.Json), (a, b) => Parse(b).IsAfter(Parse(a)) ? b : a)
-        );
+    public async Task Recall(SumRound round) => Restore(await round.Fold(ToBytes(), (a, b) => Parse(b).IsAfter(Parse(a)) ? b : a));
 
     /// <summary>Records the score of the start.</summary>
     public void Begin(PeerScore score) => _kept = _kept with { Rows = [Now(score.Measures)] };
@@ -46,15 +48,35 @@ internal sealed class PeerLog(PeerSetup setup)
         );
         (double[] sums, _reported) = (total.Sums, own);
         double clock = sums[5] > 0 ? Math.Round(sums[4] / sums[5]) : 0;
-        _kept = _kept with
-        {
-            Time = Math.Clamp(clock, _kept.Time, End),
-            Counts = _kept.Counts.Plus(new(sums[0], sums[1], sums[2], sums[3])),
-        };
-        if (_kept.Time >= _grid.After(Last.Time))
-            _kept = _kept with { Rows = [.. _kept.Rows, Now([])], AtLastRow = _kept.Counts, AtRowBefore = _kept.AtLastRow };
+        Reach(clock, _kept.Counts.Plus(new(sums[0], sums[1], sums[2], sums[3])), seconds: 0);
         return new(total.Maxima[0] > 0, total.Maxima[1] > 0, total.Maxima[2] > 0);
     }
+
+    /// <summary>The run has come to a time and to some counts within further seconds. It records them if that is due.</summary>
+    public void Reach(double time, PeerCounts counts, double seconds)
+    {
+        _kept = _kept with { Time = Math.Clamp(time, _kept.Time, End), Counts = counts, Seconds = _kept.Seconds + seconds };
+        if (_kept.Time >= _grid.After(Last.Time))
+            _kept = _kept with { Rows = [.. _kept.Rows, Now([])], AtLastRow = _kept.Counts, AtRowBefore = _kept.AtLastRow };
+    }
+
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(_kept, Folds.Json);
+
+    /// <summary>Goes on from what <see cref="ToBytes"/> has given.</summary>
+    public void Restore(byte[] bytes) => _kept = Parse(bytes);
+
+    /// <summary>Makes the lines of a table with the rows that it has now.</summary>
+    public Func<IEnumerable<string>> Lines()
+    {
+        IReadOnlyList<double[]> rows = _kept.Rows;
+        return () => setup.Columns.Lines([.. rows.Select(values => new Row(setup.Columns, values))]);
+    }
+
+    /// <summary>Why a run with these rows has ended; the score of its final mean is null where the training has diverged.</summary>
+    public StopReason Verdict(double[][] rows, PeerScore? score, StopReason planned) =>
+        score is null
+            ? StopReason.Diverged
+            : new StopRule(setup.Experiment).Verdict(new(setup.Columns, rows[0]), new(setup.Columns, rows[^1]), () => 0, planned)!.Value;
 
     /// <summary>All rows, with a last one for the final mean; its score is null where the training has diverged.</summary>
     public double[][] Close(PeerScore? score)
@@ -75,6 +97,8 @@ internal sealed class PeerLog(PeerSetup setup)
     private sealed record Kept(IReadOnlyList<double[]> Rows, double Time, PeerCounts Counts, PeerCounts AtLastRow)
     {
         public PeerCounts AtRowBefore { get; init; }
+
+        public double Seconds { get; init; }
 
         public bool IsAfter(Kept other) => (Rows.Count, Counts.Steps).CompareTo((other.Rows.Count, other.Counts.Steps)) > 0;
     }

@@ -3,7 +3,8 @@ namespace Gossip.Experiments.Products.Peers;
 /// <summary>The kinds of <see cref="PeerMessage"/>.</summary>
 internal enum PeerMessageKind
 {
-    /// <summary>Carries the sender's <see cref="PeerStanding"/>, twice a second and at every change.</summary>
+    /// <summary>Carries the sender's <see cref="PeerStanding"/>, twice a second and at every change.
+    /// In a pool, as many bytes of <see cref="JobCounts"/> follow as the message's id says.</summary>
     Hello,
 
     /// <summary>Proposes the exchange of a fragment.</summary>
@@ -33,7 +34,7 @@ internal enum PeerMessageKind
     /// <summary>As <see cref="Fetch"/>, for the fragment's final mean over the group that the request names.</summary>
     FetchMean,
 
-    /// <summary>The sender's loop has taken as many steps as the message's id says.</summary>
+    /// <summary>The sender's loop has taken as many steps as the message's id says. In a pool, its own counts follow.</summary>
     Steps,
 
     /// <summary>As <see cref="Fetch"/>, for the weights with which the loop has ended. A mean never answers it.</summary>

@@ -17,7 +17,7 @@ internal sealed class PeerModel : IPeerModel, IDisposable
     private readonly ModuleMirror _mirror;
     private long _draw;
 
-    /// <summary>Takes over a module, which is on the device of the node's objective.</summary>
+    /// <summary>Takes over a module, and the objective from which it draws its batches.</summary>
     public PeerModel(Experiment experiment, int node, IObjective objective, TrainingModule module)
     {
         (_objective, Module) = (objective, module);
@@ -27,6 +27,9 @@ internal sealed class PeerModel : IPeerModel, IDisposable
     }
 
     public TrainingModule Module { get; }
+
+    /// <summary>Copies between the module and its mirror.</summary>
+    public ModuleMirror Copies => _mirror;
 
     public Fragments Fragments => _mirror.Fragments;
 
@@ -43,7 +46,7 @@ internal sealed class PeerModel : IPeerModel, IDisposable
             : [.. Enumerable.Range(0, rows.Rows).Select(row => (long)row)];
         double rate = _method.Rate * (_schedule?.Over(time, duration) ?? 1);
         long? seed = (long?)(_dropout?.Bits(draw) >> 2);
-        return DeviceFaults.Guarded(rows.Device, () => Module.Step(rows, batch, rate, _method.WeightDecay, seed));
+        return DeviceFaults.Guarded(Module.Device, () => Module.Step(rows, batch, rate, _method.WeightDecay, seed));
     }
 
     /// <summary>The weights, then the statistics. No node may use the mirror meanwhile.</summary>

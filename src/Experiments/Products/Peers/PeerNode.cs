@@ -7,12 +7,21 @@ namespace Gossip.Experiments.Products.Peers;
 /// One peer's initial weights found the model, and all others adopt it. While they train, pairs average fragments.
 /// When all loops have ended, they compute their mean together. One thread at a time may call it.
 /// </summary>
+/// <remarks>
+/// In a pool, all peers read the same rows. The clock is then the sum of all steps, and of two models the one with far more steps holds.
+/// </remarks>
 internal sealed class PeerNode
 {
     private const double GreetEvery = 0.5;
 
     /// <summary>A loop that has missed so many exchanges of the whole model in a pause would set the others back.</summary>
     private const int FarBehind = 8;
+
+    /// <summary>The steps in which a newcomer to a pool only follows. Adam's first steps are several times as long as later ones.</summary>
+    private const int WarmUp = 32;
+
+    /// <summary>The seconds without a step after which the others in a pool go on, and may end, without a loop of short steps.</summary>
+    private const double Stalled = 60;
 
     private readonly PeerSettings _settings;
     private readonly IPeerDriver _driver;
@@ -25,6 +34,13 @@ internal sealed class PeerNode
     private readonly Pace _pace;
     private readonly Advice _advice;
     private readonly RateHistory _rates = new();
+
+    /// <summary>The last counts of each other peer in a pool.</summary>
+    private readonly Dictionary<string, byte[]> _heardCounts = [];
+    private PeerCounts _counted;
+    private ModelCopy? _copy;
+    private long _followsUntil;
+    private double _advancedAt = double.NaN;
     private Download? _download;
     private Ending? _ending;
 
@@ -45,9 +61,6 @@ internal sealed class PeerNode
     /// <summary>Whether a peer that may have had a model went while this one had none.</summary>
     private bool _hasMissedModel;
 
-    /// <summary>Whether it took the model when others had already trained it.</summary>
-    private bool _cameLate;
-
     /// <param name="address">The address by which the others know this peer.</param>
     /// <param name="settings">Its name, and what the user has chosen.</param>
     /// <param name="fragments">The parts of its model.</param>
@@ -63,6 +76,9 @@ internal sealed class PeerNode
         _clock = new(_exchanges, _mirror, settings.Every, new((ulong)settings.Since, RandomStreamId.Clock, own));
         _exchanges.Declined = () => _clock.Retry(Partners());
         _exchanges.Brisk = partner => 2 * Pace.Patience(Math.Max(_stepSeconds, _roster[partner]?.StepSeconds ?? 0));
+        _exchanges.Leads = partner => _roster[partner]?.Follows == true && !Follows;
+        _exchanges.Follows = partner => Follows && _roster[partner]?.Follows == false;
+        Counts = settings.Counts is { } earlier ? new(settings.Key, earlier) : null;
         _uploads = new(_mirror, links);
         (_pace, _advice) = (new(settings.Lead ?? double.PositiveInfinity), new(settings, driver));
     }
@@ -87,8 +103,21 @@ internal sealed class PeerNode
     /// <inheritdoc cref="PairExchanges.IsClockProposed"/>
     public bool IsClockProposed => _exchanges.IsClockProposed;
 
-    /// <inheritdoc cref="PairExchanges.Clock"/>
-    public double Clock => _exchanges.Clock;
+    /// <summary>The common count of steps: the sum over all peers in a pool, and else their mean.</summary>
+    public double Clock => Counts?.Total.Steps ?? _exchanges.Clock;
+
+    /// <summary>What all peers of its pool have done; null outside a pool.</summary>
+    public JobCounts? Counts { get; }
+
+    /// <summary>Whether it took the model when others had already trained it.</summary>
+    public bool CameLate { get; private set; }
+
+    /// <summary>Whether no older peer trains with finite weights.</summary>
+    public bool IsOldest =>
+        _roster.Present.All(peer => peer.Standing is not { Phase: PeerPhase.Training, IsBroken: false } || IsYounger(peer));
+
+    /// <summary>The addresses of the peers that it has seen take the final mean, with its own, the oldest first.</summary>
+    public IReadOnlyList<string> FinalGroup { get; private set; } = [];
 
     /// <summary>Whether its weights are not finite, and have not been replaced by the final mean.</summary>
     public bool IsBroken => (_exchanges.IsBroken || _ending?.IsUnsound == true) && _ending?.Mean.IsApplied != true;
@@ -118,6 +147,16 @@ internal sealed class PeerNode
     /// <summary>Whether the loop lets orders wait, as it does while it evaluates or saves. Its peer then declines exchanges.</summary>
     private bool IsAway => _mirror.Delay > Pace.Patience(_stepSeconds);
 
+    /// <inheritdoc cref="PeerStanding.Follows"/>
+    private bool Follows => Phase == PeerPhase.Training && Steps < _followsUntil;
+
+    /// <summary>Whether the loop of a pool's peer hangs. That peer is silent until its next step, so nobody waits for it.</summary>
+    private bool IsStalled =>
+        Counts is not null
+        && Phase is PeerPhase.Training or PeerPhase.Adopting
+        && !_mirror.IsStill
+        && Now - _steppedAt > Stalled + 10 * _stepSeconds;
+
     private PeerStanding Standing =>
         new(_settings.Name, _settings.Since, Phase, _lineage, Clock, IsBroken)
         {
@@ -127,6 +166,7 @@ internal sealed class PeerNode
             Inputs = _inputs,
             Rate = _rates.Rate,
             Unshared = _unshared,
+            Follows = Follows,
             Mean = _ending?.Mean ?? MeanStanding.None,
             Agrees = _ending?.Agrees == true,
         };
@@ -134,8 +174,8 @@ internal sealed class PeerNode
     /// <summary>The cluster has a member at an address.</summary>
     public void Meet(string address) => _roster.Meet(address, Now);
 
-    /// <summary>The loop has taken a step of its optimizer.</summary>
-    public void Step()
+    /// <summary>The loop has taken a step of its optimizer, on a batch with some loss if it tells that.</summary>
+    public void Step(double loss = double.NaN)
     {
         double seconds = Now - _steppedAt;
         bool hasPaused = seconds > Pace.Patience(_stepSeconds);
@@ -144,17 +184,34 @@ internal sealed class PeerNode
             _stepSeconds = Steps == 1 ? seconds : Math.Min(seconds, 2 * _stepSeconds + 1e-3);
         (_steppedAt, Steps) = (Now, Steps + 1);
         _exchanges.Clock++;
+        CountStep(loss);
         long missed = _pace.Reach(Steps);
         if (hasPaused && missed > FarBehind * Math.Max(_settings.Every, Exchanges > 0 ? Every : 0))
             Rejoin($"this peer has missed {missed} steps in a pause");
         if (IsMixing)
             _clock.Step(Partners());
         Advise();
-        if (_settings.Lead is null)
+        if (_settings.Lead is null && Counts is null)
             return;
+        byte[]? own = Counts?.OwnBytes();
         foreach ((string address, _) in _roster.Present.Where(peer => peer.Standing.Phase is PeerPhase.Ready or PeerPhase.Training))
-            _links.TrySend(address, new(PeerMessageKind.Steps, Id: Steps));
+            _links.TrySend(address, new(PeerMessageKind.Steps, Id: Steps), own);
         Advance();
+    }
+
+    /// <summary>Takes counts of its pool that no present peer may have told it.</summary>
+    public void Count(byte[] counts) => Counts!.Merge(counts);
+
+    /// <summary>Begins a copy of the model of a pool's peer; null while it has not trained, or does not.</summary>
+    public ModelCopy? CopyModel()
+    {
+        if (Phase != PeerPhase.Training || Steps == 0)
+            return null;
+        if (_copy is null or { Taken.IsCompleted: true })
+            _copy = new(_mirror);
+        ModelCopy copy = _copy;
+        Advance();
+        return copy;
     }
 
     /// <summary>The loop's first inputs have this fingerprint.</summary>
@@ -176,7 +233,7 @@ internal sealed class PeerNode
     /// <summary>Other weights were loaded into the model. Before anybody has trained, they found the model anew; later, they would set it back.</summary>
     public void Replace()
     {
-        if (Steps == 0 && !_cameLate && Phase == PeerPhase.Training)
+        if (Steps == 0 && !CameLate && Phase == PeerPhase.Training)
         {
             _exchanges.Abandon(_ => true);
             _lineage--;
@@ -198,7 +255,7 @@ internal sealed class PeerNode
     public void Finish(string unshared = "")
     {
         (_mirror.IsStill, _exchanges.IsAnchor, _unshared) = (true, true, unshared);
-        if (Steps == 0)
+        if (Steps == 0 && Counts is null)
             _driver.Notice("the loop has ended without any step; its weights count in the mean only if no peer has taken one");
         Advance();
     }
@@ -207,6 +264,7 @@ internal sealed class PeerNode
     public void Leave()
     {
         Phase = PeerPhase.Left;
+        _copy?.GiveUp();
         Greet();
     }
 
@@ -224,14 +282,16 @@ internal sealed class PeerNode
             return;
         switch (message.Kind)
         {
-            case PeerMessageKind.Hello when PeerStanding.Parse(bytes) is { } standing:
-                Hear(from, standing);
+            case PeerMessageKind.Hello
+                when (ulong)message.Id <= (ulong)bytes.Length && PeerStanding.Parse(bytes[..^(int)message.Id]) is { } standing:
+                Hear(from, standing, bytes[^(int)message.Id..]);
                 break;
             case PeerMessageKind.Propose:
                 _exchanges.Consider(from, message, isWilling: IsMixing && !IsAway && _roster[from]?.Lineage == _lineage);
                 break;
             case PeerMessageKind.Steps:
                 _pace.HearSteps(from, message.Id, Now);
+                MergeCounts(_roster[from], bytes);
                 break;
             case PeerMessageKind.Fetch or PeerMessageKind.FetchMean or PeerMessageKind.FetchOwn when Phase >= PeerPhase.Ready:
                 _uploads.Add(from, message, bytes);
@@ -245,6 +305,24 @@ internal sealed class PeerNode
                 break;
         }
         Advance();
+    }
+
+    /// <summary>Whether one model of a pool has so many more steps than another that late news cannot explain it.</summary>
+    private static bool IsFarAhead(double clock, double other) => clock > 1.01 * other + 64;
+
+    /// <summary>A step counts for a pool's job if it reaches the common model, or if no peer has finite weights any more.</summary>
+    private void CountStep(double loss)
+    {
+        PeerCounts now = new(Steps, Exchanges / 2, _links.Payload, _counted.Loss + (double.IsFinite(loss) ? loss : 0));
+        if (Counts is not null && Phase == PeerPhase.Training && (!IsBroken || !Sound.Any()))
+            Counts.Add(now.Since(_counted));
+        _counted = now;
+    }
+
+    private void MergeCounts(PeerStanding? other, ReadOnlySpan<byte> counts)
+    {
+        if (Phase >= PeerPhase.Ready && other is { Phase: >= PeerPhase.Ready } && other.Lineage == _lineage)
+            Counts?.Merge(counts);
     }
 
     private (string Address, double Rate)[] Partners()
@@ -270,7 +348,7 @@ internal sealed class PeerNode
             _advice.OnMixing(Exchanges);
     }
 
-    private void Hear(string from, PeerStanding standing)
+    private void Hear(string from, PeerStanding standing, ReadOnlySpan<byte> counts)
     {
         PeerStanding? before = _roster[from];
         _roster.Hear(from, standing, Now);
@@ -286,6 +364,12 @@ internal sealed class PeerNode
             _driver.Notice($"the weights of {standing.Name} are not finite; the model learns no more from its data");
         _pace.Hear(from, standing, Now);
         _advice.OnInputs(_inputs, standing);
+        if (Counts is null)
+            return;
+        _heardCounts[from] = counts.ToArray();
+        if (before is null && standing.Lineage == _lineage && IsFarAhead(standing.Clock, Clock))
+            Rejoin($"{standing.Name} has trained further while this peer was cut off");
+        MergeCounts(standing, counts);
     }
 
     /// <summary>Does whatever has become possible.</summary>
@@ -293,6 +377,10 @@ internal sealed class PeerNode
     {
         if (Phase == PeerPhase.Left)
             return;
+        // A process that has stood still, as a paused machine does, has old weights.
+        if (Counts is not null && Now - _advancedAt > Pace.Patience(0))
+            _followsUntil = Steps + WarmUp;
+        _advancedAt = Now;
         foreach ((string address, PeerStanding? standing) in _roster.RemoveGone(Now))
             Forget(address, standing);
         PeerPhase before;
@@ -302,8 +390,19 @@ internal sealed class PeerNode
             Phase = NextPhase();
         } while (Phase != before && Phase != PeerPhase.Left);
         _uploads.Advance();
+        AdvanceCopy();
         Allow();
         Greet();
+    }
+
+    private void AdvanceCopy()
+    {
+        if (Phase == PeerPhase.Training)
+            _copy?.Advance(Counts!);
+        else
+            _copy?.GiveUp();
+        if (_copy is { Taken.IsCompleted: true })
+            _copy = null;
     }
 
     /// <summary>A loop with a bounded lead also waits while its model is replaced.</summary>
@@ -321,16 +420,16 @@ internal sealed class PeerNode
         _exchanges.Abandon(partner => partner == address);
         _uploads.Forget(asker => asker == address);
         _pace.Forget(address);
+        _heardCounts.Remove(address);
     }
 
     private void Forget(string address, PeerStanding? standing)
     {
         Drop(address);
-        _hasMissedModel |= Phase < PeerPhase.Ready && standing is null or { Phase: >= PeerPhase.Ready };
+        _hasMissedModel |= Counts is null && Phase < PeerPhase.Ready && standing is null or { Phase: >= PeerPhase.Ready };
+        string loss = Counts is null ? ", and the model learns no more from its data" : "";
         if (standing is { Phase: >= PeerPhase.Training } && Phase < PeerPhase.Final)
-            _driver.Notice(
-                $"{standing.Name} has left, and the model learns no more from its data; {_roster.Present.Count + 1} of the peers remain"
-            );
+            _driver.Notice($"{standing.Name} has left{loss}; {_roster.Present.Count + 1} of the peers remain");
     }
 
     private PeerPhase NextPhase()
@@ -367,6 +466,13 @@ internal sealed class PeerNode
                 _exchanges.Abandon(_ => true);
                 return _mirror.IsIdle ? PeerPhase.Frozen : Phase;
             case PeerPhase.Frozen or PeerPhase.Final:
+                if (_ending is null)
+                    FinalGroup =
+                    [
+                        .. others.Where(IsOlderAtEnd).Select(peer => peer.Address),
+                        Address,
+                        .. others.Where(IsYounger).Select(peer => peer.Address),
+                    ];
                 _uploads.Ending = _ending ??= new(_mirror, _uploads, _driver, NewRequests);
                 return _ending.Advance((Address, Standing), others);
             default:
@@ -390,6 +496,9 @@ internal sealed class PeerNode
     private bool IsYounger((string Address, PeerStanding Standing) peer) =>
         peer.Standing.Since > _settings.Since
         || (peer.Standing.Since == _settings.Since && string.CompareOrdinal(peer.Address, Address) > 0);
+
+    private bool IsOlderAtEnd((string Address, PeerStanding Standing) peer) =>
+        !IsYounger(peer) && peer.Standing.Phase >= PeerPhase.Finished;
 
     /// <summary>Weights with more steps behind them found the model, and of equal ones those of the older peer.</summary>
     private bool YieldsFounding((string Address, PeerStanding Standing) peer) =>
@@ -415,9 +524,15 @@ internal sealed class PeerNode
 
     /// <summary>A peer to copy the model from: any that has one, or one of an older lineage than this peer's. Two groups that meet become one.</summary>
     private PeerStanding? Donor() =>
-        _roster
-            .Present.Select(peer => peer.Standing)
-            .FirstOrDefault(other => other.HasModel() && (Phase == PeerPhase.Waiting || other.Lineage < _lineage));
+        _roster.Present.Select(peer => peer.Standing).FirstOrDefault(other => other.HasModel() && YieldsTo(other));
+
+    private bool YieldsTo(PeerStanding other)
+    {
+        if (Counts is not null && IsFarAhead(Clock, other.Clock))
+            return false;
+        bool isOutrun = Counts is not null && other.Lineage != _lineage && IsFarAhead(other.Clock, Clock);
+        return Phase == PeerPhase.Waiting || other.Lineage < _lineage || isOutrun;
+    }
 
     /// <summary>Replaces this peer's weights by those of the peers that kept training, without averaging.</summary>
     private void Rejoin(string reason)
@@ -465,8 +580,14 @@ internal sealed class PeerNode
         if (!hasModel)
             return _hasStarted ? PeerPhase.Training : PeerPhase.Waiting;
         _exchanges.Restart(donor.Lineage == _lineage ? Math.Max(Clock, donor.Clock) : donor.Clock);
-        (_lineage, _cameLate) = (donor.Lineage, all.Any(peer => peer.Standing.Steps > 0));
-        if (_cameLate)
+        if (donor.Lineage != _lineage && all.Length > 0)
+            Counts?.Clear();
+        foreach ((string address, _) in all)
+            Counts?.Merge(_heardCounts[address]);
+        (_lineage, CameLate) = (donor.Lineage, all.Any(peer => peer.Standing.Steps > 0));
+        if (CameLate && Counts is not null)
+            _followsUntil = Steps + WarmUp;
+        if (CameLate)
             _driver.Notice($"took the model of {donor.Name} at step {Clock:0}");
         return _hasStarted ? PeerPhase.Training : PeerPhase.Ready;
     }
@@ -475,6 +596,8 @@ internal sealed class PeerNode
 
     private void Greet()
     {
+        if (IsStalled)
+            return;
         PeerStanding standing = Standing;
         if (standing.IsBroken && _told?.IsBroken != true)
             _driver.Notice("this peer's weights are not finite; it exchanges no more, and takes the others' mean at the end");
@@ -487,8 +610,9 @@ internal sealed class PeerNode
         )
             return;
         (_told, _greetedAt) = (standing, Now);
-        byte[] bytes = standing.ToBytes();
+        byte[] counts = Counts?.ToBytes() ?? [];
+        byte[] bytes = [.. standing.ToBytes(), .. counts];
         foreach (string address in _roster.Addresses)
-            _links.TrySend(address, new(PeerMessageKind.Hello), bytes);
+            _links.TrySend(address, new(PeerMessageKind.Hello, Id: counts.Length), bytes);
     }
 }

@@ -11,6 +11,12 @@ public sealed record PeerOptions
     /// <summary>The peers to contact first, as <c>host:port,host:port</c>; <c>GOSSIP_SEEDS</c>.</summary>
     public string? Seeds { get; init; }
 
+    /// <summary>
+    /// The shared folder of a pool; <c>GOSSIP_FOLDER</c>. Its peers find each other there, and keep their snapshots and the final weights
+    /// there. <see cref="Peer.Steps"/> then counts the steps of all peers together, and <see cref="Lead"/> has no default.
+    /// </summary>
+    public string? Folder { get; init; }
+
     /// <summary>The port to listen on, for a peer that a seed names; <c>GOSSIP_PORT</c>. Default: any free port.</summary>
     public int? Port { get; init; }
 
@@ -49,6 +55,7 @@ public sealed record PeerOptions
         this with
         {
             Seeds = Seeds ?? ProcessSettings.ValueOf("seeds"),
+            Folder = Folder is "" ? throw InputException.At("folder", "''", "a path") : Folder ?? ProcessSettings.ValueOf("folder"),
             Port = (int?)Number(Port, "port", 0, 65535, isWhole: true),
             OutboundOnly = OutboundOnly ?? ProcessSettings.IsOn("outbound-only"),
             Peers = (int?)Number(Peers, "peers", 1, 1000, isWhole: true),
@@ -61,10 +68,16 @@ public sealed record PeerOptions
             Invitation = Invitation ?? ProcessSettings.ValueOf("invitation"),
             Secret = Secret ?? ProcessSettings.ValueOf("secret"),
             Name = ProcessSettings.Name(
-                Name ?? ProcessSettings.ValueOf("name") ?? $"{Environment.MachineName}-{Environment.ProcessId}",
+                Name ?? ProcessSettings.ValueOf("name") ?? UsualName(Folder ?? ProcessSettings.ValueOf("folder")),
                 "name"
             ),
         };
+
+    /// <summary>The machines of a pool may come from one image, with one host name and the same ids of processes.</summary>
+    private static string UsualName(string? folder) =>
+        folder is null
+            ? $"{Environment.MachineName}-{Environment.ProcessId}"
+            : $"{string.Concat(Environment.MachineName.Take(56))}-{Guid.NewGuid().ToString()[..6]}";
 
     private static double? Number(double? given, string name, double least, double most, bool isWhole)
     {

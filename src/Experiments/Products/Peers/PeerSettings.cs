@@ -27,6 +27,12 @@ internal sealed record PeerSettings(string Name, long Since)
     /// <summary>The steps behind the weights that it brings. The common clock goes on from those of the founder.</summary>
     public long Steps { get; init; }
 
+    /// <summary>The <see cref="JobCounts"/> behind these weights, whose sum is the clock of a pool; null outside a pool.</summary>
+    public byte[]? Counts { get; init; }
+
+    /// <summary>The key of its own entry in these counts.</summary>
+    public long Key { get; init; }
+
     /// <summary>Seconds without a greeting after which a peer counts as gone.</summary>
     public double Silence { get; init; } = 15;
 
@@ -43,6 +49,12 @@ internal sealed record PeerSettings(string Name, long Since)
         Dictionary<string, double> rates = neighbours.ToDictionary(each => AddressOf(each.Node), each => rated.Rates[each.Edge]);
         return new(name, since) { Rates = rates, Every = 1 / rates.Values.Sum() };
     }
+
+    /// <summary>A number that no other peer of a job has, on whatever machine and however often that has started.</summary>
+    public static long NewKey() => BitConverter.ToInt64(System.Security.Cryptography.SHA256.HashData(Guid.NewGuid().ToByteArray())) >>> 2;
+
+    /// <summary>The same peer as a member of a pool, with the counts behind its weights.</summary>
+    public PeerSettings InPool(byte[] counts) => this with { Counts = counts, Key = NewKey() };
 
     /// <summary>The address of a graph's node.</summary>
     public static string AddressOf(int node) => node.ToString(CultureInfo.InvariantCulture);

@@ -26,9 +26,9 @@ internal sealed class PeerSetup : Setup
         $"time,gradients,exchanges,consensus_distance,loss,accuracy,test_loss,test_accuracy,{TrainingLoss},bytes";
 
     private readonly IReadOnlyList<IObjective> _objectives;
-    private readonly TorchRows[] _rows;
-    private readonly TorchRows? _test;
     private readonly float[] _start;
+    private TorchRows[] _rows;
+    private TorchRows? _test;
 
     private PeerSetup(Experiment experiment, GraphParts parts)
         : base(experiment, Measured)
@@ -51,6 +51,15 @@ internal sealed class PeerSetup : Setup
     public TimeVaryingGraph Schedule { get; }
 
     public RatedGraph Rated => Schedule.Graphs[0];
+
+    /// <summary>H: the steps in which a node is to exchange its whole model once, as a mean over the nodes.</summary>
+    public double PlannedEvery => Nodes / (2 * Rated.TotalRate);
+
+    /// <summary>The batches of the whole run.</summary>
+    public double Batches => Nodes * Experiment.Stop.Time!.Value;
+
+    /// <summary>The cards of this process, or the CPU.</summary>
+    public IReadOnlyList<TorchSharp.torch.Device> Devices => _rows[0].Network.Devices;
 
     /// <summary>The steps of each node in a unit of virtual time.</summary>
     public IReadOnlyList<double> Speeds { get; }
@@ -97,12 +106,22 @@ internal sealed class PeerSetup : Setup
     public static string DigestOf(ReadOnlySpan<float> model) => Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes(model)));
 
     /// <summary>A new model of the k-th built node, at the start.</summary>
-    public PeerModel ModelOf(int k)
+    public PeerModel ModelOf(int k) => new(Experiment, Own[k], _objectives[k], ModuleOn(_rows[k].Device));
+
+    /// <summary>Joins the rows of all nodes on the host, so that no card holds more than a batch of them.</summary>
+    public void JoinRows()
     {
-        string? statistics = StartingPoints.ParametersFile(Experiment);
-        TorchRows rows = _rows[k];
-        TrainingModule module = DeviceFaults.Guarded(rows.Device, () => new TrainingModule(rows.Network, rows.Device, _start, statistics));
-        return new(Experiment, Own[k], _objectives[k], module);
+        _rows = [TorchRows.Joined(_rows)];
+        _test = _test is null ? null : TorchRows.Joined([_test]);
+    }
+
+    /// <summary>A new model at the start, which draws its batches from the joined rows by a stream of its own.</summary>
+    public PeerModel ModelOn(TorchSharp.torch.Device device, long stream)
+    {
+        IObjective rows = _objectives[0] is Minibatch some
+            ? new Minibatch(_rows[0], some.Batch, new(Experiment.Seed, RandomStreamId.Minibatch, stream))
+            : _rows[0];
+        return new(Experiment, node: 0, rows, ModuleOn(device));
     }
 
     /// <summary>Scores a model on the rows of the built nodes.</summary>
@@ -134,4 +153,7 @@ internal sealed class PeerSetup : Setup
     internal override IMemberRun AsMember(IMemberContext site) => new MemberPeers(this, site);
 
     internal override Outcome OutcomeOf(byte[] result) => PeerResult.Parse(result).OutcomeOf(this);
+
+    private TrainingModule ModuleOn(TorchSharp.torch.Device device) =>
+        DeviceFaults.Guarded(device, () => new TrainingModule(_rows[0].Network, device, _start, StartingPoints.ParametersFile(Experiment)));
 }

@@ -34,6 +34,9 @@ internal sealed record PeerStanding(string Name, long Since, PeerPhase Phase, lo
     /// <summary>A hash of what has changed in the part of its model that never travels; empty for nothing.</summary>
     public string Unshared { get; init; } = "";
 
+    /// <summary>Whether it only follows its partners in exchanges, because its weights would set them back.</summary>
+    public bool Follows { get; init; }
+
     /// <summary>The final mean that it has, or works on.</summary>
     public MeanStanding Mean { get; init; } = MeanStanding.None;
 

@@ -6,6 +6,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Products.Studies;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -20,8 +21,9 @@ internal static class PeerStart
     /// <param name="fragments">The parts of the model.</param>
     /// <param name="model">What all peers must agree on: the names and shapes of the model's tensors, and a hash of its frozen weights.</param>
     /// <param name="driver">The training loop.</param>
-    /// <exception cref="InputException">An option is wrong, or the port is taken.</exception>
-    public static Task<PeerHost> Host(PeerOptions given, Fragments fragments, string model, IPeerDriver driver)
+    /// <param name="stop">Ends the waiting for a folder.</param>
+    /// <exception cref="InputException">An option is wrong, the port is taken, or the folder belongs to another model.</exception>
+    public static Task<LoopHost> Host(PeerOptions given, Fragments fragments, string model, IStoredLoop driver, CancellationToken stop)
     {
         if (fragments.Mixed == 0)
             throw InputException.At("model", "no trainable weights", "a parameter that requires gradients");
@@ -30,11 +32,17 @@ internal static class PeerStart
         {
             Peers = options.Peers ?? 1,
             Every = options.Every ?? PeerSettings.UsualEvery,
-            Lead = options.Lead ?? PeerSettings.UsualLead,
+            Lead = options.Lead ?? (options.Folder is null ? PeerSettings.UsualLead : null),
             Steps = options.Steps ?? 0,
         };
         byte[] digest = SHA256.HashData(Encoding.UTF8.GetBytes($"gossip peer 2\n{model}"));
-        return PeerHost.Start(HostOptionsOf(options) with { Notice = driver.Notice }, settings, fragments, digest, driver);
+        HostOptions host = HostOptionsOf(options) with { Notice = driver.Notice };
+        if (options.Folder is not null)
+        {
+            // A pool expects lost machines, and its peers name them. The cluster's words would only repeat that.
+            host = host with { NoticeOfKind = (kind, line) => (kind == NoticeKind.General ? driver : null)?.Notice(line) };
+        }
+        return LoopHost.Start(host, settings, fragments, digest, options.Folder, driver, stop);
     }
 
     /// <summary>What the loop hears of a node that has ended early.</summary>
@@ -47,10 +55,8 @@ internal static class PeerStart
         SecuritySources sources = ProcessSettings.Security(ProcessSettings.ValueOf) with { Secret = options.Secret };
         ClusterSecurity security = invitation is null ? ClusterSecurity.Of(sources) : InvitedSecurity.Of(invitation, sources);
         _ = InvitedSecurity.ListedName(security.Certificate, options.Name, "name", isRelay: false);
-        MemberAddress address = AddressOf(
-            options,
-            options.Seeds is { } text ? PeerAddress.ParseAll(text, "seeds") : invitation?.Seeds ?? []
-        );
+        IReadOnlyList<PeerAddress> seeds = options.Seeds is { } text ? PeerAddress.ParseAll(text, "seeds") : invitation?.Seeds ?? [];
+        MemberAddress address = AddressOf(options, seeds, isSecured: security is not { Secret: null, Certificate: null });
         bool isLocal =
             IPAddress.TryParse(address.IsOutboundOnly ? address.Seeds[0].Host : address.Host, out IPAddress? host)
             && IPAddress.IsLoopback(host);
@@ -67,7 +73,7 @@ internal static class PeerStart
         };
     }
 
-    private static MemberAddress AddressOf(PeerOptions options, IReadOnlyList<PeerAddress> seeds)
+    private static MemberAddress AddressOf(PeerOptions options, IReadOnlyList<PeerAddress> seeds, bool isSecured)
     {
         (string? host, string? publicHost) = (ProcessSettings.ValueOf("host"), ProcessSettings.ValueOf("public-host"));
         // Numbered pods know each other by name: a name may resolve only later, and to another address after each restart.
@@ -80,6 +86,9 @@ internal static class PeerStart
             return new(seeds, host, publicHost, options.Port ?? 0);
         if (options.OutboundOnly == true)
             return MemberAddress.OutboundOnly(seeds, options.Port > 0 ? "port" : null);
+        // The seeds of a pool need not exist yet.
+        if (options.Folder is not null)
+            return new(seeds, host ?? (isSecured ? MemberAddress.OfThisMachine(seeds) : "127.0.0.1"), publicHost, options.Port ?? 0);
         if (seeds.Count > 0)
             return MemberAddress.Of(seeds, host, publicHost, options.Port ?? 0, "seeds");
         return options.Peers > 1

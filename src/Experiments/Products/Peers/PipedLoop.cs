@@ -1,7 +1,9 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Objectives.Programs;
 
 namespace Gossip.Experiments.Products.Peers;
@@ -10,7 +12,7 @@ namespace Gossip.Experiments.Products.Peers;
 /// A training loop in another process, which has started this one. They share the mirror as a mapped file, and speak in lines
 /// (README.md in this folder). The node leaves when the loop closes its end.
 /// </summary>
-internal sealed class PipedLoop : IPeerDriver, IDisposable
+internal sealed class PipedLoop : IStoredLoop, IDisposable
 {
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
     {
@@ -22,6 +24,10 @@ internal sealed class PipedLoop : IPeerDriver, IDisposable
     private readonly SharedFile _mirror;
     private readonly TaskCompletionSource<string?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly SemaphoreSlim _saved = new(0);
+
+    /// <summary>The folder for the file by which the state of the optimizer passes; made at its first use.</summary>
+    private readonly Lazy<DirectoryInfo> _scratch = new(() => Directory.CreateTempSubdirectory("gossip-peer-"));
 
     private PipedLoop(TextWriter output, long numbers)
     {
@@ -53,7 +59,31 @@ internal sealed class PipedLoop : IPeerDriver, IDisposable
 
     public void Notice(string line) => Say($"notice {ControlCharacters.Show(line)}");
 
-    public void Dispose() => _mirror.Dispose();
+    public async Task<Blob> SaveOptimizer()
+    {
+        string path = Path.Combine(_scratch.Value.FullName, "saved");
+        Say($"save {path}");
+        await _saved.WaitAsync();
+        if (!File.Exists(path))
+            return Blob.Of(_ => { });
+        using FileStream from = new(path, FileMode.Open, FileAccess.Read, FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
+        return Blob.Read(from, from.Length);
+    }
+
+    public void RestoreOptimizer(Blob state)
+    {
+        string path = Path.Combine(_scratch.Value.FullName, "stored");
+        using (FileStream to = File.Create(path))
+            state.Open().CopyTo(to);
+        Say($"restore {path}");
+    }
+
+    public void Dispose()
+    {
+        _mirror.Dispose();
+        if (_scratch.IsValueCreated && Directory.Exists(_scratch.Value.FullName))
+            _scratch.Value.Delete(recursive: true);
+    }
 
     private static Request ReadRequest(string? line)
     {
@@ -68,29 +98,49 @@ internal sealed class PipedLoop : IPeerDriver, IDisposable
 
     private async Task Serve(TextReader input, Request request, Fragments fragments)
     {
-        await using PeerHost host = await PeerStart.Host(request.Options, fragments, request.Model, this);
-        Task closed = Task.Factory.StartNew(() => Listen(input, host), TaskCreationOptions.LongRunning);
-        Task over = Task.WhenAny(closed, _ended.Task, host.Ended);
+        // The reader may outlast this method, so these two are not disposed of.
+        CancellationTokenSource gone = new();
+        BlockingCollection<string> lines = [];
+        Background.Start("reading the loop's lines", OwnThread.Run(() => Read(input, lines, gone)), Notice);
+        Task<LoopHost> starting = PeerStart.Host(request.Options, fragments, request.Model, this, gone.Token);
+        await Task.WhenAny(starting);
+        if (starting.IsCanceled)
+            return;
+        await using LoopHost host = await starting;
+        Task closed = OwnThread.Run(() => Listen(lines, host));
+        Task over = Task.WhenAny(closed, _ended.Task, host.Failure);
         if (await Task.WhenAny(_started.Task, over) == _started.Task)
         {
             Tell(host);
+            if (host.IsOver)
+                Say("over");
             Say("start");
         }
         await over;
-        if (host.Ended is { IsCompleted: true, Result: var exit })
-            throw PeerStart.FailureOf(exit);
+        if (host.Failure.IsCompleted)
+            throw await host.Failure;
         if (!_ended.Task.IsCompleted)
             return;
         if (await _ended.Task is { } failure)
             throw new RunFailedException(failure);
+        await host.Conclude(closed);
         Tell(host);
         Say("end");
         await host.Stop(withAll: true);
     }
 
-    private void Listen(TextReader input, PeerHost host)
+    /// <summary>Reads from the very start, so that a loop that goes away also ends the waiting for a folder.</summary>
+    private static void Read(TextReader input, BlockingCollection<string> lines, CancellationTokenSource gone)
     {
         while (input.ReadLine() is { } line)
+            lines.Add(line);
+        lines.CompleteAdding();
+        gone.Cancel();
+    }
+
+    private void Listen(BlockingCollection<string> lines, LoopHost host)
+    {
+        foreach (string line in lines.GetConsumingEnumerable())
         {
             switch (line.Split(' '))
             {
@@ -113,14 +163,17 @@ internal sealed class PipedLoop : IPeerDriver, IDisposable
                 case ["replaced"]:
                     host.Do(node => node.Replace());
                     break;
+                case ["saved"]:
+                    _saved.Release();
+                    break;
                 case ["finish", var unshared]:
-                    host.Do(node => node.Finish(unshared));
+                    host.Finish(unshared);
                     break;
             }
         }
     }
 
-    private void Tell(PeerHost host)
+    private void Tell(LoopHost host)
     {
         PeerProgress now = host.Progress();
         Say($"state {now.OwnSteps} {now.Steps:R} {now.BytesSent} {now.Every:R} {now.Index} {string.Join('\t', now.Members)}");

@@ -36,6 +36,20 @@ internal sealed class TrailingAverage(int fragments)
         }
     }
 
+    /// <summary>Replaces a snapshot by the whole way to the partner's, which is sign·w. That is no progress, so z begins anew.</summary>
+    public void Follow(int fragment, Span<float> s, ReadOnlySpan<byte> answer, float sign)
+    {
+        _z[fragment] = null;
+        Span<float> w = stackalloc float[GridCode.Block];
+        for (int b = 0; b < GridCode.Blocks(s.Length); b++)
+        {
+            GridCode.Decode(answer, s.Length, b, w);
+            Span<float> block = s[(b * GridCode.Block)..];
+            for (int k = 0; k < Math.Min(GridCode.Block, block.Length); k++)
+                block[k] = sign * w[k];
+        }
+    }
+
     /// <summary>Forgets z, for weights that were replaced.</summary>
     public void Clear() => Array.Clear(_z);
 

@@ -8,7 +8,7 @@ using TorchSharp;
 namespace Gossip.Experiments.Products.Peers;
 
 /// <summary>A node's own module, which stays on its device with its statistics and its optimizer. For one thread at a time.</summary>
-internal sealed class TrainingModule : IDisposable
+internal sealed class TrainingModule : IOptimizerState, IDisposable
 {
     private readonly Network _network;
     private readonly ThreadModule _replica;
@@ -35,8 +35,20 @@ internal sealed class TrainingModule : IDisposable
     /// <summary>All trainable weights, flat.</summary>
     public torch.Tensor Weights { get; }
 
+    public torch.Device Device => _replica.Device;
+
     /// <summary>The floating-point buffers.</summary>
     public (string Name, torch.Tensor Tensor)[] Statistics { get; }
+
+    private FlatAdamW Optimizer => _optimizer ??= new(Weights, _gradient);
+
+    public void Save(BinaryWriter to) => Optimizer.Save(to);
+
+    public bool TryLoad(BinaryReader from)
+    {
+        Optimizer.Load(from);
+        return true;
+    }
 
     /// <summary>Takes a step of AdamW in training mode, and returns the mean loss of the batch before it.</summary>
     /// <param name="rows">The node's rows.</param>
@@ -77,7 +89,7 @@ internal sealed class TrainingModule : IDisposable
             if (rows.L2 > 0)
                 _gradient.add_(Weights, l2);
         }
-        (_optimizer ??= new(Weights, _gradient)).Step(rate, weightDecay);
+        Optimizer.Step(rate, weightDecay);
         return loss;
     }
 
@@ -105,16 +117,16 @@ internal sealed class TrainingModule : IDisposable
 
     private double AddGradient(TorchRows rows, long[] some, int all, long? seed)
     {
-        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(rows.Device);
+        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
         using DisposeScope scope = torch.NewDisposeScope();
         using Scalar share = 1.0 / all;
-        torch.Tensor index = torch.tensor(some).to(rows.Device);
         using var use = rows.Keep();
-        torch.Tensor inputs = rows.Data.Rows.index_select(0, index);
-        torch.Tensor targets = rows.Data.Targets.index_select(0, index);
+        torch.Tensor index = torch.tensor(some).to(rows.Data.Rows.device);
+        torch.Tensor inputs = rows.Data.Rows.index_select(0, index).to(Device);
+        torch.Tensor targets = rows.Data.Targets.index_select(0, index).to(Device);
         try
         {
-            torch.Tensor loss = Forward(() => rows.LossOf(_replica, inputs, targets), seed, rows.Device).mul(share);
+            torch.Tensor loss = Forward(() => rows.LossOf(_replica, inputs, targets), seed, Device).mul(share);
             loss.backward();
             return loss.item<float>();
         }

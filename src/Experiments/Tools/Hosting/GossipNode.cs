@@ -234,6 +234,8 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
     private Task<ProcessEnd> Live(ProcessFiles files, ProcessObserver observer, CancellationToken stop)
     {
         RunningProcess process = new(Plan, files, observer, Health, stop) { RoleOf = RoleOf };
+        if (Plan is { Options.AnyNodes: true, Experiment.Method: Methods.Peers.PeerMethod })
+            return NetworkMember.Run(process);
         return ProcessLoop.Run(process, Plan.Options.AnyNodes ? new PoolStart(process).Open : earlier => FixedNodes.Open(process, earlier));
 
         IProcessRole RoleOf(ProcessPlan plan) =>

@@ -80,8 +80,6 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// </summary>
     internal (string Text, string[] Decisions) Write(FirstProblem problem, string path, ReadOptions reading)
     {
-        if (IsForPool && FirstMethod.Find(Method) is PeerMethod)
-            throw InputException.At("--network", $"'{Network}'", "a graph such as ring:8: the training loops of peers cannot move");
         if (Network == FirstPool.Network)
             return InPool(problem.Source.PerNode ? problem.Source.Files.Count : FirstPool.FewestNodes).Write(problem, path, reading);
         // the lines have these already
@@ -191,7 +189,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     private FirstPool? PoolOf(FirstProblem problem, PreparedTables tables, FirstMethod method, FirstPurpose purpose)
     {
         string[] ofNodes = ["graph", "clients.count", "problem.client-column"];
-        if (!IsForPool || Parsed.Any(change => ofNodes.Any(change.IsWithin)))
+        // Peers are not dealt, so further nodes would gain nothing.
+        if (!IsForPool || FirstMethod.Find(Method) is PeerMethod || Parsed.Any(change => ofNodes.Any(change.IsWithin)))
             return null;
         // A file for estimates also trains on the rows that the draft has held out.
         bool takesAll = purpose.Use == ModelUse.Estimates && problem.Test is null && !Parsed.Any(change => change.IsWithin("problem.test"));

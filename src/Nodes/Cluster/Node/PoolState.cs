@@ -43,6 +43,9 @@ internal sealed class PoolState(int nodes, bool needsEachNode) : CheckpointShelf
 
     public override BinaryReader? Open(string name) => _parts.GetValueOrDefault(name) is { } part ? new(part.Content.Value.Open()) : null;
 
+    /// <summary>The bytes of a part; null for none.</summary>
+    public Blob? ContentOf(string name) => _parts.GetValueOrDefault(name)?.Content.Value;
+
     /// <summary>The bytes of a small part; null for none.</summary>
     public byte[]? Read(string name) => _parts.GetValueOrDefault(name)?.Content.Value.ToArray();
 

@@ -1,0 +1,129 @@
+using Gossip.Experiments.Products.Peers;
+using static Gossip.Experiments.Tests.Peers.SimulatedPeers;
+
+namespace Gossip.Experiments.Tests.Peers;
+
+/// <summary>Peers whose clock is the sum of all steps, in simulated time.</summary>
+public class Peers_of_a_pool
+{
+    [Theory]
+    [InlineData(1ul, 0)]
+    [InlineData(2ul, 0.05)]
+    [InlineData(3ul, 0.2)]
+    public void Count_each_step_once_whoever_comes_and_goes(ulong seed, double losses)
+    {
+        SimulatedPeers world = new(seed) { Losses = losses };
+        Loop first = world.AddToPool(0, end: 20_000);
+        world.After(1, () => world.AddToPool(0, end: 20_000));
+        world.After(2, () => world.AddToPool(0, end: 20_000));
+        world.After(40, () => first.IsDead = true);
+        world.After(45, () => world.AddToPool(0, end: 20_000));
+
+        world.RunToEnd();
+
+        long taken = world.Loops.Sum(loop => loop.Node.Steps);
+        // Only the last steps of the dead peer may have gone unheard.
+        world.Loops.Skip(1).ShouldAllBe(loop => loop.Node.Clock <= taken && loop.Node.Clock >= taken - 5);
+        taken.ShouldBeInRange(20_000, 20_010);
+    }
+
+    [Fact]
+    public void End_sooner_with_a_slow_machine_than_without()
+    {
+        SimulatedPeers world = new(1);
+        Loop fast = world.AddToPool(0, end: 2200, seconds: 0.01);
+        Loop slow = world.AddToPool(0, end: 2200, seconds: 0.1);
+
+        world.RunToEnd();
+
+        // Together they take 110 steps a second, and the fast one alone would need 22 s.
+        world.Now.ShouldBe(20, tolerance: 1);
+        ((double)fast.Node.Steps / slow.Node.Steps).ShouldBe(10, tolerance: 0.5);
+        slow.X.ShouldBe(fast.X);
+    }
+
+    [Fact]
+    public void Are_not_moved_by_the_first_steps_of_a_newcomer()
+    {
+        SimulatedPeers world = new(1);
+        Loop settled = world.AddToPool(1, end: 3000);
+        world.RunUntil(() => settled.Node.Steps == 500);
+        Loop newcomer = world.AddToPool(7, end: 3000);
+        newcomer.Train = x => Shift(x, newcomer.Node.Steps < 3 ? 1 : 0);
+        double furthest = 0;
+
+        world.RunUntil(() => (furthest = Math.Max(furthest, Math.Abs(settled.X[..Weights].Average() - 1))) < 0 || settled.HasEnded);
+
+        newcomer.AtStart.ShouldAllBe(number => number == 1);
+        // A plain mean would move the settled peer by half of the three steps.
+        furthest.ShouldBeLessThan(0.01);
+    }
+
+    [Theory]
+    [InlineData(0, 5000, 2)]
+    [InlineData(5000, 0, 1)]
+    public void Go_on_from_the_further_model_when_two_parts_meet(long ofOlder, long ofYounger, float further)
+    {
+        SimulatedPeers world = new(1);
+        world.Reaches = (_, _) => world.Now > 5;
+        Loop older = world.AddToPool(1, end: 8000, before: ofOlder);
+        Loop younger = world.AddToPool(2, end: 8000, before: ofYounger);
+
+        world.RunToEnd();
+
+        older.X.Concat(younger.X).ShouldAllBe(number => number == further);
+        // The parts meet within six seconds. Until then, the steps of the other part are not in that model, and do not count.
+        (older.Node.Steps + younger.Node.Steps).ShouldBeInRange(3500, 3600);
+    }
+
+    [Fact]
+    public void Do_not_give_a_further_snapshot_up_for_a_living_peer()
+    {
+        SimulatedPeers world = new(1);
+        Loop living = world.AddToPool(1, end: 8000);
+        world.After(2, () => world.AddToPool(2, end: 8000, before: 5000));
+
+        world.RunToEnd();
+
+        living.X.ShouldAllBe(number => number == 2);
+    }
+
+    [Fact]
+    public void End_without_a_loop_that_hangs()
+    {
+        SimulatedPeers world = new(1);
+        Loop sound = world.AddToPool(0, end: 1000);
+        Loop hung = world.AddToPool(0, end: 1000);
+        world.After(1, () => hung.PausedUntil = double.PositiveInfinity);
+
+        world.RunUntil(() => sound.HasEnded);
+
+        sound.Failure.ShouldBeNull();
+        world.Now.ShouldBeLessThan(80);
+    }
+
+    [Fact]
+    public void Count_no_steps_of_weights_that_are_not_finite_and_copy_none()
+    {
+        SimulatedPeers world = new(1);
+        Loop sound = world.AddToPool(1, end: 1000);
+        Loop broken = world.AddToPool(1, end: 1000);
+        broken.Train = x => Shift(x, float.NaN);
+        world.RunUntil(() => sound.Node.Steps == 100);
+        ModelCopy?[] copies = new ModelCopy?[2];
+        sound.Call(node => copies[0] = node.CopyModel());
+        broken.Call(node => copies[1] = node.CopyModel());
+
+        world.RunToEnd();
+
+        copies.Select(copy => copy!.Taken.IsCompletedSuccessfully ? copy.Taken.Result : (bool?)null).ShouldBe([true, false]);
+        sound.Node.Steps.ShouldBeGreaterThan(980);
+        broken.X.ShouldAllBe(number => number == 1);
+    }
+
+    private static void Shift(float[] x, float by)
+    {
+        for (int k = 0; k < Weights; k++)
+            x[k] += by;
+    }
+}
