@@ -31,7 +31,7 @@ internal sealed class CardPeers : IDisposable
             PeerModel model = setup.ModelOn(device, stream: PeerSettings.NewKey());
             string speaker = setup.Devices.Count == 1 ? "pool" : own;
             ModuleLoop loop = new(model.Copies, model.Module, line => notice($"{speaker}: {line}"));
-            return (new(own, since) { Every = setup.PlannedEvery }, model, loop);
+            return (new(own, since) { Every = setup.PlannedEvery, HasExperiment = true }, model, loop);
         }
     }
 

@@ -19,6 +19,7 @@ internal sealed class PeerHost : ClusterHost
     private readonly long _began;
     private readonly PeerNode[] _nodes;
     private readonly ITimer _beats;
+    private readonly bool _hasExperiment;
 
     /// <summary>The messages between its own peers. They wait until the sender's call has returned.</summary>
     private readonly Queue<Action> _local = [];
@@ -32,6 +33,7 @@ internal sealed class PeerHost : ClusterHost
         : base(options, [], digest, Fragments.Longest / 2, IncarnationAfter(0, options), waitingBytes: peers.Count * CodesOfAll(fragments))
     {
         AllNodes = peers[0].Settings.Peers;
+        _hasExperiment = peers[0].Settings.HasExperiment;
         _nodes =
         [
             .. peers.Select((peer, k) => new PeerNode(AddressOf(Lane, k), peer.Settings, fragments, peer.Driver, new Links(this, k))),
@@ -111,7 +113,7 @@ internal sealed class PeerHost : ClusterHost
 
     /// <summary>A user's own loop has no experiment file, so another digest means another model.</summary>
     private protected override string Difference(string digest) =>
-        SharedDigest.IsOfPool(((ICandidate)this).Digest)
+        _hasExperiment
             ? base.Difference(digest)
             : "has another model; all peers need the same names, shapes and frozen weights";
 
@@ -187,7 +189,7 @@ internal sealed class PeerHost : ClusterHost
 
     private void Obey(OperatorCommand order) =>
         throw (
-            SharedDigest.IsOfPool(((ICandidate)this).Digest)
+            _hasExperiment
                 ? InputException.At(order.Word, "a pool of peers", "a run with clocks; SIGTERM makes a member save its model and leave")
                 : InputException.At(
                     order.Word,

@@ -15,6 +15,9 @@ internal sealed record PeerSettings(string Name, long Since)
     /// <summary>The lead of a loop that joins, where the user gives none.</summary>
     public const double UsualLead = 8;
 
+    /// <summary>Whether an experiment file describes its loop. Else the loop is a user's own.</summary>
+    public bool HasExperiment { get; init; }
+
     /// <summary>How many peers, with this one, have to be there before training begins.</summary>
     public int Peers { get; init; } = 1;
 
@@ -47,7 +50,7 @@ internal sealed record PeerSettings(string Name, long Since)
     {
         Neighbour[] neighbours = rated.Graph.NeighboursOf(node).ToArray();
         Dictionary<string, double> rates = neighbours.ToDictionary(each => AddressOf(each.Node), each => rated.Rates[each.Edge]);
-        return new(name, since) { Rates = rates, Every = 1 / rates.Values.Sum() };
+        return new(name, since) { Rates = rates, Every = 1 / rates.Values.Sum(), HasExperiment = true };
     }
 
     /// <summary>A number that no other peer of a job has, on whatever machine and however often that has started.</summary>
