@@ -16,7 +16,7 @@ internal sealed record ProcessEnd(HostExit? Failure = null, IProcessWork? Work =
 }
 
 /// <summary>
-/// Leads every process of a cluster from its start to its end. The process waits for nodes, builds them, trains them and gives them up,
+/// Leads a process of a cluster from its start to its end. The process waits for nodes, builds them, trains them and gives them up,
 /// until one of these steps ends it. All that differs between its uses stands behind the three contracts.
 /// </summary>
 internal sealed class ProcessLoop(RunningProcess process, INodeSource source, IStoredResult stored, IDeparture departure)
