@@ -33,6 +33,8 @@ internal sealed class Life : ICluster
 
     public ImmutableHashSet<string> Roles { get; }
 
+    public Nodes.Cluster.Churn.Expelling Expels { get; init; }
+
     public UniqueAddress SelfUniqueAddress { get; }
 
     public Member SelfMember =>

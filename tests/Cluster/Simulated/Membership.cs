@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Util;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 using Roll = System.Collections.Generic.Dictionary<Gossip.Cluster.Tests.Simulated.Life, Akka.Cluster.Member>;
 
@@ -16,7 +17,7 @@ internal sealed class Membership(World world)
 {
     private const double Period = 0.3;
 
-    /// <summary>The seconds of silence after which a member of a job is unreachable.</summary>
+    /// <summary>The seconds of silence after which a member is unreachable at the latest.</summary>
     public const double Silence = 4.5;
 
     private readonly Dictionary<Life, Standing> _lives = [];
@@ -102,9 +103,10 @@ internal sealed class Membership(World world)
         _downed.RemoveAll(down => side.Contains(down.By));
         Life[] unreachable = Unreachable(roll, side);
         Life[] missed = [.. unreachable.Where(life => roll[life].Status != MemberStatus.Down)];
+        double calm = ClusterConfig.CalmOf(side[0].Expels, ClusterConfig.StableAfter(roll.Count));
         if (missed.Length == 0 && roll.All(seat => side.Contains(seat.Key) || seat.Value.Status == MemberStatus.Down))
             Advance(roll, side);
-        else if (missed.Length > 0 && world.Now > side.Max(life => _lives[life].StableSince) + ClusterConfig.StableAfter(roll.Count))
+        else if (missed.Length > 0 && world.Now > side.Max(life => _lives[life].StableSince) + calm)
             Resolve(roll, side, missed);
         foreach (Life life in side)
             Tell(life, roll, unreachable);
@@ -118,8 +120,7 @@ internal sealed class Membership(World world)
             if (Hears(life, other) || !_lives[life].HeardAt.ContainsKey(other))
                 _lives[life].HeardAt[other] = world.Now;
         }
-        double silence =
-            Silence + (MemberRoles.IsOfPool(MemberOf(side[0], MemberStatus.Up)) ? ClusterConfig.SilenceInPool - ClusterConfig.Silence : 0);
+        double silence = Silence + ClusterConfig.SilenceOf(side[0].Expels) - ClusterConfig.SilenceOf(Expelling.WhenCalm);
         Life[] unreachable = [.. roll.Keys.Where(other => side.Any(life => world.Now > _lives[life].HeardAt[other] + silence))];
         foreach (Standing standing in side.Select(life => _lives[life]).Where(standing => !standing.Unreachable.SequenceEqual(unreachable)))
             (standing.Unreachable, standing.StableSince) = (unreachable, world.Now);

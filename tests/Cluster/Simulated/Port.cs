@@ -56,7 +56,7 @@ internal sealed class Port : IPort, ILinks
 
     public Transport OpenLane() => new(this, _options);
 
-    public ICluster Enter(HostOptions options, MemberRoles roles) => new Life(_machine, Address, roles);
+    public ICluster Enter(HostOptions options, MemberRoles roles) => new Life(_machine, Address, roles) { Expels = options.Absence.Expels };
 
     public async Task<Probe> Look(PeerAddress at)
     {

@@ -30,6 +30,19 @@ internal enum AfterWait
     Fail,
 }
 
+/// <summary>When a process that cannot be reached is expelled from the cluster. Until then, no other process is admitted.</summary>
+internal enum Expelling
+{
+    /// <summary>When nobody has come or gone for some seconds.</summary>
+    WhenCalm,
+
+    /// <summary>Also as soon as its port is closed, or another process waits to come or to go.</summary>
+    WhenInTheWay,
+
+    /// <summary>Without any wait.</summary>
+    AtOnce,
+}
+
 /// <summary>
 /// Who waits for a missing node, and for how long. Nodes, members and the launcher all follow it. All times are in seconds.
 /// </summary>
@@ -66,10 +79,23 @@ internal sealed record AbsencePolicy(AbsenceMode Mode)
 
     public const double UsualLongestBackOff = 300;
 
+    public const double UsualDoubt = 0.2;
+
     /// <summary>The policy of a host that no experiment has set up: a node is given up at its expulsion.</summary>
     public static AbsencePolicy Plain { get; } = new(AbsenceMode.Majority) { WaitForReturn = 0 };
 
     public AfterWait AfterWait { get; init; }
+
+    /// <summary>
+    /// Whether a sum over rows stays open until each member has been there. Else it is discarded when the members change.
+    /// Members see its partial totals, so they must trust each other.
+    /// </summary>
+    public bool SumsWait { get; init; }
+
+    public Expelling Expels { get; init; }
+
+    /// <summary>For so long, a process must be unreachable before it is expelled without calm.</summary>
+    public double Doubt { get; init; } = UsualDoubt;
 
     /// <summary>The wait for members that have not arrived yet.</summary>
     public double WaitToStart { get; init; } = UsualWaitToStart;

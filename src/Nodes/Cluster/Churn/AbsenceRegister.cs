@@ -4,8 +4,9 @@ using Akka.Cluster;
 namespace Gossip.Nodes.Cluster.Churn;
 
 /// <summary>
-/// A process's one answer to who is present, away or given up. Its nodes, its member and its server ask here, and a launcher gets the
-/// answer in the reports. Akka.Cluster only feeds it with the processes that can be reached. It holds the records that the processes spread
+/// A process's one answer to who is present, away or given up. Its nodes, its member, its server and its dealer ask here, and a
+/// launcher gets the answer in the reports.
+/// Akka.Cluster only feeds it with the processes that can be reached. It holds the records that the processes spread
 /// among each other, and for each missing node the one timer of its wait. Timers are local, since the clocks of machines may differ.
 /// For several threads.
 /// </summary>
@@ -17,8 +18,26 @@ internal sealed class AbsenceRegister(Func<double> now)
     private IReadOnlyList<int> _excluded = [];
     private ImmutableHashSet<Member> _unreachable = [];
 
-    /// <summary>The processes that are up and can be reached. One of them may still have a node that is away.</summary>
+    /// <summary>The processes that are up and can be reached, the oldest first. One of them may still have a node that is away.</summary>
     public IReadOnlyList<Member> Reached { get; private set; } = [];
+
+    /// <summary>The processes that cannot be reached, and are not expelled yet.</summary>
+    public IReadOnlyList<Member> Unreached { get; private set; } = [];
+
+    /// <summary>How many processes are not expelled.</summary>
+    public int Living { get; private set; }
+
+    /// <summary>Whether a process that can be reached waits to be admitted.</summary>
+    public bool HasApplicant { get; private set; }
+
+    /// <summary>The oldest process first.</summary>
+    public static Comparer<Member> ByAge { get; } =
+        Comparer<Member>.Create(
+            (a, b) =>
+                a.Equals(b) ? 0
+                : a.IsOlderThan(b) ? -1
+                : 1
+        );
 
     public Absences Records { get; private set; } = Absences.None;
 
@@ -50,7 +69,11 @@ internal sealed class AbsenceRegister(Func<double> now)
     public void Feed(ClusterEvent.CurrentClusterState state)
     {
         _unreachable = state.Unreachable;
-        Reached = [.. state.Members.Where(process => process.Status == MemberStatus.Up && Reaches(process))];
+        Member[] living = [.. state.Members.Where(process => process.Status is not (MemberStatus.Down or MemberStatus.Exiting))];
+        Living = living.Length;
+        Reached = [.. living.Where(process => process.Status == MemberStatus.Up && Reaches(process)).Order(ByAge)];
+        Unreached = [.. living.Where(process => !Reaches(process))];
+        HasApplicant = living.Any(process => process.Status is MemberStatus.Joining or MemberStatus.WeaklyUp && Reaches(process));
     }
 
     /// <summary>Writes a record that follows all known ones on its node.</summary>

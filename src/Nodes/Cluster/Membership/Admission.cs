@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster.Churn;
 
 namespace Gossip.Nodes.Live;
 
@@ -25,8 +26,11 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds after which a process that listens, but answers none of a member's questions, is mute at the earliest.</summary>
     private const double LeastMute = 15;
 
-    /// <summary>A pool expels a member that is silent for so many seconds.</summary>
-    private static readonly double s_expelled = ClusterConfig.SilenceInPool + 1.5;
+    /// <summary>Without calm, a member can be expelled when it has been silent for so many seconds.</summary>
+    private static readonly double s_expelled = ClusterConfig.SilenceOf(Expelling.AtOnce) + 1.5;
+
+    /// <summary>Seconds in which a member that has stood still reaches the others again, unless they have expelled it.</summary>
+    private const double Waking = 4;
 
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
@@ -38,6 +42,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt, _outsideSince = double.NaN;
 
     private double _beatAt = double.NaN;
+    private double _wokeAt = double.NaN;
 
     /// <summary>The member that it has asked to let it in.</summary>
     private string? _door;
@@ -48,6 +53,9 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 
     /// <summary>Seconds for which a member must stay unreachable before it is expelled. Nobody is admitted meanwhile.</summary>
     public double StableAfter { get; init; } = ClusterConfig.LeastStableAfter;
+
+    /// <summary>When the others expel a silent process.</summary>
+    public Expelling Expels { get; init; }
 
     /// <summary>Whether each process may begin alone, as in a pool, after a short look for the others.</summary>
     public bool PartsGoOn { get; init; }
@@ -75,9 +83,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         if (double.IsNaN(_began)) _began = now;
         if (_isOver) return false;
         _isIn |= membership.IsMember;
-        bool hasOverslept = PartsGoOn && membership is { IsMember: true, Members: > 1 } && now > _beatAt + s_expelled;
-        _beatAt = now;
-        if (hasOverslept) Rejoin("this process has stood still for so long that the pool has gone on without it; rejoining");
+        if (HasOverslept(now)) Rejoin("this process has stood still for so long that the others have gone on without it; rejoining");
         else if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
         else if (!_isIn) Enter(now);
         else if (membership.IsMember) RejoinIfUnanswered(now);
@@ -129,6 +135,17 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         if (membership.IsMember || (!_isIn && _door is null)) _outsideSince = double.NaN;
         else if (double.IsNaN(_outsideSince)) _outsideSince = now;
         return now > _outsideSince + 3 * (JoinPatience + StableAfter);
+    }
+
+    /// <summary>Whether the process has been expelled while it stood still. Akka would take many seconds to find that out.</summary>
+    private bool HasOverslept(double now)
+    {
+        if (now > _beatAt + s_expelled && Expels != Expelling.WhenCalm) _wokeAt = now;
+        _beatAt = now;
+        bool isSure = Expels == Expelling.AtOnce;
+        if (!(now >= _wokeAt + (isSure ? 0 : Waking))) return false;
+        _wokeAt = double.NaN;
+        return membership is { IsMember: true, Members: > 1 } && (isSure || !membership.ReachesOthers);
     }
 
     private void RejoinIfUnanswered(double now)

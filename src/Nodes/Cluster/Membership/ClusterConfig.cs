@@ -1,4 +1,5 @@
 using Akka.Configuration;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 
 namespace Gossip.Nodes.Live;
@@ -11,10 +12,12 @@ internal static class ClusterConfig
     /// <summary>Seconds for which a member of up to three must stay unreachable before it is expelled.</summary>
     public const double LeastStableAfter = 5;
 
-    /// <summary>Seconds without a heartbeat that a member is forgiven. A pool takes one back that it has expelled too soon.</summary>
-    public const double Silence = 4, SilenceInPool = 2.5;
+    /// <summary>Seconds without a heartbeat that a member is forgiven. Sums stand still for so long.</summary>
+    public static double SilenceOf(Expelling expels) => expels == Expelling.WhenCalm ? 4 : 2.5;
 
-    private static double SilenceOf(MemberRoles roles) => roles.IsDealt ? SilenceInPool : Silence;
+    /// <summary>The calm seconds before Akka expels. Noticing a silence sooner does not make that sooner.</summary>
+    public static double CalmOf(Expelling expels, double stableAfter) =>
+        expels == Expelling.WhenInTheWay ? stableAfter + SilenceOf(Expelling.WhenCalm) - SilenceOf(expels) : stableAfter;
 
     private const string Threads = "Gossip.Nodes.Engines.Events.SleepingThreads, Gossip.Nodes";
 
@@ -71,11 +74,15 @@ internal static class ClusterConfig
             scheduler.tick-duration = {{options.TickMilliseconds}}ms
             use-dispatcher = "heartbeats"
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
-            split-brain-resolver { active-strategy = keep-majority, stable-after = {{(long)Math.Ceiling(1000 * (options.StableAfter ?? LeastStableAfter))}}ms, down-all-when-unstable = off }
-            failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{1000 * SilenceOf(roles)}}ms }
+            split-brain-resolver {
+              active-strategy = keep-majority
+              stable-after = {{(long)Math.Ceiling(1000 * CalmOf(options.Absence.Expels, options.StableAfter ?? LeastStableAfter))}}ms
+              down-all-when-unstable = off
+            }
+            failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{1000 * SilenceOf(options.Absence.Expels)}}ms }
             gossip-interval = 300ms
             leader-actions-interval = 300ms
-            unreachable-nodes-reaper-interval = {{(roles.IsDealt ? 200 : 500)}}ms
+            unreachable-nodes-reaper-interval = {{(options.Absence.Expels == Expelling.WhenCalm ? 500 : 200)}}ms
             retry-unsuccessful-join-after = 3s
             periodic-tasks-initial-delay = 200ms
           }

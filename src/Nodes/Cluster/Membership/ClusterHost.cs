@@ -39,6 +39,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         if (options.Handover is { } place)
         {
             (Port, Wire, Roles, _digest, _seeds) = (place.Port, place.Wire, place.Roles, place.Digest, place.Known);
+            Expulsion = place.Expulsion;
             Roles = Roles with { Incarnation = options.Assignment?.Incarnation ?? Roles.Incarnation };
             return;
         }
@@ -69,6 +70,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         };
         Port = Platform.Open(lane);
         Wire = Port.OpenLane();
+        Expulsion = new(Wire);
         Roles = new([.. nodes], incarnation) { Layout = options.Layout, Process = options.Name, IsInSums = options.Member is not null, OnlyRelays = options.OnlyRelays };
         Roles = Roles with { IsDealt = options.Ownership.NodesMove };
         if (SecretKey.IsChosen(options.Secret)) Notice("warning: a secret that a person chose can be guessed offline by anybody who reaches a port; 'gossip secret' makes a safe one");
@@ -111,6 +113,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     /// <summary>Who is present, away or given up.</summary>
     internal AbsenceRegister Register { get; }
+
+    internal Expulsion Expulsion { get; }
 
     internal IPort Port { get; }
 
@@ -232,7 +236,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             ICluster cluster = Interlocked.Exchange(ref _cluster, null) ?? throw new RunFailedException($"{Name}: has left the cluster");
             _yielded = cluster;
             await cluster.Unfollow().ConfigureAwait(false);
-            return new(Port, Wire, cluster, Roles, _digest, _seeds);
+            return new(Port, Wire, cluster, Roles, _digest, _seeds, Expulsion);
         }
         finally
         {

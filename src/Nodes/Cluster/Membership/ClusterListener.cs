@@ -21,7 +21,8 @@ internal abstract class ClusterListener(ClusterHost host, ICluster cluster)
     {
         _entrance.Beat();
         host.Register.Feed(cluster.State);
-        host.Options.Ownership.Follow(cluster, host.Wire);
+        host.Expulsion.Look(cluster, host.Register, host.Options.Absence, host.Platform.GetElapsedTime(0).TotalSeconds);
+        host.Options.Ownership.Follow(cluster, host.Register);
         FollowDeal();
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Akka.Cluster;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Membership;
@@ -26,25 +27,16 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     private const double Grace = 15,
         GraceOfSpare = 600;
 
-    /// <summary>For so long, a member must be unreachable while the dealer is awake.</summary>
-    private const double Doubt = 0.2;
-
-    /// <summary>A dealer that has not looked for so long was stopped itself, and cannot judge the others' silence.</summary>
-    private const double Asleep = 2;
-
     private const int KeptChanges = 100;
 
     private readonly Dictionary<long, Claim> _claims = [];
     private readonly SpeedJudge _speeds = new(nodes);
-    private Dictionary<long, double> _missedAt = [];
     private long[] _members = [];
     private double _changedAt;
 
     /// <summary>Since when other assignments have been wanted, and since when some have been possible; null while they are not.</summary>
     private double? _wantedAt,
         _possibleAt;
-    private double _lookedAt;
-    private double _wokeAt = double.NegativeInfinity;
 
     private double Now => platform.GetElapsedTime(0).TotalSeconds;
 
@@ -53,19 +45,20 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
     public void Hear(long member, Claim claim) => _claims[member] = claim;
 
     /// <summary>To be called several times a second. Returns the next deal; null while the present one holds.</summary>
-    public Deal? Consider(Deal deal)
+    public Deal? Consider(Deal deal, AbsenceRegister register)
     {
-        Member[] present = [.. MemberRoles.Present(cluster).Where(MemberRoles.IsOfPool)];
+        Member[] present = [.. register.Reached.Where(MemberRoles.IsOfPool)];
         long[] ids = [.. present.Select(IdOf)];
         if (!ids.SequenceEqual(_members))
             _changedAt = Now;
         _members = ids;
-        if (!HasExpelledUnreachable() || !ids.All(_claims.ContainsKey))
+        // A member that cannot be reached is about to be expelled, or else this one is cut off.
+        if (register.Unreached.Count > 0 || !ids.All(_claims.ContainsKey))
             return null;
         if (ids.Select(id => _claims[id].Change).FirstOrDefault(seen => seen?.Incarnation > deal.Recorded) is var (incarnation, change))
             return After(deal) with { Changes = [.. deal.Changes.TakeLast(KeptChanges - 1), change], Recorded = incarnation };
         ImmutableArray<long> finished = [.. ids.Where(id => _claims[id].HasResult)];
-        bool isOver = finished.Length == ids.Length && !IsAnyJoining();
+        bool isOver = finished.Length == ids.Length && !register.HasApplicant;
         bool isStored = deal.IsStored || ids.Any(id => _claims[id].HasStored);
         if (!finished.SequenceEqual(deal.Finished) || (isOver, isStored) != (deal.IsOver, deal.IsStored))
             return After(deal) with { Finished = finished, IsOver = isOver, IsStored = isStored };
@@ -163,29 +156,5 @@ internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform
             where id != member && _claims[id].Usual.ContainsKey(work.Kind.Name)
             select _claims[id].Usual[work.Kind.Name];
         return work.Size * known.DefaultIfEmpty(double.PositiveInfinity).Max();
-    }
-
-    private bool IsAnyJoining() =>
-        cluster
-            .State.Members.Except(cluster.State.Unreachable)
-            .Any(member => member.Status is MemberStatus.Joining or MemberStatus.WeaklyUp);
-
-    /// <summary>
-    /// Nobody is admitted while a member is unreachable, so at least half of the members expel it at once. Fewer may be the ones who are
-    /// cut off. They wait until Akka ends their cluster, and then look for the others, or begin a new one.
-    /// </summary>
-    /// <returns>Whether no unreachable member is left.</returns>
-    private bool HasExpelledUnreachable()
-    {
-        if (_lookedAt > 0 && Now > _lookedAt + Asleep)
-            _wokeAt = Now;
-        _lookedAt = Now;
-        Member[] living = [.. cluster.State.Members.Where(member => member.Status is not (MemberStatus.Down or MemberStatus.Exiting))];
-        Member[] missed = [.. living.Where(cluster.State.Unreachable.Contains)];
-        _missedAt = missed.ToDictionary(IdOf, member => _missedAt.GetValueOrDefault(IdOf(member), Now));
-        if (2 * missed.Length <= living.Length && Now > _wokeAt + Asleep)
-            foreach (Member member in missed.Where(member => Now >= _missedAt[IdOf(member)] + Doubt))
-                cluster.Expel(member.Address);
-        return missed.Length == 0;
     }
 }

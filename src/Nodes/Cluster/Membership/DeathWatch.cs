@@ -7,7 +7,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
-/// Expels members of a pool whose ports are closed. Their processes have ended, so nobody needs to wait for their silence.
+/// Expels members whose ports are closed. Their processes have ended, so nobody needs to wait for their silence.
 /// </summary>
 internal sealed class DeathWatch
 {

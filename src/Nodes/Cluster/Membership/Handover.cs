@@ -11,11 +11,13 @@ namespace Gossip.Nodes.Cluster.Membership;
 /// <param name="Roles">What the member says of itself.</param>
 /// <param name="Digest">The digest by which the members know each other, in hexadecimal digits.</param>
 /// <param name="Known">The addresses of all processes that the member has met.</param>
+/// <param name="Expulsion">What it knows of the members that it cannot reach.</param>
 internal sealed record Handover(
     IPort Port,
     Transport Wire,
     ICluster Cluster,
     MemberRoles Roles,
     string Digest,
-    ImmutableHashSet<PeerAddress> Known
+    ImmutableHashSet<PeerAddress> Known,
+    Expulsion Expulsion
 );

@@ -34,7 +34,7 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
     public bool IsDealt { get; init; }
 
     /// <summary>The oldest member first.</summary>
-    public static Comparer<Member> ByAge { get; } = Comparer<Member>.Create((a, b) => a.Equals(b) ? 0 : a.IsOlderThan(b) ? -1 : 1);
+    public static Comparer<Member> ByAge => Cluster.Churn.AbsenceRegister.ByAge;
 
     /// <summary>As roles.</summary>
     public IEnumerable<string> ToRoles() =>

@@ -64,7 +64,7 @@ internal class Ownership
     public virtual bool Outdates(Assignment assignment) => false;
 
     /// <summary>To be called several times a second, by the listener of the process's host.</summary>
-    public virtual void Follow(ICluster cluster, Transport lane) { }
+    public virtual void Follow(ICluster cluster, Churn.AbsenceRegister register) { }
 
     /// <summary>Takes a line of another process; false if it is about something else.</summary>
     public virtual bool Heard(string line, Address sender) => false;

@@ -35,7 +35,7 @@ internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Pl
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ICluster? _cluster;
     private Dealer? _dealer;
-    private DeathWatch? _deaths;
+    private AbsenceRegister? _register;
     private (Address? Dealer, Claim? Claim, double At) _told;
 
     /// <summary>The deal under which the run's time has last advanced, to which time, and when; null before that.</summary>
@@ -122,7 +122,7 @@ internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Pl
     /// <summary>The lanes of some other members, the oldest first.</summary>
     public PeerAddress[] LanesOf(Func<long, bool> isWanted) =>
         [
-            .. from member in _cluster is null ? [] : MemberRoles.Present(_cluster)
+            .. from member in _register?.Reached ?? []
             where MemberRoles.IsOfPool(member) && Dealer.IdOf(member) != Self && isWanted(Dealer.IdOf(member))
             select MemberRoles.LaneOf(member),
         ];
@@ -181,22 +181,20 @@ internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Pl
         }
     }
 
-    /// <summary>The dealer and the others watch each other.</summary>
-    public override void Follow(ICluster cluster, Transport lane)
+    public override void Follow(ICluster cluster, AbsenceRegister register)
     {
         lock (_gate)
         {
             // The deal of another part of the pool means nothing in this one.
             if (_cluster != cluster)
                 (_cluster, _dealer, _told, _record, Deal, Claim) = (cluster, null, default, new(), Deal.None, Claim with { Change = null });
-            Member? oldest = MemberRoles.Present(cluster).FirstOrDefault(MemberRoles.IsOfPool);
+            _register = register;
+            Member? oldest = register.Reached.FirstOrDefault(MemberRoles.IsOfPool);
             if (cluster.SelfMember.Status != MemberStatus.Up || oldest is null)
                 return;
             Claim = Claim with { Speed = Work.Meter.Speed };
-            bool deals = oldest.UniqueAddress == cluster.SelfUniqueAddress;
-            (_deaths ??= new(lane)).Look(cluster, deals ? MemberRoles.Present(cluster).Except([oldest]) : [oldest]);
-            if (deals)
-                DealOut(cluster);
+            if (oldest.UniqueAddress == cluster.SelfUniqueAddress)
+                DealOut(cluster, register);
             else
                 TellClaim(oldest.Address);
         }
@@ -246,14 +244,14 @@ internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Pl
 
     private Claim WithWork() => Claim with { Running = Work.Running(), Usual = Work.Usual() };
 
-    private void DealOut(ICluster cluster)
+    private void DealOut(ICluster cluster, AbsenceRegister register)
     {
         _dealer ??= new(nodes, cluster, platform, _record);
         _dealer.Hear(Self, WithWork());
-        if (_dealer.Consider(Deal) is not { } next)
+        if (_dealer.Consider(Deal, register) is not { } next)
             return;
         Take(next);
-        foreach (Member member in MemberRoles.Present(cluster).Where(member => member.UniqueAddress != cluster.SelfUniqueAddress))
+        foreach (Member member in register.Reached.Where(member => member.UniqueAddress != cluster.SelfUniqueAddress))
             Send(member.Address, deal: next);
     }
 

@@ -59,6 +59,12 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
 
     private protected override ClusterListener Populate(ICluster cluster) => new LobbyListener(this, cluster);
 
+    private protected override void Return()
+    {
+        base.Return();
+        Register.Forget();
+    }
+
     private void Obey(OperatorCommand order)
     {
         if (IsSpare && order.Word is not ("rates" or "exclude"))

@@ -79,10 +79,7 @@ internal sealed class SumLane : IDisposable
             return;
         Member[] present =
         [
-            .. _register
-                .Reached.Order(MemberRoles.ByAge)
-                .Where(member => MemberOf(member) is not null)
-                .DistinctBy(member => MemberOf(member)!.Name),
+            .. _register.Reached.Where(member => MemberOf(member) is not null).DistinctBy(member => MemberOf(member)!.Name),
         ];
         bool isAmong = present.Any(member => member.UniqueAddress == cluster.SelfUniqueAddress);
         foreach (Member member in present)
