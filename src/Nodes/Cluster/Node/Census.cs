@@ -23,6 +23,9 @@ internal sealed record Lineage(int Name, double Weight)
     /// <summary>The shares of the nodes that were away.</summary>
     public IReadOnlyDictionary<int, KeptShare> Kept { get; init; } = ImmutableDictionary<int, KeptShare>.Empty;
 
+    /// <summary>Whether a node is still away without which the method has started anew.</summary>
+    public bool HasLostPull => Kept.Values.Any(share => share.IsLost);
+
     public static int NameOf(MembershipView epoch, ulong era) => 1 + (int)(CounterStream.Mix(epoch.Id + era) >> 45);
 }
 
@@ -30,7 +33,13 @@ internal sealed record Lineage(int Name, double Weight)
 /// <param name="Loss">The name of the era that found it.</param>
 /// <param name="Time">The logical time of the loss.</param>
 /// <param name="Share">The vector.</param>
-internal sealed record KeptShare(int Loss, double Time, double[] Share);
+internal sealed record KeptShare(int Loss, double Time, double[] Share)
+{
+    public bool IsLost => Loss < 0;
+
+    /// <summary>The share of a node without which the method has started anew. The others' shares add up to zero, so it is zero.</summary>
+    public static KeptShare Lost(int node, double time, int dimension) => new(-1 - node, time, new double[dimension]);
+}
 
 /// <summary>Where a member has its share from.</summary>
 internal enum ShareSource
@@ -50,7 +59,7 @@ internal enum ShareSource
 internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
 {
     /// <summary>The numbers of an entry, without its <see cref="Stage"/>.</summary>
-    public const int Length = 9;
+    public const int Length = 10;
 
     public ShareSource Share { get; init; }
 
@@ -65,6 +74,9 @@ internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
 
     /// <inheritdoc cref="DriftWatch.HasDrifted"/>
     public bool HasDrifted { get; init; }
+
+    /// <inheritdoc cref="DriftWatch.UsualAbsence"/>
+    public double UsualAbsence { get; init; }
 
     /// <inheritdoc cref="LiveNode.TimeWithAll"/>
     public double TimeWithAll { get; init; }
@@ -81,6 +93,7 @@ internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
             Radius = numbers[6],
             HasDrifted = numbers[7] > 0.5,
             TimeWithAll = numbers[8],
+            UsualAbsence = numbers[9],
             Stage = numbers[Length..],
         };
 
@@ -90,7 +103,20 @@ internal sealed record CensusEntry(bool HasLearned, int Name, double Weight)
     /// <summary>The entry at its node's place in a vector for all nodes. A sum of these vectors has all entries.</summary>
     public double[] Placed(int node, int nodes)
     {
-        double[] own = [HasLearned ? 1 : 0, Name, Weight, (int)Share, SavedAt, Peak, Radius, HasDrifted ? 1 : 0, TimeWithAll, .. Stage];
+        double[] own =
+        [
+            HasLearned ? 1 : 0,
+            Name,
+            Weight,
+            (int)Share,
+            SavedAt,
+            Peak,
+            Radius,
+            HasDrifted ? 1 : 0,
+            TimeWithAll,
+            UsualAbsence,
+            .. Stage,
+        ];
         double[] all = new double[own.Length * nodes];
         // A vector that is not finite would count as none, and a float32 must be able to hold the sum.
         for (int k = 0; k < own.Length; k++)

@@ -6,10 +6,17 @@ namespace Gossip.Nodes.Cluster.Node;
 /// Tells that the kept pull of absent nodes carries the model away. That pull is constant, so along a coefficient of which only these nodes
 /// have data, nothing brakes it. A run that converges has about as far to go as it has come lately. So during an absence, the model may
 /// move only twice as far.
+/// <para>
+/// Where absences overlap, some node may always be away. The watch then judges only those that stay away far longer than the others have.
+/// </para>
 /// </summary>
 /// <param name="rows">The node's rows.</param>
-internal sealed class DriftWatch(LiveRows rows)
+/// <param name="outlastsAbsences">Whether the method can go on after a drift without all nodes. Adaptive constants cannot.</param>
+internal sealed class DriftWatch(LiveRows rows, bool outlastsAbsences)
 {
+    /// <summary>An absence is long when it has lasted so many times the <see cref="UsualAbsence"/>.</summary>
+    private const double Long = 2;
+
     /// <summary>The radius over the distance that the model has come lately.</summary>
     private const double Factor = 2;
 
@@ -36,6 +43,10 @@ internal sealed class DriftWatch(LiveRows rows)
     private double _markAt;
     private double _lookAt;
 
+    /// <summary>The second at which each absent node went.</summary>
+    private Dictionary<int, double> _goneAt = [];
+    private double _usualAbsence;
+
     /// <summary>The nodes that were away at <see cref="_anchor"/>, and have been ever since.</summary>
     private ImmutableArray<int> _away = [];
     private double[] _anchor = [];
@@ -59,15 +70,32 @@ internal sealed class DriftWatch(LiveRows rows)
         return Math.Max(Factor * lately, rounding);
     }
 
+    /// <summary>The seconds of the longest absence that has ended since all nodes were last there.</summary>
+    /// <param name="away">The nodes that are away from now on.</param>
+    /// <param name="now">Seconds of the wall clock.</param>
+    public double UsualAbsence(ImmutableArray<int> away, double now) =>
+        away.IsEmpty || !outlastsAbsences
+            ? 0
+            : _goneAt.Where(gone => !away.Contains(gone.Key)).Select(gone => now - gone.Value).Append(_usualAbsence).Max();
+
+    /// <summary>Whether a drift still counts in the next era. It does not if the nodes that are away then have only just gone.</summary>
+    public bool StaysDrifted(ImmutableArray<int> away, double now) =>
+        HasDrifted && (away.IsEmpty || !outlastsAbsences || LongAway(UsualAbsence(away, now), now).Intersect(away).Any());
+
+    /// <summary>This node was away itself, and so has not seen who came and went.</summary>
+    public void ForgetAbsences() => (_goneAt, _away) = ([], []);
+
     /// <summary>
-    /// An era begins, which keeps the pull of some nodes. While one of an earlier loss is among them, that absence goes on.
+    /// An era begins, which keeps the pull of some nodes. While one of a long absence is among them, that absence goes on.
     /// </summary>
     /// <param name="objective">Its <see cref="Live.MembershipView.Objective"/>.</param>
     /// <param name="away">These nodes.</param>
-    /// <param name="radius">The mean <see cref="Radius"/> of the members.</param>
-    /// <param name="hasDrifted">Whether the model of some member has left its radius.</param>
-    public void Begin(ulong objective, ImmutableArray<int> away, double radius, bool hasDrifted)
+    /// <param name="census">What the members bring; null after a stage.</param>
+    /// <param name="now">Seconds of the wall clock.</param>
+    public void Begin(ulong objective, ImmutableArray<int> away, Census? census, double now)
     {
+        _usualAbsence = away.IsEmpty ? 0 : census?.Largest(entry => entry.UsualAbsence) ?? 0;
+        _goneAt = away.ToDictionary(node => node, node => _goneAt.GetValueOrDefault(node, now));
         if (objective != _objective)
         {
             _objective = objective;
@@ -75,22 +103,22 @@ internal sealed class DriftWatch(LiveRows rows)
             _newerMark = Sketch();
             Mark();
         }
-        HasDrifted = hasDrifted && !away.IsEmpty;
+        HasDrifted = census?.HasDrifted == true && !away.IsEmpty;
         if (HasDrifted)
             return;
-        if (_away.Intersect(away).Any())
+        if (_away.Intersect(LongAway(_usualAbsence, now)).Any())
         {
             _away = [.. _away.Intersect(away)];
             return;
         }
         // A model may rest during an absence, however far it has to go. So that time does not age the marks.
-        if (!_away.IsEmpty)
+        if (!_away.IsEmpty && _usualAbsence == 0)
             _markAt += rows.Time - _anchoredAt;
         _away = away;
         _model = away.IsEmpty ? [] : rows.EstimateAt(rows.Time);
         _anchor = away.IsEmpty ? [] : Sketch();
         _anchoredAt = _lookAt = rows.Time;
-        _radius = radius;
+        _radius = census?.Radius ?? 0;
     }
 
     /// <summary>Takes the rows back to the model before the absence, once. Returns the estimate that they had; null if they stay.</summary>
@@ -108,11 +136,13 @@ internal sealed class DriftWatch(LiveRows rows)
     public void Trip() => HasDrifted = true;
 
     /// <summary>To be called after each gradient.</summary>
-    public void Follow()
+    /// <param name="now">Seconds of the wall clock.</param>
+    public void Follow(double now)
     {
-        if (_away.IsEmpty && rows.Time >= _markAt)
+        bool judges = !_away.IsEmpty && LongAway(_usualAbsence, now).Any();
+        if (!judges && rows.Time >= _markAt)
             Mark();
-        if (_away.IsEmpty || rows.Time < _lookAt)
+        if (!judges || rows.Time < _lookAt)
             return;
         _lookAt = rows.Time + Glance * (rows.Time - _anchoredAt);
         HasDrifted |= Distance(Sketch(), _anchor) > _radius;
@@ -130,6 +160,9 @@ internal sealed class DriftWatch(LiveRows rows)
         _newerMark = Sketch();
         _markAt = rows.Time + (momentum > 0 ? momentum : Math.Max(FirstStretch, rows.Time - _firstMarkAt));
     }
+
+    private IEnumerable<int> LongAway(double usual, double now) =>
+        _goneAt.Where(gone => now - gone.Value >= Long * usual).Select(gone => gone.Key);
 
     private double[] Sketch() => rows.Sketch(Buckets);
 }

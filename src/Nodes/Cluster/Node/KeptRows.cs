@@ -53,6 +53,7 @@ internal sealed class KeptRows : IEraStart
     /// <summary>
     /// Whether a member has turned out to lack a share that no sum can find, so that the method must start anew. Of nodes that were lost
     /// together, only the sum of the shares is known. Without recent checkpoints, dividing it can diverge where curvatures differ much.
+    /// But once a node of another loss is away, all may never be there again, and the members divide it all the same.
     /// </summary>
     public bool HasFailed { get; private set; }
 
@@ -72,7 +73,7 @@ internal sealed class KeptRows : IEraStart
         if (_known is null && (!_needsRows || _means[EraMean.Rows].IsKnown) && _missed.All(node => KeptFor(node).IsKnown))
         {
             _known = KnownShares();
-            HasFailed = Unknown is [_, _, ..] unknown && unknown.Any(_epoch.Has);
+            HasFailed = Unknown is [_, _, ..] unknown && unknown.Any(_epoch.Has) && !_epoch.Away.Except(unknown).Any();
             if (!HasFailed)
                 _means[EraMean.Shares].Give(OwnShare());
         }

@@ -21,8 +21,8 @@ namespace Gossip.Nodes.Live;
 /// whose model goes on. Eras are counted, and the higher count wins among nodes of one epoch, since some may have seen more changes.
 /// </para>
 /// <para>
-/// The end of a stage begins an era too, but needs no census, since all members have begun that stage together. Such eras have the even
-/// counts. A node that cannot take part in one answers with the next count, and so with a census.
+/// The end of a stage begins an era too, but needs no census, since all members have begun that stage together. A node that cannot take
+/// part in such an era answers with a later one, which has a census.
 /// </para>
 /// </summary>
 /// <param name="id">The node's number.</param>
@@ -49,7 +49,6 @@ internal sealed class LiveNode(
     private Census? _census;
     private IEraStart? _start;
     private PoissonSource? _ticks;
-    private double _checkedAt;
 
     /// <summary>When it heard, during the start of a stage, that others have ended that stage already; null if it has not.</summary>
     private double? _overtakenAt;
@@ -165,17 +164,22 @@ internal sealed class LiveNode(
     public bool HasDualRows => Rows.Method.Rest is not null;
 
     /// <summary>Whether its rows keep the pull of nodes that are away. Other threads may read it.</summary>
-    public bool KeepsPull => !Epoch.Away.IsEmpty && Model.Lineage.Objective is not null;
+    public bool KeepsPull => !Epoch.Away.IsEmpty && Model.Lineage is { Objective: not null, HasLostPull: false };
+
+    /// <summary>The seconds of the wall clock at its last <see cref="Check"/>.</summary>
+    public double CheckedAt { get; private set; }
 
     public IProximal? PooledTerm => Term is null ? null : Epoch.Pooling.Scaled(Term);
 
     private ModelHistory Model => field ??= new(this, _stages);
 
+    private EraCount Eras => new(HasStages: _stages is not null);
+
     /// <summary>The next era with a census.</summary>
-    private ulong NextCensus => Era + (IsStageEnd(Era + 1) ? 2UL : 1);
+    private ulong NextCensus => Eras.After(Era, EraCause.Change);
 
     /// <summary>The era that the end of the present stage begins.</summary>
-    private ulong NextStageEnd => Era + (IsStageEnd(Era + 1) ? 1UL : 2);
+    private ulong NextStageEnd => Eras.After(Era, EraCause.StageEnd);
 
     /// <summary>Whether the stage can end without a census.</summary>
     private bool MaySpareCensus => !KeepsPull && _stages!.IsCommon;
@@ -279,7 +283,7 @@ internal sealed class LiveNode(
         Applied?.Invoke(this, null);
         if (!HasDualRows || !IsTicking)
             return;
-        Model.Drift.Follow();
+        Model.Drift.Follow(CheckedAt);
         // The census of a new era tells all members.
         if (Model.Drift.HasDrifted)
             BeginEra(Epoch, NextCensus);
@@ -302,12 +306,12 @@ internal sealed class LiveNode(
     {
         // A node that nobody hears still counts all members, for as long as it hears them. But its exchange never ends.
         bool isUnanswered = Exchange.Link is not null && now > Exchange.BegunAt + Cluster.Churn.AbsencePolicy.Silence;
-        if (!NodesMove && Model.HasLearned && HasStarted && !isUnanswered && now < _checkedAt + Asleep)
-            Model.AddWeight(now - _checkedAt);
-        _checkedAt = now;
+        if (!NodesMove && Model.HasLearned && HasStarted && !isUnanswered && now < CheckedAt + Asleep)
+            Model.AddWeight(now - CheckedAt);
+        CheckedAt = now;
         // The others no longer answer in this era, so a message that is lost stays lost.
         if (now > _overtakenAt + Cluster.Churn.AbsencePolicy.Silence)
-            BeginEra(Epoch, NextStageEnd + 1);
+            BeginEra(Epoch, Eras.After(NextStageEnd, EraCause.Change));
         if (IsStarting && _means!.Resend(now))
             foreach (Link link in _links.Unrated)
                 link.SendRate();
@@ -408,7 +412,7 @@ internal sealed class LiveNode(
 
     private bool EndsStageBy(double time) => _stages?.IsDue(time) == true && !KeepsPull;
 
-    private bool IsStageEnd(ulong era) => _stages is not null && era % 2 == 0;
+    private bool IsStageEnd(ulong era) => Eras.CauseOf(era) == EraCause.StageEnd;
 
     /// <summary>Another node of the epoch has begun a later era.</summary>
     private void FollowInto(ulong era, double now)
@@ -420,7 +424,7 @@ internal sealed class LiveNode(
         else if (!IsStageEnd(era) || (endsOwnStage && IsTicking && MaySpareCensus))
             BeginEra(Epoch, era);
         else
-            BeginEra(Epoch, era + 1);
+            BeginEra(Epoch, Eras.After(era, EraCause.Change));
     }
 
     private void FinishExchange(double now)
@@ -543,7 +547,7 @@ internal sealed class LiveNode(
         FinishStart();
         if (_overtakenAt is null)
             return;
-        FollowInto(NextStageEnd, _checkedAt);
+        FollowInto(NextStageEnd, CheckedAt);
         _means!.AskChildren();
     }
 

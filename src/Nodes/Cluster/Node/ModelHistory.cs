@@ -27,7 +27,7 @@ internal sealed class ModelHistory(LiveNode node, LiveStages? stages)
 
     public GrowthWatch Growth { get; private set; } = new();
 
-    public DriftWatch Drift => field ??= new(Rows);
+    public DriftWatch Drift => field ??= new(Rows, outlastsAbsences: stages is null);
 
     private LiveRows Rows => node.Rows;
 
@@ -72,7 +72,8 @@ internal sealed class ModelHistory(LiveNode node, LiveStages? stages)
     /// <summary>The node's part of the census; empty where it brings nothing.</summary>
     public double[] PlacedEntry()
     {
-        bool hasRows = Lineage.Objective == Epoch.Objective && MayKeepRows();
+        // A restart makes up for a lost pull sooner, but it needs the gradients of all nodes.
+        bool hasRows = Lineage.Objective == Epoch.Objective && !(Lineage.HasLostPull && Epoch.Away.IsEmpty) && MayKeepRows();
         bool hasSavedShare = _checkpoint.Share?.Objective == Epoch.Objective;
         if (!HasLearned && !hasRows && !hasSavedShare)
             return [];
@@ -85,7 +86,8 @@ internal sealed class ModelHistory(LiveNode node, LiveStages? stages)
             SavedAt = _checkpoint.Share?.Time ?? 0,
             Peak = Growth.Peak,
             Radius = hasRows ? Drift.Radius() : 0,
-            HasDrifted = hasRows && Drift.HasDrifted,
+            HasDrifted = hasRows && Drift.StaysDrifted(Epoch.Away, node.CheckedAt),
+            UsualAbsence = hasRows ? Drift.UsualAbsence(Epoch.Away, node.CheckedAt) : 0,
             TimeWithAll = node.TimeWithAll,
             Stage = stages?.Entry(Epoch) ?? [],
         };
@@ -145,16 +147,21 @@ internal sealed class ModelHistory(LiveNode node, LiveStages? stages)
         AgreedStart agreed = start?.Finish() ?? AgreedStart.Plain;
         _checkpoint = ([], null);
         HasLearned |= start is not null && census?.Current.IsEmpty == false;
-        // After a restart without some nodes, their pull is lost, so their return needs another.
-        bool hasAllShares = node.HasDualRows && (start is KeptRows || Epoch.Away.IsEmpty);
+        // After a restart without some nodes, their pull is lost. With adaptive constants, each change then needs another restart.
+        bool hasAllShares = node.HasDualRows && (start is KeptRows || Epoch.Away.IsEmpty || stages is null);
         Lineage = new(Lineage.NameOf(Epoch, node.Era), census?.Weight ?? Lineage.Weight)
         {
             Objective = hasAllShares ? Epoch.Objective : null,
-            Kept = agreed.Kept,
+            Kept =
+                start is KeptRows || !hasAllShares
+                    ? agreed.Kept
+                    : Epoch.Away.ToDictionary(away => away, away => KeptShare.Lost(away, node.Time, node.Dimension)),
         };
         if (!node.HasDualRows)
             return agreed;
-        Drift.Begin(Epoch.Objective, hasAllShares ? Epoch.Away : [], census?.Radius ?? 0, census?.HasDrifted == true);
+        if (census?.Current.Contains(node.Id) == false)
+            Drift.ForgetAbsences();
+        Drift.Begin(Epoch.Objective, node.KeepsPull ? Epoch.Away : [], census, node.CheckedAt);
         if (start is IRestart)
             Growth = new();
         else if (census!.Current.Count < Epoch.Members.Length + Epoch.Away.Length)

@@ -58,6 +58,9 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     /// <summary>The unit is observed over a second, or over so many units if they take longer.</summary>
     private const double ObservedUnits = 32;
 
+    /// <summary>After so many units together, most nodes have timed their gradients. Before, a new node passes for a fast one.</summary>
+    private const double TimingUnits = 12;
+
     private readonly ConcurrentDictionary<int, NodeFigures> _figures = [];
     private readonly StragglerNotices _stragglers = new(options.NameOf, options.Notice)
     {
@@ -66,6 +69,9 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     private readonly DeviceWatch _devices = new(nodes, ticker);
     private readonly List<(double Seconds, double Time)> _marks = [];
     private double _need;
+
+    /// <summary>The epoch whose nodes are being timed, and its first time.</summary>
+    private (ulong Epoch, double Since)? _timed;
 
     /// <summary>Whether nodes wait for a gradient at the end of its span. Methods without momentum in their exchanges do not.</summary>
     public bool AwaitsGradients { get; init; }
@@ -138,7 +144,9 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
         _devices.TellNeighbours(Now);
         bool isAtRest = members.Values.Any(node => node.IsAtRest);
         Clock.SetUnit(isAtRest ? AtRest : ObserveUnit());
-        if (Overlap)
+        if (nodes[0].HasStarted && nodes[0].Epoch.Id != _timed?.Epoch)
+            _timed = (nodes[0].Epoch.Id, nodes[0].Time);
+        if (Overlap && nodes[0].Epoch.Id == _timed?.Epoch && Time >= _timed.Value.Since + TimingUnits)
             _stragglers.NameNodes(Paces.All.Gradients, ShortestUnit, Delays, shortensSteps: Paces.All.Slowest is { End: 0 }, Now);
         _stragglers.NameWaits(members, Clock.Unit, Math.Max(isAtRest ? AtRest : options.Unit, UnitWithoutLinks), Now);
     }
