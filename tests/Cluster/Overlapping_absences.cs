@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
 using Gossip.Cluster.Tests.Simulated;
-using Gossip.Experiments;
-using Gossip.Experiments.Inspection;
 
 namespace Gossip.Cluster.Tests;
 
@@ -11,13 +8,10 @@ namespace Gossip.Cluster.Tests;
 /// </summary>
 public sealed class Overlapping_absences
 {
-    /// <summary>A hundred times the file's goal. Without the rows of one site, the fraction is above 1e-4.</summary>
-    private const double Tolerated = 1e-7;
-
     [Fact]
     public Task Lose_no_node_that_is_away_while_another_is_given_up() => World.With(1, async world =>
         {
-            Job job = await Job.Start(world, new(1), sites: 5, waitForReturn: 20);
+            TableJob job = await TableJob.Start(world, new(1), sites: 5, waitForReturn: 20);
 
             int[] lacking = await job.Play([(1, new(Mishap.Kill, 1, double.PositiveInfinity)), (19, new(Mishap.Kill, 3, 18))]);
 
@@ -46,7 +40,7 @@ public sealed class Overlapping_absences
                 Random random = world.RandomFor("schedule");
                 int sites = random.Next(4, 6);
                 double wait = 8 + 8 * random.NextDouble();
-                Job job = await Job.Start(world, random, sites, wait);
+                TableJob job = await TableJob.Start(world, random, sites, wait);
                 int[] victims = [.. Enumerable.Range(0, sites).OrderBy(_ => random.Next())];
                 double first = 3 * random.NextDouble();
                 Accident longest =
@@ -62,69 +56,31 @@ public sealed class Overlapping_absences
             });
     }
 
-    private sealed class Job(World world, DrawnRows rows, Process[] all, double l2)
+    /// <summary>In every third schedule, a further machine is lost for good.</summary>
+    [Fact]
+    public async Task That_never_leave_all_present_leave_the_optimum_of_the_nodes_that_the_result_claims()
     {
-        private const double GradientSeconds = 0.01;
-
-        private readonly Dictionary<int, double> _hanging = [];
-
-        private Process? Done => Array.Find(all, process => File.Exists(process["out/summary.json"]));
-
-        /// <summary>Starts a process for each site, and lets time pass until they train.</summary>
-        public static async Task<Job> Start(World world, Random random, int sites, double waitForReturn)
-        {
-            DrawnRows rows = new(random, sites, decades: 2);
-            rows.Write(Path.Combine(world.Folder, "rows"));
-            string path = Path.Combine(world.Folder, "job.yaml");
-            FirstExperiment first = new("rows", "y", $"{random.GetItems(["ring", "complete", "path"], 1)[0]}:{sites}", 20_000)
+        foreach (ulong seed in World.Seeds(Drawn_accidents.Count))
+            await World.With(seed, async world =>
             {
-                Method = "dadao",
-                Changes = ["problem.test=null"],
-            };
-            string pace = FormattableString.Invariant($"cluster: {{ min-time-scale: 0.08, wait-for-return: {waitForReturn} }}");
-            Experiment experiment = Experiment.Parse($"{first.Text(path, new())}\n{pace}", path);
-            string seeds = string.Join(',', rows.Sites.Select(site => world.AddressOf($"p{site}")));
-            Process[] all = [.. rows.Sites.Select(StartAt)];
-            Job job = new(world, rows, all, l2: 1.0 / rows.Sites.Sum(site => rows.Of(site).Length));
-            world.WorkSeconds = node => job._hanging.Remove(node, out double seconds) ? seconds : GradientSeconds;
-            await world.Until(() => all[0].Time is not null);
-            return job;
-
-            Process StartAt(int site) =>
-                world.Start(
-                    experiment,
-                    new()
-                    {
-                        Name = $"p{site}",
-                        Nodes = [site],
-                        Seeds = seeds,
-                        Folder = "out",
-                    }
-                );
-        }
-
-        /// <summary>Plays accidents, each after so many seconds, and checks the result. Returns the nodes that it lacks.</summary>
-        public async Task<int[]> Play(IEnumerable<(double After, Accident Accident)> accidents)
-        {
-            Queue<(double After, Accident Accident)> coming = new(accidents.OrderBy(each => each.After));
-            for (double began = world.Now; Done is null; await world.Run(0.25))
-            {
-                (world.Now - began).ShouldBeLessThan(600, "the job has no result");
-                while (coming.TryPeek(out (double After, Accident Accident) next) && world.Now >= began + next.After)
+                Random random = world.RandomFor("schedule");
+                int[] lost = random.Next(3) == 0 ? [random.Next(5)] : [];
+                string[] method = random.GetItems([TableJob.Tuned, TableJob.Tuned, TableJob.Lbfgs, TableJob.Newton], 1)[0];
+                TableJob job = await TableJob.Start(world, random, sites: lost is [] ? random.Next(4, 6) : 5, waitForReturn: 60, method);
+                await world.Run(random.NextDouble());
+                job.Turns = new(world, job.All)
                 {
-                    Accident accident = coming.Dequeue().Accident;
-                    accident.Strike(world, all, hang: () => _hanging[accident.Victim] = accident.Seconds);
-                }
-            }
+                    Away = 1,
+                    Mishaps = [Mishap.Kill, Mishap.Term, Mishap.Freeze, Mishap.Isolate],
+                    Seconds = 12 + 8 * random.NextDouble(),
+                    Spared = lost,
+                };
 
-            JsonNode summary = JsonNode.Parse(File.ReadAllText(Done["out/summary.json"]))!;
-            string[] names = [.. summary["lacks_data_of"]!.AsArray().Select(name => (string)name!)];
-            int[] lacking = [.. rows.Sites.Where(site => names.Contains($"node {site}"))];
-            double[] penalties = [.. rows.Deviations().Select(deviation => l2 * deviation * deviation)];
-            ((string)summary["outcome"]!).ShouldContain("reached stop.excess-loss");
-            lacking.Length.ShouldBe(names.Length);
-            rows.FractionLeft(DrawnRows.ModelIn(Done["out"]), rows.Sites.Except(lacking), penalties).ShouldBeLessThan(Tolerated);
-            return lacking;
-        }
+                int[] lacking = await job.Play(
+                    lost.Select(victim => (20 * random.NextDouble(), new Accident(Mishap.Kill, victim, double.PositiveInfinity)))
+                );
+
+                lacking.ShouldBeSubsetOf(lost);
+            });
     }
 }

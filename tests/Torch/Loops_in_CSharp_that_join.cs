@@ -131,9 +131,12 @@ public class Loops_in_CSharp_that_join
             {
                 AnyNodes = true,
                 Folder = lab["out"],
-                RowsOf = node => new([.. Enumerable.Range(0, 8).Select(row => (double[])[node / 2, node % 2, row])], [.. Enumerable.Repeat<double>(node, 8)]),
-                Module = () =>
-                    nn.Sequential(nn.Linear(3, hidden), nn.BatchNorm1d(hidden), nn.Linear(hidden, 4)),
+                RowsOf = node =>
+                    new(
+                        [.. Enumerable.Range(0, 8).Select(row => (double[])[node / 2, node % 2, row])],
+                        [.. Enumerable.Repeat<double>(node, 8)]
+                    ),
+                Module = () => nn.Sequential(nn.Linear(3, hidden), nn.BatchNorm1d(hidden), nn.Linear(hidden, 4)),
             };
             await using GossipNode node = new(Experiment.Read(lab["job.yaml"]), options);
             return await node.RunAsync(TestContext.Current.CancellationToken);

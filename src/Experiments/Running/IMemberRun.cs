@@ -47,6 +47,9 @@ internal interface IMemberContext
     /// <summary>Whether the member wants a result; else it runs beyond <c>stop</c>.</summary>
     bool Ends { get; }
 
+    /// <summary>Carries open sums through changes of the members; null where such a change discards them.</summary>
+    Carryover? Carryover { get; }
+
     /// <summary>The output folder; null for none.</summary>
     RunFolder? Folder { get; }
 

@@ -241,8 +241,8 @@ internal sealed class Member : IMember, IDisposable
         // What was said of an absence is news again at the next one.
         if (quorum.IsComplete)
             _said.Clear();
-        else if (ends)
-            Tell($"going on without {string.Join(", ", quorum.Missing)}");
+        else if (ends && quorum.Lacking is [_, ..] lacking)
+            Tell($"going on without {string.Join(", ", lacking)}");
         Request.Gate?.LogTraining(quorum);
         return _work!.Run.Train(round, quorum, ends);
     }

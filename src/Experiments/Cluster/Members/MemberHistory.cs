@@ -57,6 +57,12 @@ internal sealed class MemberHistory : IMemberHistory
 
     public bool HasUnknown => _identity?.Unknown is not null;
 
+    /// <summary>A hash of the contents of its files, and of what its code answers.</summary>
+    public string HashOfInputs =>
+        MemberDigest.Short(
+            string.Join('\n', from part in _identity?.Parts ?? [] where part.Kind is PartKind.Contents or PartKind.Code select part.Value)
+        );
+
     private StoredRun Found => _start.Found;
 
     /// <summary>A parent decides for its processes, and a service goes on under any keys that suit its model.</summary>

@@ -18,6 +18,8 @@ namespace Gossip.Experiments.Cluster.Members;
 /// </summary>
 internal sealed class MemberMeter
 {
+    public const string Consensus = "consensus_distance";
+
     private readonly MemberModel _model;
     private readonly Experiment _experiment;
     private readonly MemberScore? _score;
@@ -52,6 +54,20 @@ internal sealed class MemberMeter
     private bool TakesEveryGradient =>
         !_isSingle || _experiment.Records("gradient-norm") || (!_isNetwork && _experiment.Stop.Error is not null);
 
+    /// <summary>A mean of models misses the zeros and bounds of a term slightly. One proximal gradient step from it has them exactly.</summary>
+    public bool NeedsStep => _model.Term is not null && _score is not null && Terms.AreConvex(_experiment);
+
+    /// <summary>The nodes whose rows count in no measure.</summary>
+    public IReadOnlyList<int> Excluded
+    {
+        get;
+        set
+        {
+            field = value;
+            _score?.Excluded = value;
+        }
+    } = [];
+
     private bool IsServer => _experiment is { Profile.HasServer: true, Graph.Specs.Count: 0 };
 
     /// <summary>The mean of the starting points, to which errors are relative; empty for zero, and null where the run has no error to bound.</summary>
@@ -64,13 +80,13 @@ internal sealed class MemberMeter
         return await Mean(round, [.. starts?.Select(Padded) ?? []], _model.Own.Count);
     }
 
-    /// <summary>The mean of the members' models; null while there is none.</summary>
+    /// <summary>The mean of the members' models, within the set of its term; null while there is none.</summary>
     /// <param name="round">The members' sums.</param>
     /// <param name="report">The state of the own nodes.</param>
     /// <param name="term">The term of the server; 0 without one.</param>
     public async Task<CommonModel?> Average(SumRound round, ProcessReport report, double term)
     {
-        _score?.Excluded = report.Excluded;
+        Excluded = report.Excluded;
         double[][] estimates = [.. Estimates(report, term).Select(Padded)];
         if (await Mean(round, estimates, estimates.Length) is not { } mean)
             return null;
@@ -85,24 +101,42 @@ internal sealed class MemberMeter
             ofNodes.Add(("played", report.Nodes.Sum(node => learner(node).Rounds)));
         }
         bool areNeeded = !IsServer && MemberScore.TellsEachAccuracy(_experiment);
-        return new(await Proximal(round, mean), ofNodes, areNeeded ? estimates : []);
+        double[] x = _model.Term is null ? mean : [.. mean];
+        _model.Term?.Prox(x, 0);
+        return new(x, ofNodes, areNeeded ? estimates : []);
     }
+
+    /// <summary>The mean squared distance of the present nodes' models from their mean.</summary>
+    public static async Task<double> ConsensusOf(SumRound round, CommonModel mean)
+    {
+        NamedSums own = new();
+        foreach ((string name, double number) in mean.OfNodes)
+            own.Add(name, number);
+        NamedSums total = own.With((await round.Sum(new() { Sums = own.ToArray() })).Sums);
+        return total["spread"] / total["models"];
+    }
+
+    /// <summary>The mean after its <see cref="ProximalStep"/>, if it needs one.</summary>
+    public async Task<CommonModel> Stepped(SumRound round, CommonModel mean) =>
+        NeedsStep ? mean with { X = await Take(round, await ProximalStep(mean.X)) } : mean;
 
     /// <summary>Measures the common model.</summary>
     /// <param name="round">The members' sums.</param>
-    /// <param name="common">What <see cref="Average"/> gave.</param>
+    /// <param name="common">What <see cref="Stepped"/> gave.</param>
     /// <param name="origin">What <see cref="Origin"/> gave.</param>
     /// <param name="isLast">Whether this model is the result.</param>
-    public async Task<MemberMeasurement> Measure(SumRound round, CommonModel common, double[]? origin, bool isLast)
+    public async Task<MemberMeasurement> Measure(SumRound round, CommonModel common, double[]? origin, bool isLast) =>
+        await Take(round, await Score(common, await MeansOfTargets(round, isLast), origin, isLast));
+
+    /// <summary>This member's part of a measurement. R² needs <paramref name="means"/> that lie near those of the targets.</summary>
+    public async Task<RowSum<MemberMeasurement>> Score(CommonModel common, double[] means, double[]? origin, bool isLast)
     {
         double[] x = common.X;
         bool withGradient = _score is not null && (isLast || TakesEveryGradient);
-        double[] means = await MeansOfTargets(round, isLast);
         (NamedSums own, double[] gradient, double mu) = await Pass(isLast ? "last measurement" : "measurement", () =>
             Own(common, means, withGradient, isLast)
         );
-        Tally total = await SumOfRows(
-            round,
+        return new(
             new()
             {
                 Sums = own.ToArray(),
@@ -111,12 +145,16 @@ internal sealed class MemberMeter
                 Room = length => length == gradient.Length ? gradient : new double[length],
                 IsSingle = _isSingle,
             },
-            all => all with { Vector = [], Maxima = [.. all.Maxima, Length(x, all.Vector, own.With(all.Sums))] }
+            all => all with { Vector = [], Maxima = [.. all.Maxima, Length(x, all.Vector, own.With(all.Sums))] },
+            total => Read(total, own.With(total.Sums), x, origin)
         );
-        NamedSums sums = own.With(total.Sums);
+    }
+
+    private MemberMeasurement Read(Tally total, NamedSums sums, double[] x, double[]? origin)
+    {
         double length = sums["inexact"] > 0 ? double.NaN : total.Maxima[1];
         List<(string, double)> measures = [.. _score?.Measures(sums, x) ?? []];
-        measures.Add(("consensus_distance", IsServer ? double.NaN : sums["spread"] / sums["models"]));
+        measures.Add((Consensus, IsServer ? double.NaN : sums["spread"] / sums["models"]));
         measures.Add(("gradient_norm", length));
         measures.Add((StopRule.ErrorBound, origin is null ? double.NaN : BoundOf(x, origin, length, PooledMu(-total.Maxima[0], sums))));
         if (_model.Learner is not null)
@@ -131,14 +169,16 @@ internal sealed class MemberMeter
                 return work();
         });
 
-    /// <summary>The mean of each target, where the measurement has R²; else empty.</summary>
-    private async Task<double[]> MeansOfTargets(SumRound round, bool isLast)
+    /// <summary>The mean of each target at the present members, where the measurement has R²; else empty.</summary>
+    public async Task<double[]> MeansOfTargets(SumRound round, bool isLast)
     {
         if (_score?.TargetSums(isLast) is not [_, ..] own)
             return [];
         double[] total = (await SumOfRows(round, new() { Sums = own }, all => all)).Sums;
         return [.. total.Skip(1).Select(sum => sum / total[0])];
     }
+
+    private async Task<T> Take<T>(SumRound round, RowSum<T> sum) => sum.Read(await SumOfRows(round, sum.Own, sum.Finish));
 
     /// <summary>Adds numbers that come from rows. A gradient shows as much as an update does, so <c>exchange.secure</c> masks both.</summary>
     private async Task<Tally> SumOfRows(SumRound round, Tally own, Func<Tally, Tally> finish)
@@ -213,26 +253,18 @@ internal sealed class MemberMeter
         return models == 0 ? null : total.Vector;
     }
 
-    /// <summary>A mean of models misses the zeros and bounds of a term slightly. One proximal gradient step from it has them exactly.</summary>
-    private async Task<double[]> Proximal(SumRound round, double[] mean)
+    /// <summary>This member's part of a proximal gradient step from x.</summary>
+    public async Task<RowSum<double[]>> ProximalStep(double[] x)
     {
-        if (_model.Term is not { } term)
-            return mean;
-        double[] x = [.. mean];
-        term.Prox(x, 0);
-        if (_score is null || !Terms.AreConvex(_experiment))
-            return x;
         NamedSums weights = Weights();
         Tally own = new()
         {
             Sums = weights.ToArray(),
-            Vector = await Pass("whole gradient", () => _score.Gradient(x)),
+            Vector = await Pass("whole gradient", () => _score!.Gradient(x)),
             IsSingle = _isSingle,
         };
         // The result travels in float64, since rounding would move it out of its set.
-        return (
-            await SumOfRows(round, own, all => all with { Vector = Step(x, all.Vector, weights.With(all.Sums)), IsSingle = false })
-        ).Vector;
+        return new(own, all => all with { Vector = Step(x, all.Vector, weights.With(all.Sums)), IsSingle = false }, total => total.Vector);
     }
 
     /// <summary>The own nodes' weights, without and with the weights of their rows.</summary>
@@ -305,6 +337,12 @@ internal sealed class MemberMeter
 
     private double[] Zeros() => LongVectors.New(Padding.Of(_model.Dimension));
 }
+
+/// <summary>A member's side of a sum over rows.</summary>
+/// <param name="Own">Its part.</param>
+/// <param name="Finish">What the root makes of the total, so that all members get the same bits.</param>
+/// <param name="Read">What follows from that.</param>
+internal sealed record RowSum<T>(Tally Own, Func<Tally, Tally> Finish, Func<Tally, T> Read);
 
 /// <summary>The mean of the members' models. A large model is scored without the own nodes' models in memory.</summary>
 /// <param name="X">The mean, padded.</param>

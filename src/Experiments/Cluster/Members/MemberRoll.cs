@@ -7,8 +7,8 @@ using Gossip.Nodes.Live;
 namespace Gossip.Experiments.Cluster.Members;
 
 /// <summary>
-/// Says whose rows a job's model lacks. A process takes part in sums as soon as it can be reached, but its nodes count only when the
-/// register has taken them back. So a job measures its model only while the nodes train on exactly the rows of the members of the round.
+/// Says whose rows a job's model lacks. A goal that a sum over rows shows needs no such check. But a run that ends by its time, a count or
+/// an estimate has only the rows on which its nodes train, and a node may be away although its process takes part in the sums.
 /// </summary>
 /// <param name="quorum">The members of the round.</param>
 /// <param name="ends">Whether the run has a result. One without measures whoever is there.</param>
@@ -16,7 +16,9 @@ internal sealed class MemberRoll(Quorum quorum, bool ends)
 {
     /// <summary>Whether nobody is away in the epoch of a report, and it lacks exactly the nodes that a result would name.</summary>
     public bool Suits(ProcessReport report) =>
-        !ends || report.Lacking is not { } lacking || (report.Away.Count == 0 && lacking.SequenceEqual(Named(report)));
+        !ends
+        || report.Lacking is not { } lacking
+        || (report.Away.Count + quorum.Awaited.Count == 0 && lacking.SequenceEqual(Named(report)));
 
     /// <summary>A number that is equal at all members if they know of the same exclusions.</summary>
     public double HashOf(ProcessReport report) =>
@@ -38,5 +40,6 @@ internal sealed class MemberRoll(Quorum quorum, bool ends)
         return lacking;
     }
 
-    private int[] Named(ProcessReport report) => [.. quorum.MissingNodes.Union(report.Excluded.Where(node => node < quorum.All)).Order()];
+    /// <summary>The nodes that are given up or excluded.</summary>
+    public int[] Named(ProcessReport report) => [.. quorum.GivenUp.Union(report.Excluded.Where(node => node < quorum.All)).Order()];
 }

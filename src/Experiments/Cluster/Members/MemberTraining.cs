@@ -27,11 +27,15 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <summary>The seconds between two pulses while nodes start an era.</summary>
     private const double WhileStarting = 0.1;
 
+    /// <summary>After so many seconds with absent nodes, a run is told of methods that suit it better.</summary>
+    private const double LongWait = 120;
+
     private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(10);
 
     private readonly MemberModel _model;
     private readonly IMemberContext _site;
     private readonly MemberMeter _meter;
+    private readonly WaitingMeter _waiting;
     private readonly MemberRecord _record;
     private readonly Ledger? _ledger;
     private readonly ITimer _limiter;
@@ -60,6 +64,14 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private WorkWatch.Watched? _reporting;
     private double _seconds;
 
+    /// <summary>The seconds with all nodes and without, as this member has seen them.</summary>
+    private (double Whole, double Lacking) _seen;
+    private double? _pulsedSeconds;
+    private bool _hasAdvised;
+
+    /// <summary>The first node of each set of nodes for which sums have waited. One long absence is no reason for another method.</summary>
+    private readonly HashSet<int> _absentees = [];
+
     /// <summary>When <see cref="_seconds"/> were last brought up to date; null before the first round.</summary>
     private long? _pulsedAt;
 
@@ -70,6 +82,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     public MemberTraining(MemberModel model, IMemberContext site, MemberMeter meter, MemberRecord record, Ledger? ledger)
     {
         (_model, _site, _meter, _record, _ledger) = (model, site, meter, record, ledger);
+        _waiting = new(meter, site.Platform);
         _clock = new(model.Experiment.Stop.Time ?? double.PositiveInfinity);
         _absences = new(site.Ends ? site.CheckpointFile(NodeCheckpoints.Absences) : null, model.Nodes, site.Continues);
         if (record.Rows is [.., var last])
@@ -121,7 +134,18 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private bool IsHalted => _state.Pulse.IsStopping || _state.Pulse.IsBudgetSpent;
 
     /// <summary>Whether the model of the last pulse may become the result.</summary>
-    private bool MayEnd => _state.Ends && (_state.Pulse.IsSettled || IsHalted);
+    private bool MayEnd => _state.Ends && (_state.Pulse.IsSettled || (IsHalted && _state.Quorum.Awaited.Count == 0));
+
+    /// <summary>Whether some node is away, or a measurement from such a time is still open. The start needs only the members.</summary>
+    private bool MeasuresInTurns =>
+        _site.Carryover is not null
+        && (
+            _state.Quorum.Awaited.Count > 0
+            || (!IsHalted && (_waiting.Point is not null || (_state.Measurements > 0 && !_state.Pulse.IsSettled)))
+        );
+
+    /// <summary>The time on the nodes' clocks, which goes on while some are away.</summary>
+    private double Clock => Time + _clock.Ahead;
 
     /// <summary>
     /// Whether a server's clock has come to the end of the run. Nodes on a graph stop there by themselves, and can still start an era.
@@ -147,19 +171,26 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         (double measuredAt, double measurements) = await Recall(round);
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
-        _state = new(round, ends, agenda, await _meter.Origin(round), new(quorum, ends))
-        {
-            MeasuredAt = measuredAt,
-            Measurements = measurements,
-        };
+        if (_site.Carryover is { } carryover)
+            await carryover.Recall(round, quorum, _waiting);
+        if (quorum.Awaited.Count == 0 || _waiting.Origin is null)
+            _waiting.Origin = await _meter.Origin(round);
+        _state = new(round, quorum, ends, agenda, new(quorum, ends)) { MeasuredAt = measuredAt, Measurements = measurements };
         _hasStalled = false;
+        _absentees.UnionWith(quorum.Awaited.Take(1));
         StopReason reason = await new RunFollower(Experiment, _model.Problem).Follow(this);
-        return (await Result(reason, _state.Last!, quorum)).ToBytes();
+        return (await Result(reason, _state.Last!)).ToBytes();
     }
 
     public async IAsyncEnumerable<MemberReading> MeasureDue()
     {
         await TakePulse();
+        if (MeasuresInTurns)
+        {
+            if (await MeasureInTurns() is { } waited)
+                yield return waited;
+            yield break;
+        }
         // The start is the same model whoever is away, so it can be measured, though it cannot be the result.
         bool mayMeasure = !_state.Pulse.IsStarting && (_state.Pulse.IsSettled || _state.Measurements == 0);
         if (!mayMeasure && !IsHalted)
@@ -172,6 +203,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         long began = Wall.GetTimestamp();
         if (await Average() is not { } common)
             yield break;
+        common = await _meter.Stepped(_state.Round, common);
         MemberReading reading = await Measure(common, isLast: reason is not null) with { ByCounts = reason };
         _measuring = (Wall.GetElapsedTime(began).TotalSeconds, _measuring.Last > 0 ? _measuring.Last : double.PositiveInfinity);
         if (reading.Row.Time == 0)
@@ -185,7 +217,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     public async Task<StopReason?> Record(MemberReading reading, StopReason? verdict)
     {
         _hasStalled = verdict == StopReason.Stalled && reading.ByCounts is null;
-        StopReason? end = MayEnd && !_hasStalled ? verdict : null;
+        bool mayEnd = reading.Lacking is null ? MayEnd && !_hasStalled : reading.ByCounts is not null;
+        StopReason? end = mayEnd ? verdict : null;
         if (!_state.Ends && verdict is not null && Experiment.Profile.Local is not null)
             StopDiverged(reading);
         if (end is not null && reading.ByCounts is null)
@@ -194,6 +227,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             // The report of the result has more than a measurement on the way.
             reading = await Measure(reading.Common, isLast: true);
         }
+        if (end is not null)
+            Pause(AtEnd);
         _record.Add(reading.Row);
         // These columns keep the books of the run, and say nothing of its model.
         string[] books = [Columns.ElapsedSeconds, .. AbsentWork.ColumnsOf(Experiment)];
@@ -207,6 +242,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         (Row now, Pulse pulse) = (Counted(), _state.Pulse);
         _site.Progress(MemberWords.Progress(now, _record.Rows is [.., var last] ? last : null, Experiment.Stop.Time));
+        Advise();
         await RunClocks(
             _state.Round,
             Math.Min(NextMeasurement(), _state.Ends ? _state.Agenda.NextGoal(AbsentWork.Without(now), _model.Rounds) : double.MaxValue),
@@ -279,9 +315,15 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         Pulse pulse = await Pulse.Take(_state.Round, _model, report, _state.Roll, own.Since(_reported), seconds, measuring, _hasStalled);
         _reported = own;
         _counts = _counts.Plus(pulse.Counts);
+        double passed = pulse.Seconds - (_pulsedSeconds ?? pulse.Seconds);
+        _pulsedSeconds = pulse.Seconds;
+        _seen = pulse.IsSettled ? (_seen.Whole + passed, _seen.Lacking) : (_seen.Whole, _seen.Lacking + passed);
         _seconds = pulse.Seconds;
         _pulsedAt = now;
-        if (_state.Ends)
+        // Nodes that have all started again do not know that an awaited one is away, and would count their time.
+        if (_state is { Pulse: not null, Quorum.Awaited.Count: > 0 } && pulse.Reading != ClockReading.None)
+            _clock.Continue(Time, pulse.Reading);
+        else if (_state.Ends)
             _clock.Take(pulse.Reading);
         else if (pulse.Reading != ClockReading.None)
             _clock.Continue(pulse.Reading.Clock, pulse.Reading);
@@ -297,7 +339,55 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, Time, _counts, _state.Pulse);
 
-    /// <summary>The common model; null while there is none.</summary>
+    /// <summary>Measures one point on all rows, although some nodes are away. Returns null until each member has been there.</summary>
+    private async Task<MemberReading?> MeasureInTurns()
+    {
+        (SumRound round, Pulse pulse) = (_state.Round, _state.Pulse);
+        if (!pulse.HasOneRoll)
+            return null;
+        int[] named = _state.Roll.Named(_state.Report);
+        if (_waiting.Point is { } open && (!open.Unmeasured.SequenceEqual(named) || (IsHalted && open.Halt is null)))
+            _waiting.Drop();
+        if (_waiting.Point is null)
+        {
+            double next = _state.Agenda.NextMeasurement(_waiting.FixedAt, _state.Measurements, Clock, _counts, pulse);
+            bool isDue = IsHalted || (!pulse.IsStarting && (_state.Measurements == 0 || Clock >= next || Clock < _waiting.FixedAt));
+            if (!isDue || await Average() is not { } mean)
+                return null;
+            FixedPoint point = new(Counted().Cells(), named)
+            {
+                Halt = IsHalted ? ByCounts(AbsentWork.Without(Counted()), pulse) : null,
+                Lacking = IsHalted ? await _state.Roll.Agree(round, _state.Report, _state.Averaged, isHalted: true) : named,
+            };
+            await _waiting.Fix(round, mean, point, Clock);
+        }
+        if (await _waiting.Add(round, _state.Quorum) is not var (at, common, measured))
+            return null;
+        if (_state.Measurements == 0)
+            _startLoss = _record.Columns.Row(measured.Measures)["loss"];
+        // Counts and estimates say nothing of the rows of absent nodes.
+        Row ofRows = _record.Columns.Row([.. measured.Measures, ("time", double.MaxValue)]);
+        IEnumerable<(string, double)> counts = at
+            .Counts.Where(cell => cell.Key != Columns.ExcessLoss)
+            .Select(cell => (cell.Key, cell.Value));
+        return new(_record.Columns.Row([.. measured.Measures, .. counts]), MayReachGoals: false, common, measured)
+        {
+            ByCounts = at.Halt ?? new StopRule(Experiment).Reached(ofRows),
+            Lacking = at.Lacking,
+        };
+    }
+
+    /// <summary>Adaptive constants can end a stage only with all nodes, so absences that take turns keep such a run from its end.</summary>
+    private void Advise()
+    {
+        bool mostlyWaits = _site.Carryover is not null && Experiment.IsAdaptive && _seen.Lacking > Math.Max(LongWait, _seen.Whole);
+        if (_hasAdvised || !mostlyWaits || _absentees.Count < 2)
+            return;
+        _hasAdvised = true;
+        _site.Notice(MemberWords.NeedsAllAtOnce);
+    }
+
+    /// <summary>The mean of the nodes' models; null while there is none.</summary>
     private async Task<CommonModel?> Average()
     {
         // The collector would not use the memory of the last measurement's vectors again soon enough.
@@ -313,7 +403,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     private async Task<MemberReading> Measure(CommonModel common, bool isLast)
     {
-        MemberMeasurement measured = await _meter.Measure(_state.Round, common, _state.Origin, isLast);
+        MemberMeasurement measured = await _meter.Measure(_state.Round, common, _waiting.Origin, isLast);
         return new(Counted(_record.Columns.Row(measured.Measures)), _state.Ends, common, measured);
     }
 
@@ -420,8 +510,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             (Columns.ExcessLoss, Experiment.IsAdaptive ? _state.Pulse.ExcessLoss : double.NaN),
         ]);
 
-    private async Task<MemberResult> Result(StopReason reason, MemberReading reading, Quorum quorum)
+    private async Task<MemberResult> Result(StopReason reason, MemberReading reading)
     {
+        Quorum quorum = _state.Quorum;
         (SumRound round, ProcessReport report, Row last) = (_state.Round, _state.Report, reading.Row);
         MemberPrivacy[] spent = [];
         if (_ledger?.Account is { } account)
@@ -446,10 +537,15 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             cells[name] = value;
         foreach (MemberPrivacy node in spent)
             cells["epsilon"] = Math.Max(cells.GetValueOrDefault("epsilon"), node.Epsilon);
-        int[] lacking = await _state.Roll.Agree(round, report, _state.Averaged, IsHalted);
+        int[] lacking = reading.Lacking ?? await _state.Roll.Agree(round, report, _state.Averaged, IsHalted);
         CoordinateLag[] ownLag = report.Lag is { } lag ? [lag] : [];
         CoordinateLag[] lags = Experiment.IsAdaptive ? await round.Union(ownLag) : [];
-        return new(reason, cells, [.. quorum.Names], [.. quorum.Missing.Union(lacking.Select(quorum.NameOf))])
+        return new(
+            reason,
+            cells,
+            [.. quorum.Names, .. quorum.Awaited.Select(quorum.NameOf)],
+            [.. quorum.Lacking.Union(lacking.Select(quorum.NameOf))]
+        )
         {
             Lag = lags.FirstOrDefault(),
             Privacy = [.. spent.OrderBy(node => node.Node)],
@@ -464,7 +560,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     }
 
     /// <summary>The training with the members of one round.</summary>
-    private sealed record RoundState(SumRound Round, bool Ends, MemberAgenda Agenda, double[]? Origin, MemberRoll Roll)
+    private sealed record RoundState(SumRound Round, Quorum Quorum, bool Ends, MemberAgenda Agenda, MemberRoll Roll)
     {
         /// <summary>The last pulse; null before the first.</summary>
         public Pulse Pulse { get; set; } = null!;
@@ -486,4 +582,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
 /// <summary>A measurement of the members' common model.</summary>
 internal sealed record MemberReading(Row Row, bool MayReachGoals, CommonModel Common, MemberMeasurement Measured)
-    : RunReading(Row, () => Divergence.Of(Measured.Model), MayReachGoals, ByCounts: null);
+    : RunReading(Row, () => Divergence.Of(Measured.Model), MayReachGoals, ByCounts: null)
+{
+    /// <summary>The nodes whose rows the model lacks, if the measurement has waited for members; else null.</summary>
+    public int[]? Lacking { get; init; }
+}

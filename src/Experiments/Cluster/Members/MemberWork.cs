@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Process;
@@ -70,6 +71,8 @@ internal sealed class MemberWork : IMemberContext, IProcessWork
     public ProcessHost Host => _host!;
 
     public Platform Platform => _request.Platform;
+
+    public Carryover? Carryover => field ??= _request.Absence.SumsWait ? new(_member.History?.HashOfInputs ?? "") : null;
 
     public RunFolder? Folder => _member.Folder;
 

@@ -47,7 +47,10 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
     public bool IsStarting => Maxima["starting"] > 0;
 
     /// <summary>Whether the <see cref="MemberRoll"/> suits the nodes of all members, and is the same at all.</summary>
-    public bool IsSettled => Maxima["unsettled"] == 0 && Maxima["roll"] == -Maxima["minus roll"];
+    public bool IsSettled => Maxima["unsettled"] == 0 && HasOneRoll;
+
+    /// <summary>Whether all members know of the same nodes that are given up or excluded.</summary>
+    public bool HasOneRoll => Maxima["roll"] == -Maxima["minus roll"];
 
     public bool HasStalled => Maxima["stalled"] > 0;
 

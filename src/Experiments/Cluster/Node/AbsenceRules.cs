@@ -29,8 +29,12 @@ internal static class AbsenceRules
         bool isLaunched = kind == ClusterKind.Launched;
         bool hasMembers = !isLaunched || experiment.Profile.EndsByItself;
         double usualWait = isLaunched && mode == AbsenceMode.Majority ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitForReturn;
+        bool sumsWait = kind == ClusterKind.Job && (mode == AbsenceMode.TrainOn || IsOneFit(experiment)) && HidesNoPart(experiment);
         return new(mode)
         {
+            SumsWait = sumsWait,
+            Expels = sumsWait ? Expelling.WhenInTheWay : Expelling.WhenCalm,
+            Doubt = keys.StableAfter ?? AbsencePolicy.UsualDoubt,
             AfterWait = afterWait,
             WaitToStart = keys.WaitToStart ?? (isLaunched ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitToStart),
             // Without members or suspicion, nothing would keep the run from ending during the wait.
@@ -46,6 +50,9 @@ internal static class AbsenceRules
         {
             Mode = policy.Mode == AbsenceMode.GoOnWithout ? AbsenceMode.Majority : policy.Mode,
             AfterWait = AfterWait.GiveUp,
+            SumsWait = false,
+            Expels = Expelling.AtOnce,
+            Doubt = AbsencePolicy.UsualDoubt,
             WaitToStart = double.PositiveInfinity,
             WaitForReturn = double.PositiveInfinity,
         };
@@ -76,6 +83,11 @@ internal static class AbsenceRules
         // The members of a job pause it themselves, so a suspicion would gain nothing.
         return kind == ClusterKind.Launched ? AbsenceMode.StandStill : AbsenceMode.Majority;
     }
+
+    private static bool IsOneFit(Experiment experiment) => experiment is { Profile.IsFit: true, EachModel.Count: 0 };
+
+    /// <summary>Whether members may see partial totals, which reveal the numbers of a latecomer.</summary>
+    private static bool HidesNoPart(Experiment experiment) => experiment is { Privacy: null, Exchange.Secure: not true };
 
     /// <summary>Whether the nodes gossip, and need no majority. A private run needs one, which knows the spent privacy.</summary>
     private static bool GossipsFreely(Experiment experiment) =>

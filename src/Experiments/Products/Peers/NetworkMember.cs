@@ -88,7 +88,16 @@ internal sealed class NetworkMember : IProcessWork
         int nodes = Cluster.Node.NodeCount.Of(start.Plan.Experiment)!.Value;
         Experiment experiment = start.Plan.With([.. Enumerable.Range(0, nodes)], Objectives.Contracts.KeptParts.None).Experiment;
         Processes.NodeSetup.Refuse(experiment, ledger: null);
-        PeerSetup setup = (PeerSetup)Setup.Of(experiment, new() { Log = process.Observer.Tell, Told = progress, Stop = process.Stop });
+        PeerSetup setup = (PeerSetup)
+            Setup.Of(
+                experiment,
+                new()
+                {
+                    Log = process.Observer.Tell,
+                    Told = progress,
+                    Stop = process.Stop,
+                }
+            );
         setup.JoinRows();
         RunIdentity identity = new([.. IdentityParts.OfInputs(experiment, process.Hashes), .. IdentityParts.OfBuilt(setup, problem: null)]);
         if (start.Stored.Conflict(identity) is { } difference)
@@ -123,7 +132,9 @@ internal sealed class NetworkMember : IProcessWork
     private async Task<ProcessEnd> Train()
     {
         _process.Health.StandBy("it is looking for its pool");
-        using CardPeers peers = await _process.Platform.OnOwnThread(() => new CardPeers(_setup, _start.Plan.Name, _process.Notice, _process.Platform));
+        using CardPeers peers = await _process.Platform.OnOwnThread(() =>
+            new CardPeers(_setup, _start.Plan.Name, _process.Notice, _process.Platform)
+        );
         if (_run.State.Read(PoolParts.Progress) is { } measurements)
             _log.Restore(measurements);
         else

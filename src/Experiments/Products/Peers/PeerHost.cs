@@ -113,9 +113,7 @@ internal sealed class PeerHost : ClusterHost
 
     /// <summary>A user's own loop has no experiment file, so another digest means another model.</summary>
     private protected override string Difference(string digest) =>
-        _hasExperiment
-            ? base.Difference(digest)
-            : "has another model; all peers need the same names, shapes and frozen weights";
+        _hasExperiment ? base.Difference(digest) : "has another model; all peers need the same names, shapes and frozen weights";
 
     private protected override ClusterListener Populate(ICluster cluster) => new PeerListener(this, cluster);
 

@@ -50,7 +50,12 @@ internal sealed record PeerSettings(string Name, long Since)
     {
         Neighbour[] neighbours = rated.Graph.NeighboursOf(node).ToArray();
         Dictionary<string, double> rates = neighbours.ToDictionary(each => AddressOf(each.Node), each => rated.Rates[each.Edge]);
-        return new(name, since) { Rates = rates, Every = 1 / rates.Values.Sum(), HasExperiment = true };
+        return new(name, since)
+        {
+            Rates = rates,
+            Every = 1 / rates.Values.Sum(),
+            HasExperiment = true,
+        };
     }
 
     /// <summary>A number that no other peer of a job has, on whatever machine and however often that has started.</summary>

@@ -64,10 +64,12 @@ internal sealed class FitLeader
         : sizeof(double);
 
     /// <summary>Takes the total of <see cref="Request"/>. If it did not fit behind narrow masks, the request stays, and wide ones follow.</summary>
-    public void Take(double[] total)
+    /// <param name="total">The total.</param>
+    /// <param name="travelsDown">Whether the members get it too, which counts as bytes.</param>
+    public void Take(double[] total, bool travelsDown = false)
     {
         RowTotals totals = new(_setup.Parts.Shape, Request.Wanted, total);
-        Count(total.Length);
+        Count(total.Length, travelsDown);
         if (_members.IsMasked && !IsWide && double.IsNaN(totals.Weight))
         {
             IsWide = true;
@@ -106,14 +108,14 @@ internal sealed class FitLeader
         : Last.Time + 1 > _setup.Experiment.Stop.Time ? StopReason.Time
         : null;
 
-    private void Count(int numbers) =>
+    private void Count(int numbers, bool travelDown) =>
         Progress = Progress with
         {
             Passes = Progress.Passes + 1,
             Gradients = Progress.Gradients + (Request.Wants(Wanted.Gradient) ? 1 : 0),
             Matrices = Progress.Matrices + (Request.Wants(Wanted.Hessian | Wanted.Kronecker | Wanted.Meat) ? 1 : 0),
             Numbers = Progress.Numbers + numbers,
-            Bytes = Progress.Bytes + _members.Links * (Request.Bytes + (long)BytesPerNumber * numbers),
+            Bytes = Progress.Bytes + _members.Links * (Request.Bytes + (travelDown ? 2L : 1L) * BytesPerNumber * numbers),
         };
 
     private double[] Measure(int time)

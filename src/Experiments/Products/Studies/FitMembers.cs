@@ -1,4 +1,5 @@
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Experiments.Products.Studies;
@@ -16,6 +17,16 @@ internal sealed record FitMembers(IReadOnlyList<FitSite> Sites, int Nodes)
 
     /// <summary>The edges of the tree of sums.</summary>
     public int Links => Sites.Count - 1;
+
+    /// <summary>The members of a round, and then each node whose part they await.</summary>
+    public static FitMembers Of(IFitNodes parts, Quorum quorum)
+    {
+        FitMembers present = Of(parts, [.. quorum.Names], quorum.NodesOf, quorum.Tree);
+        IEnumerable<FitSite> awaited =
+            from node in quorum.Awaited
+            select new FitSite(quorum.NameOf(node), parts.RowsByNode.GetValueOrDefault(node), present.Sites[MemberTree.Root].Name);
+        return new([.. present.Sites, .. awaited], present.Nodes + quorum.Awaited.Count) { Lacking = quorum.Lacking };
+    }
 
     /// <summary>Members with these names and nodes, whose sums follow a tree.</summary>
     public static FitMembers Of(IFitNodes parts, IReadOnlyList<string> names, IReadOnlyList<IReadOnlyList<int>> nodes, MemberTree tree)

@@ -18,10 +18,19 @@ namespace Gossip.Experiments.Products.Studies;
 /// <summary>
 /// A process's part in a fit. Each pass is one sum: answers are added on their way up the tree, the root takes the method's step, and the
 /// next request travels down. Every member keeps the best parameters, so any root of a later round continues from them.
-/// A root that stays in a pool keeps its method, with all that this has learned of the curvature.
+/// A root that stays in a pool keeps its method, with all that this has learned of the curvature. In a job, every member keeps the
+/// <see cref="FitJournal"/>, and a pass waits for members that are away.
 /// </summary>
-internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Action<string> progress) : IMemberRun
+internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Action<string> progress) : IMemberRun, ICarried<FitJournal>
 {
+    private static readonly TimeSpan s_glance = TimeSpan.FromSeconds(0.5);
+
+    private FitJournal _journal = new();
+
+    /// <summary>The request that this member has last begun to answer.</summary>
+    private (byte[] Request, Task<byte[]> Answer)? _answer;
+    private long? _began;
+    private double _earlierSeconds;
     private FitProgress _progress = new();
     private double[] _best = [];
     private volatile bool _isDisposed;
@@ -41,6 +50,9 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         }
     }
 
+    /// <inheritdoc cref="IMemberContext.Carryover"/>
+    public Carryover? Carryover { get; init; }
+
     public IEnumerable<string> MustMatch => [$"{setup.Dimension}", IdentityParts.Preparation(setup.Features)];
 
     /// <summary>Whether the histogram for the AUC stays here, since its bins may hold single rows.</summary>
@@ -54,76 +66,162 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
 
     private bool IsMasked => setup.Experiment.Exchange.Secure == true;
 
+    /// <summary>The method's state, while this member is or was the root. It is kept only where the rows stay the same.</summary>
+    private FitState? Leading
+    {
+        get => Ownership.Fit as FitState ?? field;
+        set
+        {
+            field = Carryover is null ? null : value;
+            Ownership.Fit = value;
+        }
+    }
+
+    private double Seconds => _earlierSeconds + (_began is { } began ? wall.GetElapsedTime(began).TotalSeconds : 0);
+
     /// <summary>Fits with the members of a round. The root returns the result, and the others nothing.</summary>
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
         SetupExchange.RequireCover(setup.Experiment, round, quorum);
         begin();
-        long began = wall.GetTimestamp();
+        if (Carryover is null)
+            (_journal, _began) = (new(), null);
+        _began ??= wall.GetTimestamp();
+        await (Carryover?.Recall(round, quorum, this) ?? Task.CompletedTask);
+        Givers givers = quorum.GiversIn(round, wall);
         MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
-        FirstTable? described = quorum.IsComplete || setup.Parts.OwnFirstTable is not { } mine ? null : await Together(round, mine);
+        bool hasAllRows = quorum.Count + quorum.Awaited.Count >= quorum.All;
+        FirstTable? described = hasAllRows || setup.Parts.OwnFirstTable is not { } mine ? null : await Together(round, givers, mine);
         FitLeader? leader = null;
-        SumRequest? request = null;
-        byte[] message = await round.Fold(Own().ToBytes(), Further, Begin);
-        if (FitMessage.Parse(message) is { GoesOn: true } resumed)
+        FitMessage heard = FitMessage.Parse(await round.Fold(Own().ToBytes(), Further, Begin));
+        SumRequest request = Hear(heard, answered: null);
+        if (heard.GoesOn)
         {
-            Hear(resumed, answered: null);
-            message = await round.Fold(
-                [],
-                (_, _) => [],
-                _ => new FitMessage(resumed.Progress with { Rows = [] }, leader!.Request).ToBytes()
-            );
-            request = resumed.Request;
+            byte[]? next = leader is null ? null : new FitMessage(heard.Progress with { Rows = [] }, leader.Request).ToBytes();
+            request = Hear(heard = FitMessage.Parse(await round.Broadcast(next)), request);
         }
-        while (message.Length > 0)
+        else
         {
-            FitMessage heard = FitMessage.Parse(message);
-            request = Hear(heard, request);
+            _journal.Entries.Clear();
+            _journal.Add(heard.Entry);
+        }
+        while (await Pass(heard) is [_, ..] message)
+        {
+            request = Hear(heard = FitMessage.Parse(message), request);
+            _journal.Add(heard.Entry);
+        }
+        return leader is null ? [] : (leader.Result! with { Seconds = Seconds, Described = described?.Sums }).ToBytes();
+
+        Task<byte[]> Pass(FitMessage asked)
+        {
             Kept?.Keep(PoolParts.Progress, _progress.Passes, Own().ToBytes, isModel: true);
             Ownership.Advance(round, _progress.Passes, unit: 0);
-            byte[] own = await wall.Compute(() => Answer(heard, masks, round.Over)).WaitAsync(round.Over);
-            message = await round.Fold(own, heard.IsWide ? MaskedSums.AddWide : Add, total => Step(request, total));
+            if (Carryover is not null)
+                _journal.Ask(asked.Request.ToBytes());
+            Func<byte[], byte[], byte[]> add = asked.IsWide ? MaskedSums.AddWide : Add;
+            return Whole(round, () => _journal.Answers.Add(round, givers, () => OwnAnswer(asked, masks, round), add, Step));
         }
-        double seconds = wall.GetElapsedTime(began).TotalSeconds;
-        return leader is null ? [] : (leader.Result! with { Seconds = seconds, Described = described?.Sums }).ToBytes();
 
         byte[] Begin(byte[] furthest)
         {
-            (FitProgress earlier, SumRequest best) = FitMessage.Parse(furthest);
-            if (Ownership.Fit is FitState kept && kept.Progress.Passes >= earlier.Passes && quorum.IsComplete)
+            FitProgress earlier = FitMessage.Parse(furthest).Progress;
+            FitState? kept = Leading?.Progress.Passes >= earlier.Passes ? Leading : Replay(quorum, earlier);
+            if (kept is not null && (quorum.IsComplete || Carryover is not null))
             {
-                leader = new(setup, MembersOf(quorum), kept);
+                leader = new(setup, MembersOf(quorum), Leading = kept);
                 return new FitMessage(kept.Progress, new(leader.X, Wanted.None)) { GoesOn = true }.ToBytes();
             }
-            leader = new(setup, MembersOf(quorum), earlier, Array.Exists(best.X, each => each != 0) ? best.X : null);
-            return new FitMessage(earlier, leader.Request).ToBytes();
+            leader = LeaderFrom(furthest, quorum);
+            return new FitMessage(earlier, leader.Request) { Entry = Carryover is null ? null : furthest }.ToBytes();
         }
 
-        byte[] Step(SumRequest request, byte[] total)
+        byte[] Step(byte[] total)
         {
             int known = leader!.Progress.Rows.Count;
             // A step may outlast its round, and no later one may take the method in the middle of it.
-            Ownership.Fit = null;
-            leader.Take(leader.IsWide ? MaskedSums.WideTotal(total) : TotalOf(request, total));
-            Ownership.Fit = leader.Result is null ? leader.State : null;
-            FitProgress news = leader.Progress with { Rows = [.. leader.Progress.Rows.Skip(known)] };
-            return leader.Result is null
-                ? new FitMessage(news, leader.Request) { IsBest = leader.X.SequenceEqual(request.X), IsWide = leader.IsWide }.ToBytes()
-                : [];
+            Leading = null;
+            bool isEntry = _journal.HasRoomFor(total) && !leader.IsClosing;
+            leader.Take(leader.IsWide ? MaskedSums.WideTotal(total) : TotalOf(request, total), travelsDown: isEntry);
+            if (leader.Result is not null)
+                return [];
+            Leading = leader.State;
+            return new FitMessage(leader.Progress with { Rows = [.. leader.Progress.Rows.Skip(known)] }, leader.Request)
+            {
+                IsBest = leader.X.SequenceEqual(request.X),
+                IsWide = leader.IsWide,
+                Entry = isEntry ? total : null,
+            }.ToBytes();
         }
     }
 
+    public FitJournal Save() => _journal with { Best = Own().ToBytes(), Seconds = Seconds };
+
+    public void Load(FitJournal state)
+    {
+        (_progress, SumRequest best) = FitMessage.Parse(state.Best);
+        (_journal, _best, Leading) = (state, best.X, null);
+        (_earlierSeconds, _began) = (state.Seconds, wall.GetTimestamp());
+    }
+
+    public void Discard() => (_journal, Leading) = (new(), null);
+
     public void Dispose() => _isDisposed = true;
 
-    /// <summary>The first table of the members that are present. Nobody has stored the share of a lost site, so it cannot be subtracted.</summary>
-    private static async Task<FirstTable> Together(SumRound round, FirstTable own)
+    /// <summary>Adds to an open sum until it has all parts. Those of absent members come in a later round.</summary>
+    private async Task<byte[]> Whole(SumRound round, Func<Task<byte[]?>> add)
     {
-        byte[] total = await round.Fold(Pack(own), (a, b) => Pack(FirstTable.Together([Unpack(a), Unpack(b)])), sum => sum);
-        return Unpack(total);
+        byte[]? total;
+        while ((total = await add()) is null)
+            await Task.Delay(s_glance, wall, round.Over);
+        return total;
+    }
+
+    /// <summary>The first table of the members that count. Nobody has stored a lost site's share, so it cannot be subtracted.</summary>
+    private async Task<FirstTable> Together(SumRound round, Givers givers, FirstTable own)
+    {
+        return Unpack(await Whole(round, () => _journal.FirstTable.Add(round, givers, () => Task.FromResult(Pack(own)), Add)));
+
+        static byte[] Add(byte[] a, byte[] b) => Pack(FirstTable.Together([Unpack(a), Unpack(b)]));
 
         static byte[] Pack(FirstTable table) => JsonSerializer.SerializeToUtf8Bytes(table.Sums, Folds.Json);
 
         static FirstTable Unpack(byte[] bytes) => new(JsonSerializer.Deserialize<Dictionary<string, ColumnSums>>(bytes, Folds.Json)!);
+    }
+
+    /// <summary>A method that begins at the best parameters of a message.</summary>
+    private FitLeader LeaderFrom(byte[] message, Quorum quorum)
+    {
+        (FitProgress earlier, SumRequest best) = FitMessage.Parse(message);
+        return new(setup, MembersOf(quorum), earlier, Array.Exists(best.X, each => each != 0) ? best.X : null);
+    }
+
+    /// <summary>The method after the totals of the journal; null without them, and if it does not come to the open request.</summary>
+    private FitState? Replay(Quorum quorum, FitProgress progress)
+    {
+        if (_journal.Entries is not [var opening, .. var totals])
+            return null;
+        FitLeader leader = LeaderFrom(opening, quorum);
+        foreach (byte[] total in totals.TakeWhile(_ => leader.Result is null))
+            leader.Take(Numbers(total));
+        bool isSame = leader.Result is null && leader.Request.ToBytes().SequenceEqual(_journal.Request);
+        return isSame ? leader.State with { Progress = progress } : null;
+    }
+
+    /// <summary>Where sums wait, an answer is computed on when the members change. Else it ends with its round.</summary>
+    private Task<byte[]> OwnAnswer(FitMessage asked, MaskedSums? masks, SumRound round)
+    {
+        if (Carryover is null)
+            return wall.Compute(() => Answer(asked, masks, round.Over.ThrowIfCancellationRequested));
+        byte[] request = _journal.Request;
+        if (_answer is not (var answered, { IsFaulted: false, IsCanceled: false }) || !answered.SequenceEqual(request))
+            _answer = (request, wall.Compute(() => Answer(asked, masks, RequireRequest)));
+        return _answer.Value.Answer;
+
+        void RequireRequest()
+        {
+            if (!_journal.Request.SequenceEqual(request))
+                throw new OperationCanceledException();
+        }
     }
 
     private static byte[] Further(byte[] a, byte[] b) => FitMessage.Parse(b).Progress.Passes > FitMessage.Parse(a).Progress.Passes ? b : a;
@@ -135,13 +233,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     private FitMessage Own() => new(_progress, new(_best, Wanted.None));
 
     private FitMembers MembersOf(Quorum quorum) =>
-        IsExact
-            ? setup.Members
-            : FitMembers.Of(setup.Parts, [.. quorum.Names], quorum.NodesOf, quorum.Tree) with
-            {
-                Lacking = quorum.Missing,
-                IsMasked = IsMasked,
-            };
+        IsExact ? setup.Members : FitMembers.Of(setup.Parts, quorum) with { IsMasked = IsMasked };
 
     /// <summary>Notes a message of the root, and returns its request. The first of a round has all rows, and later ones the newest.</summary>
     private SumRequest Hear(FitMessage message, SumRequest? answered)
@@ -160,7 +252,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     }
 
     /// <summary>The nodes' answers. Those that compute together count as one gradient. A pass that nobody needs ends early.</summary>
-    private IEnumerable<double[]> Answers(SumRequest request, CancellationToken over)
+    private IEnumerable<double[]> Answers(SumRequest request, Action requireNeed)
     {
         int threads = setup.Experiment.Runtime.Threads ?? setup.Parts.Threads;
         if ((setup.Experiment.Runtime.Threads ?? setup.Parts.MostThreads) is { } most)
@@ -169,8 +261,9 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         using IEnumerator<double[]> answers = setup.Parts.Answers(request, threads).GetEnumerator();
         foreach ((int place, int node) in setup.Parts.Own.Index())
         {
-            if (over.IsCancellationRequested || _isDisposed)
-                throw new OperationCanceledException(over);
+            requireNeed();
+            if (_isDisposed)
+                throw new OperationCanceledException();
             using (place % threads == 0 ? Ownership.Work?.BeginGradients(kind, 1) : null)
             {
                 wall.Charge(node);
@@ -180,10 +273,10 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         }
     }
 
-    private byte[] Answer(FitMessage message, MaskedSums? masks, CancellationToken over)
+    private byte[] Answer(FitMessage message, MaskedSums? masks, Action requireNeed)
     {
         SumRequest request = message.Request;
-        IEnumerable<double[]> answers = Answers(request, over);
+        IEnumerable<double[]> answers = Answers(request, requireNeed);
         if (IsExact)
             return Bytes([.. setup.Parts.Own.Zip(answers, (node, answer) => (double[])[node, .. answer]).SelectMany(each => each)]);
         RowTotals own = new(setup.Parts.Shape, request.Wanted, FitParts.Total(answers));
@@ -220,16 +313,31 @@ internal sealed record FitMessage(FitProgress Progress, SumRequest Request)
     /// <summary>Whether the root goes on with its method. The message then has the best parameters, and the request follows.</summary>
     public bool GoesOn { get; init; }
 
-    private byte Flags => (byte)((IsBest ? 1 : 0) | (IsWide ? 2 : 0) | (GoesOn ? 4 : 0));
+    /// <summary>The next entry of the <see cref="FitJournal"/>; null for none.</summary>
+    public byte[]? Entry { get; init; }
 
-    public byte[] ToBytes() => [Flags, .. JsonSerializer.SerializeToUtf8Bytes(Progress, Folds.Json), (byte)'\n', .. Request.ToBytes()];
+    private byte Flags => (byte)((IsBest ? 1 : 0) | (IsWide ? 2 : 0) | (GoesOn ? 4 : 0) | (Entry is null ? 0 : 8));
+
+    /// <summary>An entry stands at the end, before its length.</summary>
+    public byte[] ToBytes() =>
+        [
+            Flags,
+            .. JsonSerializer.SerializeToUtf8Bytes(Progress, Folds.Json),
+            (byte)'\n',
+            .. Request.ToBytes(),
+            .. Entry ?? [],
+            .. Entry is null ? [] : BitConverter.GetBytes(Entry.Length),
+        ];
 
     public static FitMessage Parse(byte[] bytes)
     {
         int end = Array.IndexOf(bytes, (byte)'\n');
         FitProgress progress = JsonSerializer.Deserialize<FitProgress>(bytes.AsSpan(1..end), Folds.Json)!;
-        return new(progress, SumRequest.Parse(bytes.AsSpan(end + 1)))
+        bool hasEntry = (bytes[0] & 8) != 0;
+        int trailer = hasEntry ? sizeof(int) + BitConverter.ToInt32(bytes.AsSpan(^sizeof(int))) : 0;
+        return new(progress, SumRequest.Parse(bytes.AsSpan((end + 1)..^trailer)))
         {
+            Entry = hasEntry ? bytes[^trailer..^sizeof(int)] : null,
             IsBest = (bytes[0] & 1) != 0,
             IsWide = (bytes[0] & 2) != 0,
             GoesOn = (bytes[0] & 4) != 0,

@@ -66,6 +66,7 @@ internal abstract class SumSetup(Experiment experiment, string columns, IReadOnl
         {
             WithholdsHistogram = WithholdsHistogram,
             Show = site.Show,
+            Carryover = site.Carryover,
             Ownership = site.Ownership,
             Kept = site.Kept,
         };

@@ -26,6 +26,13 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         .. state.Informed ?? state.Log.On(Decision.Result)?.Members.Where(_ => state.IsOver) ?? [],
     ];
     private readonly TaskCompletionSource _troubleHeard = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The nodes that are known to have come. Sums wait only for these, and the others are awaited as at the start.</summary>
+    private readonly HashSet<int> _metNodes = [];
+
+    /// <summary>The nodes whose members are known to have written the result.</summary>
+    private readonly HashSet<int> _informedNodes = [];
+    private MemberSums _sums = null!;
     private (Question Question, TaskCompletionSource<Decision> Answer)? _asked;
     private string? _trouble;
     private bool _hasTrained;
@@ -67,6 +74,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     /// <exception cref="RunFailedException">Too few members were present for too long, or the stored result no longer holds.</exception>
     public async Task Run(MemberSums sums)
     {
+        _sums = sums;
         while (!_mayLeave)
         {
             SumRound round = sums.Round;
@@ -90,7 +98,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             Quorum quorum = new(plan, round.Members, _replicator.Log);
             round.Tree = quorum.Tree;
             _patience.See(quorum, HasBegun);
-            MemberStatus[] all = await round.Union(OwnStatus(round));
+            MemberStatus[] all = await round.Union(OwnStatus(round, quorum));
             bool hasAdvanced = _replicator.Log.On(Decision.Result) is { } result
                 ? await Part(result, quorum, all)
                 : await Advance(round, quorum, all);
@@ -123,17 +131,22 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             return false;
         if (mayDecide && all[0].Topic is { } topic && all.All(member => member.Topic == topic))
             return await Settle(round, quorum, _asked!.Value.Question);
-        if ((mayDecide || !ends) && AreReady(all, ends))
+        _metNodes.UnionWith(all.SelectMany(member => member.MetNodes ?? []));
+        bool sumsWait = Policy.SumsWait && ends && quorum.IsMajority && _metNodes.IsSupersetOf(AwaitedBy(quorum, all));
+        bool hasFailed = sumsWait && Policy.AfterWait == AfterWait.Fail && _patience.Overdue.Except(GivenUpHere()).Any();
+        if (sumsWait && !mayDecide)
+            quorum.Awaited = AwaitedBy(quorum, all);
+        if ((mayDecide || !ends || (sumsWait && !hasFailed)) && AreReady(all, ends))
             return await Train(round, quorum, ends);
         bool mayBeLate = plan is { WantsResult: true, PartsGoOn: false } && HasBegun && quorum.IsMinority;
         if (mayBeLate && _patience.Waited > Doubt)
             self.Tell(MayHaveFinished);
         // An exclusion may have come since the roll call.
         bool lacksSome = !mayDecide && !(quorum.IsMajority && _patience.AreMissingExcluded);
-        if (plan.WantsResult && Policy.AfterWait == AfterWait.Fail && lacksSome && PatienceLeft <= 0)
+        if (plan.WantsResult && Policy.AfterWait == AfterWait.Fail && lacksSome && (hasFailed || PatienceLeft <= 0))
             throw new RunFailedException(
-                $"still waiting for {self.Absent(quorum)} after {_patience.Waited:0} s, and this run needs all processes; "
-                    + "start the same command again when they can run"
+                $"still waiting for {self.Absent(quorum)} after {(hasFailed ? Policy.WaitForReturn : _patience.Waited):0} s, "
+                    + "and this run needs all processes; start the same command again when they can run"
             );
         if (plan.WantsResult && !quorum.IsMajority && _patience.Waited > Math.Max(Policy.WaitToStart, Policy.WaitForReturn))
             throw new RunFailedException(
@@ -171,7 +184,16 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             await _replicator.NoteMembers(round, quorum);
         _hasTrained = true;
         _patience.GoOn(withoutMissing: ends);
-        byte[] result = await self.Train(round, quorum, ends);
+        Task<byte[]> training = self.Train(round, quorum, ends);
+        while (quorum.Awaited.Count > 0 && !training.IsCompleted && !round.Over.IsCancellationRequested)
+        {
+            // A new roll call decides what follows from the end of a wait.
+            if (_patience.Overdue.Intersect(quorum.Awaited).Any())
+                _sums.Renew();
+            else
+                await Task.WhenAny(training, self.Delay(Later, round.Over));
+        }
+        byte[] result = await training;
         await _replicator.Decide(round, Decision.Result, await round.Broadcast(round.Self == MemberTree.Root ? result : null));
         return true;
     }
@@ -180,10 +202,12 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     private async Task<bool> Part(Decision result, Quorum quorum, MemberStatus[] all)
     {
         _written.UnionWith(all.SelectMany(member => member.Written ?? []));
+        _informedNodes.UnionWith(all.SelectMany(member => member.InformedNodes ?? []));
+        bool isOwedToAbsent = Policy.SumsWait && AwaitedBy(quorum, all).Except(_informedNodes).Any();
         bool hasCompared = !plan.MayTrainAnew || quorum.IsComplete || _patience.Waited >= Policy.WaitToCompare;
         bool hasWaited = state.IsOver
             ? (_written.IsSupersetOf(state.Latecomers) && hasCompared) || _patience.Left <= 0
-            : _written.IsSupersetOf(result.Members) || all.Any(member => member.IsImpatient);
+            : (_written.IsSupersetOf(result.Members) && !isOwedToAbsent) || all.Any(member => member.IsImpatient);
         if (hasWaited && all.All(member => member.Written is not null))
         {
             _replicator.Close(_written);
@@ -196,7 +220,17 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         return true;
     }
 
-    private MemberStatus OwnStatus(SumRound round) =>
+    /// <summary>The missing nodes that no member has given up.</summary>
+    private static int[] AwaitedBy(Quorum quorum, MemberStatus[] all) =>
+        [.. quorum.MissingNodes.Except(all.SelectMany(member => member.GivenUp ?? []))];
+
+    /// <summary>Until its result, a run that needs all processes gives up only those that an order has excluded.</summary>
+    private int[] GivenUpHere() =>
+        Policy.AfterWait == AfterWait.GiveUp || _hasWritten
+            ? _patience.Overdue
+            : [.. _patience.Overdue.Where(node => self.Register[node] == Presence.Excluded)];
+
+    private MemberStatus OwnStatus(SumRound round, Quorum quorum) =>
         new(NameOfSelf(round))
         {
             Topic = _asked?.Question.Awaited,
@@ -207,6 +241,9 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             Progress = self.Progress,
             IsImpatient = PatienceLeft <= 0,
             HasGivenUp = Policy.AfterWait == AfterWait.GiveUp ? PatienceLeft <= 0 : _patience.AreMissingExcluded,
+            MetNodes = Policy.SumsWait && self.SettingsHash is not null ? [.. _metNodes.Union(quorum.NodesOf[round.Self])] : null,
+            GivenUp = Policy.SumsWait ? GivenUpHere() : null,
+            InformedNodes = Policy.SumsWait && _hasWritten ? [.. _informedNodes.Union(quorum.NodesOf[round.Self])] : null,
             Trouble = _trouble,
             Written = _hasWritten ? [.. _written.Append(NameOfSelf(round)).Distinct()] : null,
         };
@@ -315,6 +352,15 @@ internal sealed record MemberStatus(string Name)
 
     /// <summary>Whether it would decide without them.</summary>
     public bool HasGivenUp { get; init; }
+
+    /// <summary>Where sums wait, the nodes that it knows to have been ready to train.</summary>
+    public IReadOnlyList<int>? MetNodes { get; init; }
+
+    /// <summary>The missing nodes for which it would let no sum wait; null where sums never wait.</summary>
+    public IReadOnlyList<int>? GivenUp { get; init; }
+
+    /// <summary>Where sums wait, the nodes whose members it knows to have written the result.</summary>
+    public IReadOnlyList<int>? InformedNodes { get; init; }
 
     /// <summary>Why it is about to leave, without any value of its rows; null while it stays.</summary>
     public string? Trouble { get; init; }

@@ -27,6 +27,9 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
     public bool AreMissingExcluded =>
         _quorum!.MissingNodes is [_, ..] missing && missing.All(node => self.Register[node] == Presence.Excluded);
 
+    /// <summary>The missing nodes whose wait is over.</summary>
+    public int[] Overdue => [.. _quorum!.MissingNodes.Where(node => LeftFor(node) <= 0)];
+
     /// <summary>Takes who is present now.</summary>
     /// <param name="quorum">Who is present.</param>
     /// <param name="hasBegun">Whether the run has decided something, or has trained.</param>
@@ -53,7 +56,7 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
     public void GoOn(bool withoutMissing)
     {
         _mending.Clear();
-        foreach (int node in withoutMissing ? _quorum!.MissingNodes : [])
+        foreach (int node in withoutMissing ? _quorum!.GivenUp : [])
             self.Register.EndWait(node);
     }
 

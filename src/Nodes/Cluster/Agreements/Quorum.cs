@@ -53,6 +53,15 @@ internal sealed class Quorum
     public IReadOnlyList<int> MissingNodes =>
         field ??= AreSeated ? [.. Enumerable.Range(0, All).Except(NodesOf.SelectMany(nodes => nodes))] : [];
 
+    /// <summary>The missing nodes for which sums wait. All members set them alike, before they train.</summary>
+    public IReadOnlyList<int> Awaited { get; set; } = [];
+
+    /// <summary>The other missing nodes, without which the members train.</summary>
+    public IEnumerable<int> GivenUp => MissingNodes.Except(Awaited);
+
+    /// <summary>These by name.</summary>
+    public IReadOnlyList<string> Lacking => [.. Missing.Except(Awaited.Select(NameOf))];
+
     /// <summary>The missing nodes by name, as far as their names are known. Before the roster, only a graph has names.</summary>
     public IReadOnlyList<string> Missing =>
         AreSeated ? [.. MissingNodes.Select(NameOf)]
@@ -66,6 +75,10 @@ internal sealed class Quorum
     private bool[] AreHidden => [.. _members.Select(member => member.IsHidden)];
 
     private bool AreSeated => _roster is not null || _members.All(member => !member.Nodes.IsEmpty);
+
+    /// <summary>Who has to give a part of a sum over rows, as one member of the round sees it.</summary>
+    public Givers GiversIn(SumRound round, TimeProvider clock) =>
+        new(NodesOf[round.Self], [.. NodesOf.SelectMany(nodes => nodes)], Awaited, clock);
 
     /// <summary>The name of a node's member, or else the node's name in the graph, or its number.</summary>
     public string NameOf(int node) =>

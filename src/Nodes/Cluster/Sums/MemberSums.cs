@@ -55,6 +55,9 @@ internal sealed class MemberSums
             Send(packet.From, new(0, 0, SumPacket.Request, default));
     }
 
+    /// <summary>Begins a new round with the same members. The others follow when they hear of it.</summary>
+    public void Renew() => Restart(Round.Members, Round.Self, Round.Attempt + 1);
+
     /// <summary>To be called about twice a second.</summary>
     public void Beat() => Round.Courier.Beat();
 

@@ -33,6 +33,9 @@ internal sealed class SumRound : IDisposable
 
     public Courier Courier { get; }
 
+    /// <summary>How many totals this member has got.</summary>
+    public long Totals { get; private set; }
+
     /// <summary>The total of all members' contributions.</summary>
     /// <param name="own">This member's contribution.</param>
     /// <param name="add">Adds the total of a subtree to what a member has so far.</param>
@@ -59,6 +62,7 @@ internal sealed class SumRound : IDisposable
         }
         foreach (int child in children)
             Courier.Send(child, number, total);
+        Totals++;
         return total;
     }
 

@@ -1,0 +1,193 @@
+using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Nodes.Cluster.Churn;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>Jobs of five machines, of which one is always away. All seconds are simulated.</summary>
+public sealed class A_sum_that_waits
+{
+    private const int Sites = 5;
+
+    [Theory]
+    [InlineData("dadao", Mishap.Freeze)]
+    [InlineData("dadao", Mishap.Kill)]
+    [InlineData("lbfgs", Mishap.Freeze)]
+    [InlineData("newton", Mishap.Kill)]
+    public Task Ends_a_job_with_all_rows_and_absent_machines_get_the_result_later(string method, Mishap mishap) =>
+        World.With(1, async world =>
+        {
+            TableJob job = await Start(world, KeysOf(method), mishap);
+
+            (await job.Play([])).ShouldBeEmpty();
+
+            job.Turns!.Absences.ShouldContain(each => each.Until > world.Now);
+            await job.Until(() => Array.TrueForAll(job.All, process => File.Exists(process["out/summary.json"])));
+            job.All.Select(process => string.Join(' ', DrawnRows.ModelIn(process["out"]))).Distinct().Count().ShouldBe(1);
+            world.TimesOf("times slower").ShouldBeEmpty();
+        });
+
+    /// <summary>The first machine is the root of the sums, and alone takes the method's steps.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(3)]
+    public async Task Lets_a_fit_keep_its_memory_through_the_loss_of_any_machine(int victim)
+    {
+        (await Passes([(1.2, new(Mishap.Kill, victim, 3)), (9, new(Mishap.Kill, victim, 3))])).ShouldBe(await Passes([]));
+
+        static async Task<double> Passes((double, Accident)[] accidents)
+        {
+            double passes = 0;
+            await World.With(1, async world =>
+            {
+                TableJob job = await TableJob.Start(world, new(2), Sites, 600, [.. TableJob.Lbfgs, "method.tolerance=1.0e-9"]);
+                world.WorkSeconds = _ => 1;
+                await job.Play(accidents);
+                world.TimesOf("(Kill").Count().ShouldBe(accidents.Length);
+                passes = (double)job.Summary["time"]!;
+            });
+            return passes;
+        }
+    }
+
+    /// <summary>A part of the old objective would stay in the total, and spoil the search along the line.</summary>
+    [Fact]
+    public Task Is_discarded_when_a_machine_returns_with_other_code() => World.With(1, async world =>
+        {
+            world.ChargesPasses = true;
+            Fleet fleet = new(world, "graph: ring:5\nmethod: lbfgs\nstop: { gradient-norm: 1.0e-9 }", Sites, isJob: true)
+            {
+                GradientSeconds = _ => 1,
+            };
+            await world.Until(() => fleet.All[0].Time >= 5);
+            new Accident(Mishap.Kill, 1, 30).Strike(world, fleet);
+            await world.Run(10);
+
+            new Accident(Mishap.Kill, 2, 5).Strike(world, fleet);
+            Directory.Delete(fleet.All[2]["out"], recursive: true);
+            fleet.MoveCentre(2);
+
+            await fleet.Ends();
+            Fleet.Distance(fleet.Result!, fleet.OptimumOf(Enumerable.Range(0, Sites))).ShouldBeLessThan(1e-8);
+        });
+
+    [Fact]
+    public Task Takes_the_proximal_step_of_a_penalty_on_all_rows() => World.With(1, async world =>
+        {
+            string[] keys =
+            [
+                .. TableJob.Tuned,
+                "problem.regulariser.l1=0.05",
+                "problem.whiten=null",
+                "method={ name: ad-psgd, memory: true }",
+            ];
+            double[] quiet = [];
+            await World.With(2, async other =>
+            {
+                TableJob calm = await TableJob.Start(other, new(1), Sites, 600, keys);
+                await calm.Until(() => calm.Done is not null);
+                quiet = DrawnRows.ModelIn(calm.Done!["out"]);
+            });
+            TableJob job = await Start(world, keys, Mishap.Freeze);
+
+            await job.Until(() => job.Done is not null);
+
+            DrawnRows.ModelIn(job.Done!["out"]).Zip(quiet).ShouldAllBe(x => Math.Abs(x.First - x.Second) <= 1e-3 * Math.Abs(x.Second));
+        });
+
+    [Fact]
+    public Task Ends_a_job_that_is_ordered_to_stop() => World.With(1, async world =>
+        {
+            TableJob job = await Start(world, ["method.constants=tuned", "stop={ time: 20000 }"], Mishap.Freeze, spared: [0]);
+            await job.Until(() => world.Now > 40);
+
+            await (await world.Visit("p0")).Order(OperatorCommand.Stop);
+
+            await job.Until(() => job.Done is not null);
+            ((string)job.Summary["outcome"]!).ShouldContain("stopped");
+            job.Summary["lacks_data_of"]!.AsArray().ShouldBeEmpty();
+        });
+
+    [Theory]
+    [InlineData("time: 60")]
+    [InlineData("gradients: 300")]
+    public Task Does_not_end_a_job_by_its_time_or_a_count(string limit) => World.With(1, async world =>
+        {
+            TableJob job = await Start(world, ["method.constants=tuned", $"stop={{ {limit} }}"], Mishap.Freeze);
+
+            await job.Until(() => world.Now > 90);
+
+            job.Done.ShouldBeNull();
+            job.Turns = null;
+            await job.Until(() => job.Done is not null);
+            job.Summary["lacks_data_of"]!.AsArray().ShouldBeEmpty();
+        });
+
+    [Fact]
+    public Task Fails_a_job_that_needs_all_when_the_wait_for_one_machine_is_over() => World.With(1, async world =>
+        {
+            TableJob job = await TableJob.Start(world, new(1), Sites, 40, TableJob.Lbfgs, AfterWait.Fail);
+            job.Turns = TurnsOf(world, job, Mishap.Freeze, spared: [0, 4]);
+
+            job.All[4].Kill();
+
+            await job.Until(() => job.All[0].Code is not null);
+            (job.All[0].Code, job.Done).ShouldBe((1, null));
+            world.Now.ShouldBeLessThan(70);
+        });
+
+    [Fact]
+    public Task Makes_a_job_of_adaptive_constants_name_the_methods_that_suit() => World.With(1, async world =>
+        {
+            TableJob job = await Start(world, [], Mishap.Freeze, spared: [0]);
+
+            await job.Until(() => world.Now > 200);
+
+            job.All[0].Said.Split('\n').Where(line => line.Contains("constants: tuned") && line.Contains("lbfgs")).ShouldHaveSingleItem();
+        });
+
+    /// <summary>Partial totals would reveal the numbers of a latecomer.</summary>
+    [Theory]
+    [InlineData("method: lbfgs", "Job", true)]
+    [InlineData("method: lbfgs", "Invited", false)]
+    [InlineData("method: dadao", "Invited", false)]
+    [InlineData("method: lbfgs\nexchange: { secure: true }", "Job", false)]
+    [InlineData(
+        "method: { name: ad-psgd, step-size: 0.1 }\nprivacy: { epsilon: 1, delta: 1e-5, clip: 1 }\nstop: { time: 9 }",
+        "Job",
+        false
+    )]
+    public void Is_only_for_members_that_trust_each_other(string keys, string kind, bool waits)
+    {
+        string text = $"problem: {{ loss: logistic, data: tables, l2: 0.1 }}\ngraph: ring:4\nruntime: cluster\n{keys}";
+
+        AbsenceRules.PolicyOf(Experiment.Parse(text, "job.yaml"), Enum.Parse<ClusterKind>(kind)).SumsWait.ShouldBe(waits);
+    }
+
+    private static string[] KeysOf(string method) =>
+        method switch
+        {
+            "dadao" => TableJob.Tuned,
+            "lbfgs" => TableJob.Lbfgs,
+            _ => TableJob.Newton,
+        };
+
+    private static async Task<TableJob> Start(World world, string[] keys, Mishap mishap, int[]? spared = null)
+    {
+        TableJob job = await TableJob.Start(world, new(1), Sites, waitForReturn: 600, keys);
+        await world.Run(0.5);
+        job.Turns = TurnsOf(world, job, mishap, spared ?? []);
+        return job;
+    }
+
+    private static Turns TurnsOf(World world, TableJob job, Mishap mishap, int[] spared) =>
+        new(world, job.All)
+        {
+            Away = 1,
+            Mishaps = [mishap],
+            Seconds = 12,
+            Spared = spared,
+        };
+}
