@@ -223,6 +223,9 @@ def pulses(pool: Machines, machine: int) -> list[float]:
 def longest_pause(given: argparse.Namespace, pool: Machines, event: Callable[[], Any]) -> str:
     """The longest time without a step of the first machine, from an event until all machines have trained for a while."""
     began = time.time()
+    pool.wait(lambda: pulses(pool, 0)[-1] > began, 120)
+    assert pulses(pool, 0)[-1] > began, f"the first machine does not train:\n{pool.log(0)[-3000:]}"
+    began = time.time()
     event()
     pool.wait(seconds=given.watch)
     pool.wait(lambda: pulses(pool, 0)[-1] > time.time() - 1 and pulses(pool, pool.running()[-1]), given.patience)
@@ -298,5 +301,7 @@ if __name__ == "__main__":
         package = shutil.copytree(PACKAGE, arguments.data / "package/python")
         os.environ.update(PYTHONPATH=str(package), PATH=f"{arguments.gossip.parent}{os.pathsep}{os.environ['PATH']}")
         os.environ.update(OMP_NUM_THREADS="1", GLOO_SOCKET_IFNAME="lo")
+        # Otherwise, restarted ranks may read the addresses of their earlier group, and hang.
+        os.environ["TORCH_DISABLE_SHARE_RDZV_TCP_STORE"] = "1"
         write_rows(arguments)
         figures[arguments.figure](arguments)

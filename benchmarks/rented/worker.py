@@ -108,7 +108,7 @@ def joined(given: argparse.Namespace) -> None:
 
 
 def distributed(given: argparse.Namespace) -> None:
-    dist.init_process_group("gloo")
+    dist.init_process_group("gloo", timeout=datetime.timedelta(seconds=30 if given.pulse else 1800))
     trainer = Trainer(given, small_network(given.seed))
     # By default, gloo waits half an hour for a silent rank.
     group = dist.new_group(timeout=datetime.timedelta(seconds=3)) if given.pulse else None

@@ -25,6 +25,8 @@ public static class ClusterExport
     /// <exception cref="Core.RunFailedException">The model must be whole, and nodes are missing.</exception>
     internal static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, bool mustBeWhole, CancellationToken stop)
     {
+        if (status.IsOfPeers)
+            throw new Core.RunFailedException("peers have a common model only at their end; 'gossip status' says how far they are");
         (status, IReadOnlyList<ProcessReport> rows, IReadOnlyList<ProcessReport> estimates) = await FetchReports(visit, status, stop).ConfigureAwait(false);
         if (LacksServer(rows)) throw new Core.RunFailedException("no process that answers holds the server, which has the model; try again when 'gossip status' names one");
         if (mustBeWhole) RequireAllNodes(status, estimates);

@@ -24,7 +24,7 @@ internal sealed class NetworkMember : IProcessWork
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a member that leaves waits for its last snapshot, and then for its host and its folders.</summary>
-    private static readonly TimeSpan s_leaving = TimeSpan.FromSeconds(4.5);
+    private static readonly TimeSpan s_leaving = TimeSpan.FromSeconds(3);
 
     /// <summary>How long its loops may go on after others have stored the result.</summary>
     private static readonly TimeSpan s_hung = TimeSpan.FromSeconds(60);
