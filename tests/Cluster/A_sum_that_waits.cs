@@ -73,6 +73,33 @@ public sealed class A_sum_that_waits
             Fleet.Distance(fleet.Result!, fleet.OptimumOf(Enumerable.Range(0, Sites))).ShouldBeLessThan(1e-8);
         });
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public Task Leaves_a_job_its_end_beside_a_member_without_a_folder(int victim) => World.With(1, async world =>
+        {
+            string keys = "graph: ring:5\nmethod: { name: dadao, constants: tuned }\nstop: { error: 1.0e-10 }";
+            Fleet fleet = new(world, keys, Sites, isJob: true, folderless: 3) { GradientSeconds = _ => 0.05 };
+            await world.Until(() => fleet.All[0].Time >= 5);
+
+            new Accident(Mishap.Freeze, victim, 20).Strike(world, fleet);
+
+            await world.Until(() => fleet.All[0].Code is not null);
+            fleet.All[0].Code.ShouldBe(0);
+            Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-4);
+        });
+
+    [Fact]
+    public Task Ends_a_job_that_diverges() => World.With(1, async world =>
+        {
+            string[] keys = [.. TableJob.Tuned, "problem.whiten=null", "method={ name: ad-psgd, memory: true, step-size: 1.0e9 }"];
+            TableJob job = await Start(world, keys, Mishap.Freeze, spared: [0]);
+
+            await job.Until(() => job.All[0].Code is not null || job.All[0].Said.Contains("diverged"));
+
+            job.All[0].Said.ShouldContain("diverged");
+        });
+
     [Fact]
     public Task Takes_the_proximal_step_of_a_penalty_on_all_rows() => World.With(1, async world =>
         {

@@ -33,6 +33,7 @@ internal sealed class Fleet
     /// <param name="isLaunched">Whether they are started as by <c>gossip cluster</c>.</param>
     /// <param name="problem">Further keys of the problem.</param>
     /// <param name="shape">How the parabolas differ; null for the usual way.</param>
+    /// <param name="folderless">A process of a job that is started without a folder.</param>
     public Fleet(
         World world,
         string keys,
@@ -42,7 +43,8 @@ internal sealed class Fleet
         bool isJob = false,
         bool isLaunched = false,
         string problem = "",
-        FleetShape? shape = null
+        FleetShape? shape = null,
+        int? folderless = null
     )
     {
         (_world, _each) = (world, each);
@@ -63,8 +65,8 @@ internal sealed class Fleet
                 Nodes = [.. NodesOf(p)],
                 Objectives = [.. NodesOf(p).Select(node => _parabolas[node])],
                 Seeds = seeds,
-                Folder = isJob ? "out" : null,
-                IsEndless = !isJob,
+                Folder = isJob && p != folderless ? "out" : null,
+                IsEndless = !isJob || p == folderless,
                 WithParent = isLaunched,
             };
     }

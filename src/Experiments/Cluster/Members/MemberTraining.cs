@@ -138,7 +138,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     /// <summary>Whether some node is away, or a measurement from such a time is still open. The start needs only the members.</summary>
     private bool MeasuresInTurns =>
-        _site.Carryover is not null
+        _state.Quorum.SumsWait
         && (
             _state.Quorum.Awaited.Count > 0
             || (!IsHalted && (_waiting.Point is not null || (_state.Measurements > 0 && !_state.Pulse.IsSettled)))
@@ -171,8 +171,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         (double measuredAt, double measurements) = await Recall(round);
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
-        if (_site.Carryover is { } carryover)
-            await carryover.Recall(round, quorum, _waiting);
+        if (quorum.SumsWait)
+            await _site.Carryover!.Recall(round, quorum, _waiting);
         if (quorum.Awaited.Count == 0 || _waiting.Origin is null)
             _waiting.Origin = await _meter.Origin(round);
         _state = new(round, quorum, ends, agenda, new(quorum, ends)) { MeasuredAt = measuredAt, Measurements = measurements };
@@ -217,11 +217,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     public async Task<StopReason?> Record(MemberReading reading, StopReason? verdict)
     {
         _hasStalled = verdict == StopReason.Stalled && reading.ByCounts is null;
-        bool mayEnd = reading.Lacking is null ? MayEnd && !_hasStalled : reading.ByCounts is not null;
+        bool mayEnd = reading.Lacking is not null || (MayEnd && !_hasStalled);
         StopReason? end = mayEnd ? verdict : null;
         if (!_state.Ends && verdict is not null && Experiment.Profile.Local is not null)
             StopDiverged(reading);
-        if (end is not null && reading.ByCounts is null)
+        if (end is not null && reading is { ByCounts: null, Lacking: null })
         {
             Pause(AtEnd);
             // The report of the result has more than a measurement on the way.
@@ -370,7 +370,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         IEnumerable<(string, double)> counts = at
             .Counts.Where(cell => cell.Key != Columns.ExcessLoss)
             .Select(cell => (cell.Key, cell.Value));
-        return new(_record.Columns.Row([.. measured.Measures, .. counts]), MayReachGoals: false, common, measured)
+        Row row = _record.Columns.Row([.. measured.Measures, .. counts]);
+        RequireEnd(row);
+        return new(row, MayReachGoals: false, common, measured)
         {
             ByCounts = at.Halt ?? new StopRule(Experiment).Reached(ofRows),
             Lacking = at.Lacking,
@@ -380,7 +382,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <summary>Adaptive constants can end a stage only with all nodes, so absences that take turns keep such a run from its end.</summary>
     private void Advise()
     {
-        bool mostlyWaits = _site.Carryover is not null && Experiment.IsAdaptive && _seen.Lacking > Math.Max(LongWait, _seen.Whole);
+        bool mostlyWaits = _state.Quorum.SumsWait && Experiment.IsAdaptive && _seen.Lacking > Math.Max(LongWait, _seen.Whole);
         if (_hasAdvised || !mostlyWaits || _absentees.Count < 2)
             return;
         _hasAdvised = true;

@@ -99,6 +99,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             round.Tree = quorum.Tree;
             _patience.See(quorum, HasBegun);
             MemberStatus[] all = await round.Union(OwnStatus(round, quorum));
+            quorum.SumsWait = all.All(member => member.GivenUp is not null);
             bool hasAdvanced = _replicator.Log.On(Decision.Result) is { } result
                 ? await Part(result, quorum, all)
                 : await Advance(round, quorum, all);
@@ -132,7 +133,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         if (mayDecide && all[0].Topic is { } topic && all.All(member => member.Topic == topic))
             return await Settle(round, quorum, _asked!.Value.Question);
         _metNodes.UnionWith(all.SelectMany(member => member.MetNodes ?? []));
-        bool sumsWait = Policy.SumsWait && ends && quorum.IsMajority && _metNodes.IsSupersetOf(AwaitedBy(quorum, all));
+        bool sumsWait = quorum.SumsWait && ends && quorum.IsMajority && _metNodes.IsSupersetOf(AwaitedBy(quorum, all));
         bool hasFailed = sumsWait && Policy.AfterWait == AfterWait.Fail && _patience.Overdue.Except(GivenUpHere()).Any();
         if (sumsWait && !mayDecide)
             quorum.Awaited = AwaitedBy(quorum, all);
@@ -203,7 +204,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     {
         _written.UnionWith(all.SelectMany(member => member.Written ?? []));
         _informedNodes.UnionWith(all.SelectMany(member => member.InformedNodes ?? []));
-        bool isOwedToAbsent = Policy.SumsWait && AwaitedBy(quorum, all).Except(_informedNodes).Any();
+        bool isOwedToAbsent = quorum.SumsWait && AwaitedBy(quorum, all).Except(_informedNodes).Any();
         bool hasCompared = !plan.MayTrainAnew || quorum.IsComplete || _patience.Waited >= Policy.WaitToCompare;
         bool hasWaited = state.IsOver
             ? (_written.IsSupersetOf(state.Latecomers) && hasCompared) || _patience.Left <= 0

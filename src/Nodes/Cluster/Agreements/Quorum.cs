@@ -53,6 +53,9 @@ internal sealed class Quorum
     public IReadOnlyList<int> MissingNodes =>
         field ??= AreSeated ? [.. Enumerable.Range(0, All).Except(NodesOf.SelectMany(nodes => nodes))] : [];
 
+    /// <summary>Whether all members of the round let sums wait. One that was started without a folder does not.</summary>
+    public bool SumsWait { get; set; }
+
     /// <summary>The missing nodes for which sums wait. All members set them alike, before they train.</summary>
     public IReadOnlyList<int> Awaited { get; set; } = [];
 

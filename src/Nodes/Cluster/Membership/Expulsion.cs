@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// Akka admits nobody while a member is unreachable, and expels only after some calm seconds, which a large fleet never has. So where the
-/// policy says so, the oldest member expels sooner. That needs at least half of the members: fewer may be the ones who are cut off.
+/// policy says so, the oldest member expels sooner. That needs a majority, or half of a pool: fewer may be the ones who are cut off.
 /// They wait until Akka ends their cluster, and then look for the others. All times are in seconds.
 /// </summary>
 /// <param name="lane">The process's lane.</param>
@@ -38,7 +38,8 @@ internal sealed class Expulsion(Transport lane)
         bool isOldest = oldest.UniqueAddress == cluster.SelfUniqueAddress;
         (_deaths ??= new(lane)).Look(cluster, isOldest ? others : [oldest]);
         bool isDue = when == Expelling.AtOnce || cluster.State.Members.Any(member => member.Status != MemberStatus.Up);
-        if (!isOldest || !isDue || 2 * _missedAt.Count > register.Living || now <= _wokeAt + Asleep)
+        bool areEnough = when == Expelling.AtOnce ? 2 * _missedAt.Count <= register.Living : 2 * _missedAt.Count < register.Living;
+        if (!isOldest || !isDue || !areEnough || now <= _wokeAt + Asleep)
             return;
         foreach ((UniqueAddress member, _) in _missedAt.Where(missed => now >= missed.Value + policy.Doubt))
             cluster.Expel(member.Address);
