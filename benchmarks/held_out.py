@@ -1,6 +1,9 @@
 """The learner with its default keys, beside Vowpal Wabbit at its best: python benchmarks/held_out.py FOLDER
 
 The folder has streams NAME.jsonl.gz, with the lines for /api/learn. Labels of 0 and 1 are classes, and others are numbers.
+The manual's figures are of three tables of the UCI Machine Learning Repository, with a line for each row in the order of its source:
+Bank Marketing (Moro, Rita and Cortez) without the call's duration; Online Shoppers Purchasing Intention (Sakar and Kastro) with its codes
+as texts; and Seoul Bike Sharing Demand with the weekday for the date, and the hour as a text.
 Both programs fit a linear model with an intercept, and predict each row before they learn it.
 Vowpal Wabbit gets the best of all its settings below for each stream, in hindsight. It gets the numbers both raw and standardised.
 The last stream is the generated, drifting one of service.py. It needs Linux.
@@ -88,7 +91,10 @@ def main() -> None:
     parser.add_argument("--vw", default="vw", help="the command of Vowpal Wabbit, such as 'python -m vowpalwabbit'")
     options = parser.parse_args()
     gossip, vw = options.gossip or str(compiled_ahead()), shlex.split(options.vw)
-    for path in sorted(options.folder.glob("*.jsonl.gz")):
+    paths = sorted(options.folder.glob("*.jsonl.gz"))
+    if not paths:
+        parser.error(f"{options.folder}: found no file NAME.jsonl.gz")
+    for path in paths:
         compare(path.name.partition(".")[0], [json.loads(line) for line in gzip.decompress(path.read_bytes()).splitlines()], gossip, vw)
     compare("drifting", [{"x": x, "y": y} for x, y in drifting_rows(30_000)], gossip, vw)
 

@@ -374,7 +374,7 @@ function plot({ c, curves, stages }) {
   return svg;
 }
 
-/** Adds corners at the edges of the bands, so that the line between two dots changes only while the run goes on. */
+/** Adds corners at the edges of the bands, so that a line changes outside them. Two dots within the bands show that the run went on. */
 function levelInBands(dots) {
   const still = world.present.absences.map(a => [a.fromSeconds, a.toSeconds ?? Infinity]);
   const edges = still.flat().sort((a, b) => a - b);
@@ -388,7 +388,7 @@ function levelInBands(dots) {
       worked.push(worked[k - 1] + (isStill ? 0 : xs[k] - xs[k - 1]));
     }
     const all = worked.at(-1);
-    return all > 0 ? xs.map((x, k) => [x, v0 + (v1 - v0) * worked[k] / all]).slice(1) : [[x1, v0], [x1, v1]];
+    return all > 0 ? xs.map((x, k) => [x, v0 + (v1 - v0) * worked[k] / all]).slice(1) : [[x1, v1]];
   });
 }
 
