@@ -76,6 +76,67 @@ public class Peers_of_a_pool
         (older.Node.Steps + younger.Node.Steps).ShouldBeInRange(3500, 3600);
     }
 
+    [Theory]
+    [InlineData(1, 0.0133, 1)]
+    [InlineData(1, 0.008, 2)]
+    [InlineData(1, 0.01, 1)]
+    [InlineData(2, 0.0133, 1)]
+    [InlineData(2, 0.008, 2)]
+    [InlineData(2, 0.01, 1)]
+    public void Count_only_the_steps_of_the_part_that_holds_after_a_cut(int size, double secondsOfSecond, int holds)
+    {
+        for (ulong seed = 0; seed < 4; seed++)
+        {
+            SimulatedPeers world = new(seed);
+            int end = 8000 * size;
+            for (int k = 0; k < 2 * size; k++)
+                world.AddToPool(0, end, seconds: PartOf(k) == 1 ? 0.01 : secondsOfSecond);
+            Loop[] lost = [.. world.Loops.Where((_, k) => PartOf(k) != holds)];
+            world.RunUntil(() => world.Loops[0].Node.Clock >= 1000);
+            long atCut = lost.Sum(loop => loop.Node.Steps);
+            world.Reaches = (from, to) => lost.Contains(from) == lost.Contains(to);
+            double healed = world.Now + (seed == 0 ? 10 : 40) + world.Uniform();
+            world.RunUntil(() => world.Now > healed);
+            long dropped = lost.Sum(loop => loop.Node.Steps) - atCut;
+            // Only an adoption and the final mean move the statistics.
+            foreach ((int k, Loop loop) in world.Loops.Index())
+                loop.X.AsSpan(Weights).Fill(PartOf(k));
+            world.Reaches = (_, _) => true;
+
+            world.RunToEnd();
+
+            world.Loops.SelectMany(loop => loop.X[Weights..]).ShouldAllBe(number => number == holds);
+            // The parts meet within a second.
+            (world.Loops.Sum(loop => loop.Node.Steps) - dropped).ShouldBeInRange(end, end + 150 * size);
+        }
+
+        // The first part has the oldest peer and the youngest.
+        static int PartOf(int peer) => peer is 0 or 3 ? 1 : 2;
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Keep_old_weights_out_of_the_final_mean_of_a_peer_that_has_finished(bool isCutOff)
+    {
+        SimulatedPeers world = new(1);
+        Loop finished = world.AddToPool(0, end: 2000);
+        Loop absent = world.AddToPool(0, end: 2000, seconds: 0.02);
+        world.RunUntil(() => finished.Node.Clock >= 1200);
+        double back = world.Now + 12;
+        if (isCutOff)
+            world.Reaches = (_, _) => world.Now > back;
+        else
+            absent.PausedUntil = back;
+        world.RunUntil(() => finished.Node.Phase == PeerPhase.Finished);
+        Array.Fill(finished.X, 1);
+
+        world.RunToEnd();
+
+        finished.X.Concat(absent.X).ShouldAllBe(number => number == 1);
+        finished.Node.Clock.ShouldBeInRange(2000, 2005);
+    }
+
     [Fact]
     public void Do_not_give_a_further_snapshot_up_for_a_living_peer()
     {

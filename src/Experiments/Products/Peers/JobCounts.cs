@@ -26,6 +26,21 @@ internal sealed class JobCounts
 
     public static PeerCounts TotalOf(ReadOnlySpan<byte> bytes) => new JobCounts(0, bytes).Total;
 
+    /// <summary>Whether one model has so many more steps than another that late news cannot explain it.</summary>
+    public static bool IsFarAhead(double steps, double other) => steps > 1.01 * other + 64;
+
+    /// <summary>The steps that it would have after a merge with other counts.</summary>
+    public double StepsWith(ReadOnlySpan<byte> bytes)
+    {
+        double steps = Total.Steps;
+        foreach (Entry entry in MemoryMarshal.Cast<byte, Entry>(bytes))
+            steps += Math.Max(0, entry.Counts.Steps - _entries.GetValueOrDefault(entry.Peer).Steps);
+        return steps;
+    }
+
+    /// <summary>Whether other counts have many steps that these lack.</summary>
+    public bool Lacks(ReadOnlySpan<byte> bytes) => IsFarAhead(StepsWith(bytes), Total.Steps);
+
     public void Add(PeerCounts more) => Raise(_own, _entries.GetValueOrDefault(_own).Plus(more));
 
     public void Merge(ReadOnlySpan<byte> bytes)

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using static Gossip.Experiments.Products.Peers.JobCounts;
 
 namespace Gossip.Experiments.Products.Peers;
 
@@ -9,6 +10,7 @@ namespace Gossip.Experiments.Products.Peers;
 /// </summary>
 /// <remarks>
 /// In a pool, all peers read the same rows. The clock is then the sum of all steps, and of two models the one with far more steps holds.
+/// Counts go with weights: a peer takes the steps of another model only by taking that model, and then gives up its own steps.
 /// </remarks>
 internal sealed class PeerNode
 {
@@ -46,6 +48,9 @@ internal sealed class PeerNode
 
     /// <summary>The last status of a peer that is sending its weights to this one.</summary>
     private PeerStanding? _donor;
+
+    /// <summary>The counts of the model that a pool's peer has set out to take. Only peers that have these steps may give it.</summary>
+    private JobCounts? _wanted;
     private PeerStanding? _told;
     private long _lineage;
     private long _requests;
@@ -147,6 +152,8 @@ internal sealed class PeerNode
     /// <summary>Whether the loop lets orders wait, as it does while it evaluates or saves. Its peer then declines exchanges.</summary>
     private bool IsAway => _mirror.Delay > Pace.Patience(_stepSeconds);
 
+    private bool HasPaused => Now - _steppedAt > Pace.Patience(_stepSeconds);
+
     /// <inheritdoc cref="PeerStanding.Follows"/>
     private bool Follows => Phase == PeerPhase.Training && Steps < _followsUntil;
 
@@ -178,16 +185,14 @@ internal sealed class PeerNode
     public void Step(double loss = double.NaN)
     {
         double seconds = Now - _steppedAt;
-        bool hasPaused = seconds > Pace.Patience(_stepSeconds);
+        bool hasPaused = HasPaused;
         // The shortest recent step counts, since a pause for an evaluation is no step.
         if (Steps > 0)
             _stepSeconds = Steps == 1 ? seconds : Math.Min(seconds, 2 * _stepSeconds + 1e-3);
         (_steppedAt, Steps) = (Now, Steps + 1);
         _exchanges.Clock++;
         CountStep(loss);
-        long missed = _pace.Reach(Steps);
-        if (hasPaused && missed > FarBehind * Math.Max(_settings.Every, Exchanges > 0 ? Every : 0))
-            Rejoin($"this peer has missed {missed} steps in a pause");
+        CatchUp(hasPaused);
         if (IsMixing)
             _clock.Step(Partners());
         Advise();
@@ -257,6 +262,8 @@ internal sealed class PeerNode
         (_mirror.IsStill, _exchanges.IsAnchor, _unshared) = (true, true, unshared);
         if (Steps == 0 && Counts is null)
             _driver.Notice("the loop has ended without any step; its weights count in the mean only if no peer has taken one");
+        if (Counts is not null)
+            CatchUp(HasPaused);
         Advance();
     }
 
@@ -287,11 +294,12 @@ internal sealed class PeerNode
                 Hear(from, standing, bytes[^(int)message.Id..]);
                 break;
             case PeerMessageKind.Propose:
-                _exchanges.Consider(from, message, isWilling: IsMixing && !IsAway && _roster[from]?.Lineage == _lineage);
+                _exchanges.Consider(from, message, isWilling: IsMixing && !IsAway && SharesModel(from));
                 break;
             case PeerMessageKind.Steps:
                 _pace.HearSteps(from, message.Id, Now);
-                MergeCounts(_roster[from], bytes);
+                if (MayCount(from) && SharesModel(from) && Counts?.Lacks(bytes) == false)
+                    Counts.Merge(bytes);
                 break;
             case PeerMessageKind.Fetch or PeerMessageKind.FetchMean or PeerMessageKind.FetchOwn when Phase >= PeerPhase.Ready:
                 _uploads.Add(from, message, bytes);
@@ -307,9 +315,6 @@ internal sealed class PeerNode
         Advance();
     }
 
-    /// <summary>Whether one model of a pool has so many more steps than another that late news cannot explain it.</summary>
-    private static bool IsFarAhead(double clock, double other) => clock > 1.01 * other + 64;
-
     /// <summary>A step counts for a pool's job if it reaches the common model, or if no peer has finite weights any more.</summary>
     private void CountStep(double loss)
     {
@@ -319,17 +324,18 @@ internal sealed class PeerNode
         _counted = now;
     }
 
-    private void MergeCounts(PeerStanding? other, ReadOnlySpan<byte> counts)
-    {
-        if (Phase >= PeerPhase.Ready && other is { Phase: >= PeerPhase.Ready } && other.Lineage == _lineage)
-            Counts?.Merge(counts);
-    }
+    private bool MayCount(string address) =>
+        Phase >= PeerPhase.Ready && _roster[address] is { Phase: >= PeerPhase.Ready } other && other.Lineage == _lineage;
+
+    /// <summary>Whether a peer trains the same model. In a pool, the parts of a cut network have one lineage, but other steps.</summary>
+    private bool SharesModel(string address) =>
+        _roster[address]?.Lineage == _lineage && Counts?.Lacks(_heardCounts.GetValueOrDefault(address)) != true;
 
     private (string Address, double Rate)[] Partners()
     {
         IEnumerable<string> able =
             from peer in _roster.Present
-            where peer.Standing is { IsBroken: false } && peer.Standing.Lineage == _lineage
+            where peer.Standing is { IsBroken: false } && SharesModel(peer.Address)
             where peer.Standing.Phase == PeerPhase.Training || IsAnchor(peer.Standing)
             select peer.Address;
         return IsMixing ? _settings.Partners([.. able]) : [];
@@ -367,9 +373,13 @@ internal sealed class PeerNode
         if (Counts is null)
             return;
         _heardCounts[from] = counts.ToArray();
-        if (before is null && standing.Lineage == _lineage && IsFarAhead(standing.Clock, Clock))
-            Rejoin($"{standing.Name} has trained further while this peer was cut off");
-        MergeCounts(standing, counts);
+        // An exchange that a cut has left open would hold a fragment that its partner now asks for.
+        if (standing.Phase == PeerPhase.Adopting)
+            _exchanges.Abandon(partner => partner == from);
+        // Exchanges bring the weights of missed steps only from a loop that has been present, trains on, and has this peer's steps.
+        bool willMix = before is not null && standing.Phase <= PeerPhase.Training && !IsFarAhead(Counts.StepsWith(counts), standing.Clock);
+        if (MayCount(from) && (willMix || !Counts.Lacks(counts)))
+            Counts.Merge(counts);
     }
 
     /// <summary>Does whatever has become possible.</summary>
@@ -523,44 +533,58 @@ internal sealed class PeerNode
     }
 
     /// <summary>A peer to copy the model from: any that has one, or one of an older lineage than this peer's. Two groups that meet become one.</summary>
-    private PeerStanding? Donor() =>
-        _roster.Present.Select(peer => peer.Standing).FirstOrDefault(other => other.HasModel() && YieldsTo(other));
+    private string? Donor() => _roster.Present.FirstOrDefault(peer => peer.Standing.HasModel() && YieldsTo(peer)).Address;
 
-    private bool YieldsTo(PeerStanding other)
+    private bool YieldsTo((string Address, PeerStanding Standing) peer)
     {
+        PeerStanding other = peer.Standing;
         if (Counts is not null && IsFarAhead(Clock, other.Clock))
             return false;
-        bool isOutrun = Counts is not null && other.Lineage != _lineage && IsFarAhead(other.Clock, Clock);
-        return Phase == PeerPhase.Waiting || other.Lineage < _lineage || isOutrun;
+        if (Phase == PeerPhase.Waiting || other.Lineage < _lineage)
+            return true;
+        if (Counts is null || SharesModel(peer.Address))
+            return false;
+        // Of two equal parts of one lineage, the part with the oldest peer holds.
+        string? oldest = _roster.Present.FirstOrDefault(each => each.Standing.HasModel() && each.Standing.Lineage == _lineage).Address;
+        return IsFarAhead(other.Clock, Clock) || (peer.Address == oldest && !IsYounger(peer));
+    }
+
+    private void CatchUp(bool hasPaused)
+    {
+        long missed = _pace.Reach(Steps);
+        if (hasPaused && missed > FarBehind * Math.Max(_settings.Every, Exchanges > 0 ? Every : 0))
+            Rejoin($"this peer has missed {missed} steps in a pause");
     }
 
     /// <summary>Replaces this peer's weights by those of the peers that kept training, without averaging.</summary>
     private void Rejoin(string reason)
     {
-        PeerStanding? donor = _roster
-            .Present.Select(peer => peer.Standing)
-            .FirstOrDefault(other => other is { Phase: PeerPhase.Training, Steps: > 0, IsBroken: false } && other.Lineage == _lineage);
+        // Outside a pool, a loop that has ended lacks this peer's data, so only a running one may replace its weights.
+        string? donor = _roster
+            .Present.Where(peer => peer.Standing.HasModel() && peer.Standing.Steps > 0 && SharesModel(peer.Address))
+            .Where(peer => Counts is not null || peer.Standing.Phase == PeerPhase.Training)
+            .OrderByDescending(peer => peer.Standing.Clock)
+            .FirstOrDefault()
+            .Address;
         if (Phase != PeerPhase.Training || donor is null)
             return;
         _driver.Notice($"{reason}; it takes the model of the others, so as not to set them back");
         Phase = BeginAdopting(donor);
     }
 
-    private PeerPhase BeginAdopting(PeerStanding donor)
+    private PeerPhase BeginAdopting(string donor)
     {
         _exchanges.Abandon(_ => true);
         _uploads.Forget(_ => true);
-        (_download, _donor) = (new(_mirror, NewRequests(group: 0)), donor);
+        (_download, _donor) = (new(_mirror, NewRequests(group: 0)), _roster[donor]);
+        _wanted = Counts is null ? null : new(own: 0, _heardCounts[donor]);
         return PeerPhase.Adopting;
     }
 
     /// <summary>Goes on with the download. Loops that run are the best donors, since the others' weights are older or come later.</summary>
     private PeerPhase Adopt()
     {
-        (string Address, PeerStanding Standing)[] all =
-        [
-            .. _roster.Present.Where(peer => peer.Standing.HasModel() && peer.Standing.Lineage == _donor!.Lineage),
-        ];
+        (string Address, PeerStanding Standing)[] all = [.. _roster.Present.Where(HasWantedModel)];
         (string Address, PeerStanding Standing)[] running =
         [
             .. all.Where(peer => peer.Standing.Phase == PeerPhase.Training && _pace.IsMoving(peer.Address, Now)),
@@ -580,7 +604,7 @@ internal sealed class PeerNode
         if (!hasModel)
             return _hasStarted ? PeerPhase.Training : PeerPhase.Waiting;
         _exchanges.Restart(donor.Lineage == _lineage ? Math.Max(Clock, donor.Clock) : donor.Clock);
-        if (donor.Lineage != _lineage && all.Length > 0)
+        if (all.Length > 0)
             Counts?.Clear();
         foreach ((string address, _) in all)
             Counts?.Merge(_heardCounts[address]);
@@ -591,6 +615,11 @@ internal sealed class PeerNode
             _driver.Notice($"took the model of {donor.Name} at step {Clock:0}");
         return _hasStarted ? PeerPhase.Training : PeerPhase.Ready;
     }
+
+    private bool HasWantedModel((string Address, PeerStanding Standing) peer) =>
+        peer.Standing.HasModel()
+        && peer.Standing.Lineage == _donor!.Lineage
+        && (_wanted is null || !IsFarAhead(_wanted.StepsWith(_heardCounts[peer.Address]), peer.Standing.Clock));
 
     private Requests NewRequests(long group) => new(_mirror, _links, ++_requests, group);
 
