@@ -148,7 +148,7 @@ internal sealed class NetworkMember : IProcessWork
         if (_run.Time > 0)
             _process.Notice($"pool: the folder has a snapshot of time {NumberFormat.Number(_run.Time)}");
         _process.Options = _process.PlannedOptions() with { Ownership = pool };
-        PeerHost host = await peers.Start(_process.Options, _run.Inputs.Digest, pool);
+        PeerHost host = await peers.Start(_process.Options, Digest(), pool);
         using CancellationTokenSource leaving = new();
         try
         {
@@ -166,7 +166,12 @@ internal sealed class NetworkMember : IProcessWork
             }
             if (peers.Ended.IsCompleted)
                 return await Conclude(peers, pool, relay);
-            await Task.WhenAny(pool.Save(), _process.Delay(s_leaving));
+            Task saving = pool.Save();
+            if (await Task.WhenAny(saving, _process.Delay(s_leaving)) != saving)
+                _process.Notice(
+                    $"warning: the last snapshot has taken over {s_leaving.TotalSeconds:0} s, so this member leaves without it; "
+                        + "the job goes on from a living peer, or from the snapshot before"
+                );
             return new();
         }
         finally
@@ -178,6 +183,17 @@ internal sealed class NetworkMember : IProcessWork
             if (!_process.Observer.EndsProcess)
                 await host.DisposeAsync();
         }
+    }
+
+    /// <summary>What living members know each other by. Rows and a module from the caller's code show only in the built nodes.</summary>
+    private byte[] Digest()
+    {
+        if (_setup.Experiment.Given is { Rows: null, Module: null })
+            return _run.Inputs.Digest;
+        IdentityPart[] parts = [.. _run.Identity.Parts.OrderBy(part => part.Name, StringComparer.Ordinal)];
+        return SharedDigest.OfPool(_run.Inputs.Digest, files: ValuesOf(PartKind.Contents), others: ValuesOf(PartKind.Built), end: "");
+
+        string ValuesOf(PartKind kind) => string.Join('\n', parts.Where(part => part.Kind == kind).Select(part => part.Value));
     }
 
     /// <summary>Records and shows the progress of the job, until something ends the training.</summary>

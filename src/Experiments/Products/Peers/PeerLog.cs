@@ -55,7 +55,9 @@ internal sealed class PeerLog(PeerSetup setup)
     /// <summary>The run has come to a time and to some counts within further seconds. It records them if that is due.</summary>
     public void Reach(double time, PeerCounts counts, double seconds)
     {
-        _kept = _kept with { Time = Math.Clamp(time, _kept.Time, End), Counts = counts, Seconds = _kept.Seconds + seconds };
+        // A stored run may be beyond the end already, if the stop has been moved forward.
+        double reached = Math.Max(_kept.Time, Math.Min(time, End));
+        _kept = _kept with { Time = reached, Counts = counts, Seconds = _kept.Seconds + seconds };
         if (_kept.Time >= _grid.After(Last.Time))
             _kept = _kept with { Rows = [.. _kept.Rows, Now([])], AtLastRow = _kept.Counts, AtRowBefore = _kept.AtLastRow };
     }
