@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import math
 import os
+import secrets
 from collections.abc import Sized
 from contextlib import ExitStack
 from types import TracebackType
@@ -22,7 +23,7 @@ from .node import Node, plain
 from .optimizers import Optimizers
 from .ranks import Ranks
 from .shard import Shard
-from .tensors import Snapshot, Tensors, digest_of, modules_of, require_pair
+from .tensors import Snapshot, Tensors, modules_of, require_pair
 from .watch import Watch
 
 
@@ -95,7 +96,8 @@ class Peer:
             self._obey(until="start")
             self._place = self._index, max(len(self.members), self._index + 1)
             if self._options["folder"] or os.environ.get("GOSSIP_FOLDER"):
-                self._stream = int(digest_of([self._index, self.steps])[:12], 16)
+                # Machines that begin alone from one snapshot have the same index and the same steps.
+                self._stream = self._ranks.share(1 + secrets.randbits(48))
             self._watch = Watch(tensors, self._ranks)
             self._inputs = Inputs(self._modules.values())
             stack.callback(self._inputs.close)
@@ -198,10 +200,11 @@ class Peer:
             own, clock, sent, every, index, members = rest.split(" ", 5)
             self._ahead, self._index = float(clock) - int(own), int(index)
             self.bytes_sent, self.every, self.members = int(sent), float(every), members.split("\t")
-        elif word == "save" and self._node:
-            self._state.save(rest, done=lambda: self._say("saved"))
+        elif word in ("save", "save-buffers") and self._node:
+            self._state.save(rest, with_optimizers=word == "save", done=lambda: self._say(f"file {os.path.basename(rest)}"))
         elif word == "restore":
             self._state.restore(self._ranks.share(state.read(rest) if self._node else {}))
+            self._say(f"file {os.path.basename(rest)}")
         elif word == "over":
             self.is_over = True
         elif word == "error:":

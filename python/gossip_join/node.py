@@ -21,7 +21,7 @@ import torch
 from . import host
 
 _SECONDS_TO_LEAVE = 10
-_ORDERS = ("mirror", "copy", "add", "set", "allow", "state", "save", "restore", "over", "start", "end", "error:")
+_ORDERS = ("mirror", "copy", "add", "set", "allow", "state", "save", "save-buffers", "restore", "over", "start", "end", "error:")
 
 
 def notify(line: str) -> None:

@@ -21,18 +21,25 @@ from .tensors import Tensors, trained_by
 _OF_THE_LOOP = ("params", "param_names", "lr", "initial_lr")
 """What a group of parameters keeps as the loop and its scheduler have set it."""
 
+_SWITCHES = ("amsgrad", "centered", "momentum")
+"""The settings that add tensors to the state when they are on."""
+
 
 class State:
     def __init__(self, tensors: Tensors, optimizers: list[Any]) -> None:
         self._tensors, self._optimizers = tensors, optimizers
         self._has_complained = False
+        # Some optimizers keep running numbers among their settings, so only the first values tell what a script has chosen.
+        self._chosen = [[_settings_of(group) for group in each.param_groups] for each in optimizers]
 
-    def save(self, path: str, done: Callable[[], None]) -> None:
+    def save(self, path: str, with_optimizers: bool, done: Callable[[], None]) -> None:
         """Copies the state now, and writes it while the loop goes on. Where that fails, there is no file."""
         copies: list[Any] = []
         try:
-            optimizers = [each.state_dict() for each in self._optimizers]
-            tree = _encode({"kinds": self._kinds(), "optimizers": optimizers, "buffers": self._tensors.counters()}, copies)
+            content: dict[str, Any] = {"buffers": self._tensors.counters()}
+            if with_optimizers:
+                content.update(kinds=self._kinds(), chosen=self._chosen, optimizers=[each.state_dict() for each in self._optimizers])
+            tree = _encode(content, copies)
         except (TypeError, RuntimeError, AttributeError) as error:
             self._complain(error)
             done()
@@ -50,24 +57,27 @@ class State:
         threading.Thread(target=write, daemon=True).start()
 
     def restore(self, stored: Mapping[str, Any]) -> None:
-        """Takes over what `read` has given."""
+        """Takes over what `read` has given. A setting that this script chooses otherwise than the stored one keeps its value."""
         for name, buffer in self._tensors.counters().items():
             if name in stored["buffers"] and stored["buffers"][name].shape == buffer.shape:
                 buffer.copy_(stored["buffers"][name])
+        if "optimizers" not in stored:
+            return
         if stored["kinds"] != self._kinds():
             notify("the snapshot has the state of another optimizer, so this one begins anew")
             return
-        for optimizer, state in zip(self._optimizers, stored["optimizers"]):  # noqa: B905
-            for group, own in zip(state["param_groups"], optimizer.state_dict()["param_groups"]):  # noqa: B905
+        for optimizer, state, chosen in zip(self._optimizers, stored["optimizers"], stored["chosen"]):  # noqa: B905
+            for group, own, earlier in zip(state["param_groups"], optimizer.state_dict()["param_groups"], chosen):  # noqa: B905
+                unchanged = {key for key, value in _settings_of(own).items() if earlier.get(key) == value}
                 group.pop("initial_lr", None)
-                group.update({key: own[key] for key in _OF_THE_LOOP if key in own})
+                group.update({key: value for key, value in own.items() if key not in unchanged})
             optimizer.load_state_dict(state)
 
     def _kinds(self) -> list[Any]:
         return [
             [
                 type(each).__name__,
-                [len(group["params"]) for group in each.param_groups],
+                [[len(group["params"]), *(bool(group.get(key)) for key in _SWITCHES)] for group in each.param_groups],
                 [list(tensor.shape) for tensor in trained_by(each)],
             ]
             for each in self._optimizers
@@ -89,6 +99,10 @@ def read(path: str) -> Any:
             file.readinto(_bytes_of(tensor))
     os.remove(path)
     return _decode(head["tree"], tensors)
+
+
+def _settings_of(group: Mapping[str, Any]) -> dict[str, str]:
+    return {key: repr(value) for key, value in group.items() if key not in _OF_THE_LOOP}
 
 
 def _write(path: str, tree: Any, tensors: list[Any]) -> None:

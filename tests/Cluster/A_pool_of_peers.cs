@@ -39,7 +39,50 @@ public sealed class A_pool_of_peers : IDisposable
                 model(torch.randn(8, 2)).square().sum().backward()
                 adam.step()
                 time.sleep(0.02)
-        print("weights", [each.tolist() for each in model.state_dict().values() if each.is_floating_point()])
+        print("weights", [each.tolist() for each in model.state_dict().values()])
+        """;
+
+    /// <summary>Restores an optimizer's state under other settings, and then reads a pickle that would make a file.</summary>
+    private const string Restart = """
+        import os, pickle, torch
+        from gossip_join import state, tensors
+        from threading import Event
+        def start(**settings):
+            model = torch.nn.Linear(2, 1)
+            adam = torch.optim.AdamW([{"params": model.parameters(), "running": 0}], **settings)
+            return model, adam, state.State(tensors.Tensors(tensors.modules_of(model), [adam]), [adam])
+        def restored(**settings):
+            saved = Event()
+            first.save("state", with_optimizers=True, done=saved.set)
+            saved.wait()
+            _, heir, own = start(**settings)
+            own.restore(state.read("state"))
+            return [*(heir.param_groups[0][key] for key in ("weight_decay", "betas", "running")), len(heir.state)]
+        model, adam, first = start(weight_decay=0.1)
+        model(torch.ones(2)).backward()
+        adam.step()
+        adam.param_groups[0]["running"] = 7
+        print(restored(weight_decay=0.2, betas=(0.5, 0.6)))
+        print(restored(amsgrad=True))
+        class Code:
+            def __reduce__(self):
+                return open, ("ran", "w")
+        code = pickle.dumps(Code())
+        open("state", "wb").write(len(code).to_bytes(8, "little") + code)
+        try:
+            state.read("state")
+        except ValueError:
+            print(os.path.exists("ran"))
+        """;
+
+    /// <summary>Two machines that each begin alone at step 0 print their orders of the rows.</summary>
+    private const string Sampler = """
+        import gossip, torch
+        for folder in "one", "other":
+            torch.manual_seed(0)
+            model = torch.nn.Linear(2, 1)
+            with gossip.join(model, torch.optim.SGD(model.parameters(), 0.1), folder=folder) as peer:
+                print(*peer.sampler(range(50)))
         """;
 
     private readonly Lab _lab = new();
@@ -138,6 +181,41 @@ public sealed class A_pool_of_peers : IDisposable
         Running eager = Script("probe.py", "3", "1000000");
         eager.Code().ShouldBe(1, eager.Said);
         eager.Said.ShouldContain("folder: found a step in a job that is over");
+    }
+
+    [FullFact]
+    public void Keeps_the_settings_of_a_restarted_script_and_runs_no_code_of_a_snapshot()
+    {
+        Running script = Script("-c", Restart);
+
+        script.Code().ShouldBe(0, script.Said);
+        script.Out.ShouldBe(["[0.2, (0.5, 0.6), 7, 2]", "[0.01, (0.9, 0.999), 0, 0]", "False"]);
+    }
+
+    [FullFact]
+    public void Gives_machines_that_begin_alone_all_rows_in_orders_of_their_own()
+    {
+        Running script = Script("-c", Sampler);
+
+        script.Code().ShouldBe(0, script.Said);
+        script.Out.Distinct().Count().ShouldBe(2);
+        foreach (string order in script.Out)
+            order.Split(' ').Select(int.Parse).Order().ShouldBe(Enumerable.Range(0, 50));
+    }
+
+    [FullFact]
+    public void Has_no_model_to_export_before_its_end()
+    {
+        WriteModule();
+        int port = Ports.Reserve();
+        string[] seeds = ["--seeds", $"127.0.0.1:{port}"];
+        string[] endless = ["--set", "stop.time=1e7", "--port", $"{port}"];
+        _lab.Start([.. CommandOf("node examples/pool/network.yaml"), .. endless, .. seeds]).Tells("^network: time");
+
+        Running export = _lab.Start(["export", .. seeds, "--out", "early"]);
+
+        export.Code().ShouldBe(1, export.Said);
+        export.Said.ShouldContain("peers have a common model only at their end");
     }
 
     [LongFact]

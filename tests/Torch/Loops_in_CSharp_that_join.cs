@@ -64,8 +64,9 @@ public class Loops_in_CSharp_that_join
     {
         using Lab lab = new();
         CancellationToken stop = TestContext.Current.CancellationToken;
-        Should.Throw<TimeoutException>(() => Join(1, (peer, step, _) =>
+        Should.Throw<TimeoutException>(() => Join(1, (peer, step, adam) =>
             {
+                ((Adam.Options)adam.state_dict().Options[0]).beta1 = 0.5;
                 for (; Directory.GetFiles(lab["pool"], "*.gossip-snapshot") is []; Thread.Sleep(10))
                     step();
                 throw new TimeoutException("the machine is lost");
@@ -75,6 +76,7 @@ public class Loops_in_CSharp_that_join
         {
             peer.IsOver.ShouldBeFalse();
             peer.Steps.ShouldBeGreaterThan(0);
+            ((Adam.Options)adam.state_dict().Options[0]).beta1.ShouldBe(0.9);
             // The optimizer is copied some steps after the weights.
             ((Adam.State)adam.state_dict().State[0]).step.ShouldBeInRange(peer.Steps, peer.Steps + 50);
             for (long end = peer.Steps + 500; peer.Steps < end; )
@@ -99,6 +101,53 @@ public class Loops_in_CSharp_that_join
                 peer.zero_grad();
                 (model.forward(eye(2)).flatten() - tensor([2f, -3f])).square().sum().backward();
                 peer.step();
+            }
+        }
+    }
+
+    [FullFact]
+    public async Task Find_each_other_through_a_folder_and_count_the_steps_of_both()
+    {
+        using Lab lab = new();
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        (float[] Model, long Own, long Clock)[] ends = await Task.WhenAll(
+            Enumerable.Range(0, 2).Select(k => Task.Factory.StartNew(() => Train(k), TaskCreationOptions.LongRunning))
+        );
+
+        ends[0].Model.ShouldBe(ends[1].Model);
+        ends.ShouldAllBe(end => end.Own > 0 && end.Clock >= 400);
+        ends.Sum(end => end.Own).ShouldBeInRange(400, 500);
+
+        (float[], long, long) Train(int rank)
+        {
+            using var model = nn.Linear(2, 1, hasBias: false);
+            using var sgd = optim.SGD(model.parameters(), 0.05);
+            (long own, long clock) = (0, 0);
+            Peer.Join(
+                model,
+                sgd,
+                new()
+                {
+                    Folder = lab["pool"],
+                    Peers = 2,
+                    Name = $"p{rank}",
+                    Notice = _ => { },
+                },
+                Loop,
+                stop
+            );
+            return ([.. model.weight!.data<float>()], own, clock);
+
+            void Loop(Peer peer)
+            {
+                for (; (clock = peer.Steps) < 400; own++)
+                {
+                    using DisposeScope scope = NewDisposeScope();
+                    peer.zero_grad();
+                    (model.forward(eye(2)).flatten() - tensor([2f, -3f])).square().sum().backward();
+                    peer.step();
+                    Thread.Sleep(20);
+                }
             }
         }
     }

@@ -87,7 +87,9 @@ internal sealed class LoopHost : IAsyncDisposable
     }
 
     /// <summary>Stores the final mean, which the loop has. Where the folder has a result already, the loop gets that one instead.</summary>
-    public async Task Conclude(Task stopped)
+    /// <param name="stopped">Ends the waiting.</param>
+    /// <param name="buffers">Asks the loop for its buffers that are not floating-point; null where it gives none.</param>
+    public async Task Conclude(Task stopped, Func<Task<Blob>>? buffers = null)
     {
         if (_pool is null || IsOver)
             return;
@@ -97,7 +99,9 @@ internal sealed class LoopHost : IAsyncDisposable
             _pool.Restore(_loop);
             return;
         }
-        _pool.Decide(result: [], mayGoOn: false);
+        Task<Blob> asked = buffers?.Invoke() ?? Task.FromResult(Blob.Of(_ => { }));
+        await Task.WhenAny(asked, stopped);
+        _pool.Decide(result: [], mayGoOn: false, asked.IsCompletedSuccessfully ? await asked : null);
         await _pool.StoreResult(stopped);
     }
 

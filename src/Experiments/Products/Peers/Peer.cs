@@ -120,10 +120,16 @@ public sealed class Peer : optim.Optimizer
     /// <inheritdoc/>
     public override IEnumerable<Parameter> parameters() => _optimizer.parameters();
 
-    /// <summary>The state of one of TorchSharp's optimizers. Its learning rates stay as the loop has set them.</summary>
+    /// <summary>The state of one of TorchSharp's optimizers. Its settings, such as the learning rate, stay as the loop has them.</summary>
     private sealed class State(optim.Optimizer optimizer) : IOptimizerState
     {
-        private string Kind => string.Join(' ', [optimizer.GetType().Name, .. optimizer.parameters().Select(each => $"{each.numel()}")]);
+        private string Kind =>
+            string.Join(
+                ' ',
+                [optimizer.GetType().Name, .. Settings.Select(Switches), .. optimizer.parameters().Select(each => $"{each.numel()}")]
+            );
+
+        private List<OptimizerOptions> Settings => (optimizer as OptimizerHelper)?.state_dict().Options ?? [];
 
         public void Save(BinaryWriter to)
         {
@@ -137,11 +143,20 @@ public sealed class Peer : optim.Optimizer
         {
             if (optimizer is not OptimizerHelper known || from.ReadString() != Kind)
                 return false;
-            (double Now, double First)[] rates = [.. known.ParamGroups.Select(group => (group.LearningRate, group.InitialLearningRate))];
+            using BinaryReader own = new(Blob.Of(to => Settings.ForEach(group => group.SaveStateDict(to))).Open());
             known.load_state_dict(from);
-            foreach ((optim.ILearningRateController group, (double now, double first)) in known.ParamGroups.Zip(rates))
-                (group.LearningRate, group.InitialLearningRate) = (now, first);
+            Settings.ForEach(group => group.LoadStateDict(own));
             return true;
         }
+
+        /// <summary>The settings that decide which tensors the state has.</summary>
+        private static string Switches(OptimizerOptions group) =>
+            group switch
+            {
+                Adam.Options adam => $"{adam.amsgrad}",
+                AdamW.Options adam => $"{adam.amsgrad}",
+                RMSProp.Options rms => $"{rms.centered},{rms.momentum > 0}",
+                _ => "",
+            };
     }
 }

@@ -137,7 +137,8 @@ internal sealed class PeerPool(PoolFolders folders, FolderKeeper keeper, PoolRun
     /// <summary>Ends the run with the final mean, which is in the mirror of the first loop. A result that is known already holds.</summary>
     /// <param name="result">The result.</param>
     /// <param name="mayGoOn">Whether a later stop may take the run up again. Else no other snapshot can replace its model.</param>
-    public void Decide(byte[] result, bool mayGoOn)
+    /// <param name="buffers">The state of the loop beside its weights, for <see cref="Restore"/>; null for none.</param>
+    public void Decide(byte[] result, bool mayGoOn, Blob? buffers = null)
     {
         if (HasResult)
             return;
@@ -148,7 +149,7 @@ internal sealed class PeerPool(PoolFolders folders, FolderKeeper keeper, PoolRun
             for (int k = 0; k < fragments.Count; k++)
                 to.Write(MemoryMarshal.AsBytes(loop.Mirror(fragments[k].Offset, fragments[k].Count)));
         });
-        Keep(mean, Blob.Of(_ => { }), counts, JobCounts.TotalOf(counts).Steps / StepsInUnit, isFinal: !mayGoOn);
+        Keep(mean, buffers ?? Blob.Of(_ => { }), counts, JobCounts.TotalOf(counts).Steps / StepsInUnit, isFinal: !mayGoOn);
         run.Decide(new(0, new(0, [new(Decision.Result, [], result)], Confirmed: 1), IsOver: true));
     }
 

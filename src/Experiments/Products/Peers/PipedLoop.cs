@@ -24,7 +24,11 @@ internal sealed class PipedLoop : IStoredLoop, IDisposable
     private readonly SharedFile _mirror;
     private readonly TaskCompletionSource<string?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly SemaphoreSlim _saved = new(0);
+
+    /// <summary>The files that the loop has been asked to write or to read, and has not answered for.</summary>
+    private readonly ConcurrentDictionary<string, TaskCompletionSource> _files = [];
+    private int _fileCount;
+    private Task _restored = Task.CompletedTask;
 
     /// <summary>The folder for the file by which the state of the optimizer passes; made at its first use.</summary>
     private readonly Lazy<DirectoryInfo> _scratch = new(() => Directory.CreateTempSubdirectory("gossip-peer-"));
@@ -59,23 +63,14 @@ internal sealed class PipedLoop : IStoredLoop, IDisposable
 
     public void Notice(string line) => Say($"notice {ControlCharacters.Show(line)}");
 
-    public async Task<Blob> SaveOptimizer()
-    {
-        string path = Path.Combine(_scratch.Value.FullName, "saved");
-        Say($"save {path}");
-        await _saved.WaitAsync();
-        if (!File.Exists(path))
-            return Blob.Of(_ => { });
-        using FileStream from = new(path, FileMode.Open, FileAccess.Read, FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
-        return Blob.Read(from, from.Length);
-    }
+    public Task<Blob> SaveOptimizer() => Save("save");
 
     public void RestoreOptimizer(Blob state)
     {
-        string path = Path.Combine(_scratch.Value.FullName, "stored");
+        string path = NewFile();
         using (FileStream to = File.Create(path))
             state.Open().CopyTo(to);
-        Say($"restore {path}");
+        _restored = Ask("restore", path);
     }
 
     public void Dispose()
@@ -94,6 +89,26 @@ internal sealed class PipedLoop : IStoredLoop, IDisposable
         }
         catch (JsonException) { }
         throw InputException.At("standard input", "no description of a model", "the first line of gossip.join, which starts this command");
+    }
+
+    private string NewFile() => Path.Combine(_scratch.Value.FullName, $"{Interlocked.Increment(ref _fileCount)}");
+
+    /// <summary>Done when the loop has carried out an order for a file.</summary>
+    private Task Ask(string order, string path)
+    {
+        TaskCompletionSource answered = _files[Path.GetFileName(path)] = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Say($"{order} {path}");
+        return answered.Task;
+    }
+
+    private async Task<Blob> Save(string order)
+    {
+        string path = NewFile();
+        await Ask(order, path);
+        if (!File.Exists(path))
+            return Blob.Of(_ => { });
+        using FileStream from = new(path, FileMode.Open, FileAccess.Read, FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
+        return Blob.Read(from, from.Length);
     }
 
     private async Task Serve(TextReader input, Request request, Fragments fragments)
@@ -123,7 +138,9 @@ internal sealed class PipedLoop : IStoredLoop, IDisposable
             return;
         if (await _ended.Task is { } failure)
             throw new RunFailedException(failure);
-        await host.Conclude(closed);
+        await host.Conclude(closed, buffers: () => Save("save-buffers"));
+        // The file of a stored result must outlive its reading.
+        await Task.WhenAny(_restored, closed);
         Tell(host);
         Say("end");
         await host.Stop(withAll: true);
@@ -163,8 +180,8 @@ internal sealed class PipedLoop : IStoredLoop, IDisposable
                 case ["replaced"]:
                     host.Do(node => node.Replace());
                     break;
-                case ["saved"]:
-                    _saved.Release();
+                case ["file", var name] when _files.TryRemove(name, out TaskCompletionSource? answered):
+                    answered.SetResult();
                     break;
                 case ["finish", var unshared]:
                     host.Finish(unshared);
