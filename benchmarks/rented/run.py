@@ -113,7 +113,7 @@ def machines(command: Callable[[Path], list[Any]]) -> Iterator[Machines]:
 
 
 def write_rows(given: argparse.Namespace) -> None:
-    for name, stem, count in ("train", "train", given.images), ("test", "t10k", 10_000):
+    for name, stem, count in ("train", "train", given.images), ("test", "t10k", min(10_000, given.images)):
         images = numpy.frombuffer(gzip.decompress((given.source / f"{stem}-images-idx3-ubyte.gz").read_bytes()), numpy.uint8, offset=16)
         labels = numpy.frombuffer(gzip.decompress((given.source / f"{stem}-labels-idx1-ubyte.gz").read_bytes()), numpy.uint8, offset=8)
         numpy.savez(given.data / f"{name}.npz", X=images.reshape(-1, 784)[:count], y=labels[:count].astype(numpy.int64))
@@ -217,20 +217,26 @@ def free_port() -> int:
 
 
 def pulses(pool: Machines, machine: int) -> list[float]:
-    return [float(each) for each in re.findall(r"(?m)^pulse \d+ ([\d.]+)\n", pool.log(machine))]
+    return [int(each) / 1e9 for each in re.findall(r"pulse (\d+)\n", pool.log(machine))]
 
 
-def longest_pause(given: argparse.Namespace, pool: Machines, event: Callable[[], Any]) -> str:
+def has_begun(pool: Machines, machine: int) -> bool:
+    """A file's module is also tried a few times before its training."""
+    return len(pulses(pool, machine)) > 20
+
+
+def longest_pause(given: argparse.Namespace, pool: Machines, event: Callable[[], Any], watch: float) -> str:
     """The longest time without a step of the first machine, from an event until all machines have trained for a while."""
-    began = time.time()
+    began = time.monotonic()
     pool.wait(lambda: pulses(pool, 0)[-1] > began, 120)
     assert pulses(pool, 0)[-1] > began, f"the first machine does not train:\n{pool.log(0)[-3000:]}"
-    began = time.time()
+    began = time.monotonic()
     event()
-    pool.wait(seconds=given.watch)
-    pool.wait(lambda: pulses(pool, 0)[-1] > time.time() - 1 and pulses(pool, pool.running()[-1]), given.patience)
+    pool.wait(seconds=watch)
+    pool.wait(lambda: pulses(pool, 0)[-1] > time.monotonic() - 1 and has_begun(pool, pool.running()[-1]), given.patience)
+    assert has_begun(pool, pool.running()[-1]) or pulses(pool, 0)[-1] < time.monotonic() - 1, "the newcomer needs more --patience"
     steps = pulses(pool, 0)
-    times = [max(each for each in steps if each < began), *(each for each in steps if each >= began), time.time()]
+    times = [max(each for each in steps if each < began), *(each for each in steps if each >= began), time.monotonic()]
     pause = max(later - earlier for earlier, later in itertools.pairwise(times))
     return f"over {pause:.0f} s" if pause == times[-1] - times[-2] > 1 else f"{pause:.2f} s"
 
@@ -239,20 +245,23 @@ def pause(given: argparse.Namespace) -> None:
     def command(folder: Path) -> list[Any]:
         if way == "loop":
             return [sys.executable, *of_loop(given, "joined", 10**9, "--pulse", 0.05, "--folder", folder / "pool")]
+        if way == "file":
+            model = torch.nn.Sequential(worker.Pulse(), worker.small_network(0))
+            return ["stdbuf", "--output=L", *of_file(given, folder, model, 10**9)]
         torchrun = [sys.executable, "-m", "torch.distributed.run", "--nnodes", "1:4", "--nproc-per-node", 1, "--max-restarts", 100]
         torchrun += ["--rdzv-backend", "c10d", "--rdzv-endpoint", f"127.0.0.1:{free_port()}", "--local-addr", "127.0.0.1"]
         # By default, a rendezvous waits 30 s for further machines, and 15 s for silent ones.
         torchrun += ["--rdzv-id", "pause", "--rdzv-conf", "last_call_timeout=1,keep_alive_interval=1,keep_alive_max_attempt=3"]
         return [*torchrun, *of_loop(given, "distributed", 10**9, "--pulse", 0.05)]
 
-    for way in (way for way in given.ways if way != "file"):
+    for way in given.ways:
         with machines(command) as pool:
             for machine in range(MACHINES - 1):
                 pool.start()
-                pool.wait(lambda: pulses(pool, machine), 300)  # noqa: B023
-            comes = longest_pause(given, pool, pool.start)
-            killed = longest_pause(given, pool, lambda: pool.kill(1))  # noqa: B023
-            silent = longest_pause(given, pool, lambda: pool.signal(2, signal.SIGSTOP))  # noqa: B023
+                pool.wait(lambda: has_begun(pool, machine), 300)  # noqa: B023
+            comes = longest_pause(given, pool, pool.start, watch=0)
+            killed = longest_pause(given, pool, lambda: pool.kill(1), given.watch)  # noqa: B023
+            silent = longest_pause(given, pool, lambda: pool.signal(2, signal.SIGSTOP), given.watch)  # noqa: B023
             print(f"{way}: a machine comes {comes}, is killed {killed}, falls silent {silent}", flush=True)
 
 
@@ -265,7 +274,7 @@ def snapshots(given: argparse.Namespace) -> None:
     for way in (way for way in given.ways if way != "ddp"):
         seconds: dict[bool, list[float]] = {True: [], False: []}
         written = []
-        for saves in [True, False, False, True] * given.rounds:
+        for saves in itertools.islice(itertools.cycle([True, False, False, True]), 2 * given.pairs):
             with machines(command) as pool:
                 pool.start()
                 pool.require_success()
@@ -284,14 +293,14 @@ if __name__ == "__main__":
     parser.add_argument("figure", choices=figures)
     parser.add_argument("--ways", nargs="+", choices=["ddp", "file", "loop"], default=["ddp", "file", "loop"])
     parser.add_argument("--source", type=Path, default=Path("/usr/share/datasets/fashion-mnist"))
-    parser.add_argument("--images", type=int, default=12_000, help="the training images")
+    parser.add_argument("--images", type=int, default=12_000, help="the training images, and the most test images")
     parser.add_argument("--batches", type=int, default=4000, help="accuracy: the batches of 32 images of all machines together")
     parser.add_argument("--seeds", type=int, default=3)
     parser.add_argument("--rates", nargs="+", type=float, default=[0.003], help="accuracy: the learning rates")
-    parser.add_argument("--watch", type=float, default=20, help="pause: the least seconds after each event")
+    parser.add_argument("--watch", type=float, default=20, help="pause: the least seconds after a loss")
     parser.add_argument("--patience", type=float, default=40, help="pause: the further seconds for a machine that stands still")
     parser.add_argument("--steps", type=int, default=200, help="snapshots: the steps of a run")
-    parser.add_argument("--rounds", type=int, default=1, help="snapshots: each round has two runs with snapshots, and two without")
+    parser.add_argument("--pairs", type=int, default=2, help="snapshots: each pair has a run with snapshots, and one without")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     torch.set_num_threads(1)

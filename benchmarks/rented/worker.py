@@ -34,6 +34,15 @@ def small_network(seed: int) -> Any:
     return nn.Sequential(*body, nn.Flatten(), nn.Dropout(0.2), nn.Linear(32 * 4 * 4, 10))
 
 
+class Pulse(nn.Module):  # type: ignore[misc]
+    """A layer that prints the time of each step of a file's peer, in nanoseconds of the monotonic clock."""
+
+    def forward(self, x: torch.Tensor) -> torch.Tensor:
+        if self.training:
+            print("pulse", torch.ops.prim.TimePoint())
+        return x
+
+
 class Residual(nn.Module):  # type: ignore[misc]
     def __init__(self, inputs: int, outputs: int) -> None:
         super().__init__()
@@ -88,7 +97,7 @@ class Trainer:
         nn.functional.cross_entropy(model(self.images[rows]), self.labels[rows]).backward()
         self.optimizer.step()
         if self.given.pulse:
-            print(f"pulse {os.getpid()} {time.time()}", flush=True)
+            print(f"pulse {time.monotonic_ns()}", flush=True)
             time.sleep(self.given.pulse)
 
     def report(self) -> None:
