@@ -59,6 +59,23 @@ public class Peers_of_a_pool
         furthest.ShouldBeLessThan(0.01);
     }
 
+    [Fact]
+    public void Do_not_repeat_what_one_has_learned_alone()
+    {
+        SimulatedPeers world = new(1);
+        Loop settled = world.AddToPool(1, end: 9000);
+        Loop lost = world.AddToPool(1, end: 9000);
+        world.RunUntil(() => settled.Node.Steps == 500);
+        lost.IsDead = true;
+        settled.Train = x => Shift(x, settled.Node.Steps is >= 3000 and < 3010 ? 1 : 0);
+        world.RunUntil(() => settled.Node.Steps == 4000);
+
+        world.AddToPool(7, end: 9000);
+        world.RunToEnd();
+
+        settled.X[..Weights].Average().ShouldBe(11, tolerance: 0.1);
+    }
+
     [Theory]
     [InlineData(0, 5000, 2)]
     [InlineData(5000, 0, 1)]

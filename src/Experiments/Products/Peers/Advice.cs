@@ -21,8 +21,20 @@ internal sealed class Advice(PeerSettings settings, IPeerDriver driver)
             );
     }
 
+    /// <summary>The loop has come to so many steps beside some others.</summary>
+    public void OnStep(long steps, RateHistory rates, IEnumerable<PeerStanding> others)
+    {
+        foreach (PeerStanding other in others)
+        {
+            if (other is { Phase: PeerPhase.Finished, IsBroken: false })
+                OnTrainingOn(steps, other, other.Anchors(steps));
+            else if (other.Phase == PeerPhase.Training)
+                OnRates(rates, other);
+        }
+    }
+
     /// <summary>The loop has taken a step beside another one that trains.</summary>
-    public void OnRates(RateHistory own, PeerStanding other)
+    private void OnRates(RateHistory own, PeerStanding other)
     {
         if (other.Rate is not { } rate || _given.Contains("rates"))
             return;
@@ -59,7 +71,7 @@ internal sealed class Advice(PeerSettings settings, IPeerDriver driver)
     }
 
     /// <summary>The loop has come to so many steps, and another one has ended.</summary>
-    public void OnTrainingOn(long steps, PeerStanding ended, bool isAnchor)
+    private void OnTrainingOn(long steps, PeerStanding ended, bool isAnchor)
     {
         _stepsAtEndOf.TryAdd(ended.Name, steps);
         if (steps - _stepsAtEndOf[ended.Name] <= Math.Max(Tail, steps / 10) || !_given.Add($"{isAnchor} {ended.Name}"))

@@ -138,8 +138,11 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     public void Restart(double clock)
     {
         (Clock, IsBroken) = (clock, false);
-        trail.Clear();
+        ForgetTrail();
     }
+
+    /// <inheritdoc cref="TrailingAverage.Clear"/>
+    public void ForgetTrail() => trail.Clear();
 
     private Exchange Open(string partner, int fragment, long id, bool isInitiator)
     {

@@ -36,21 +36,12 @@ internal sealed class PeerNode
     private readonly Pace _pace;
     private readonly Advice _advice;
     private readonly RateHistory _rates = new();
-
-    /// <summary>The last counts of each other peer in a pool.</summary>
-    private readonly Dictionary<string, byte[]> _heardCounts = [];
     private PeerCounts _counted;
     private ModelCopy? _copy;
     private long _followsUntil;
     private double _advancedAt = double.NaN;
-    private Download? _download;
+    private Adoption? _adoption;
     private Ending? _ending;
-
-    /// <summary>The last status of a peer that is sending its weights to this one.</summary>
-    private PeerStanding? _donor;
-
-    /// <summary>The counts of the model that a pool's peer has set out to take. Only peers that have these steps may give it.</summary>
-    private JobCounts? _wanted;
     private PeerStanding? _told;
     private long _lineage;
     private long _requests;
@@ -195,7 +186,12 @@ internal sealed class PeerNode
         CatchUp(hasPaused);
         if (IsMixing)
             _clock.Step(Partners());
-        Advise();
+        // A later exchange would add half of all that the peer has learned alone.
+        if (Counts is not null && Partners() is [])
+            _exchanges.ForgetTrail();
+        _advice.OnStep(Steps, _rates, _roster.Present.Select(peer => peer.Standing));
+        if (IsMixing && _roster.Present.Count > 0 && _roster.Present.All(peer => _pace.IsMoving(peer.Address, Now)))
+            _advice.OnMixing(Exchanges);
         if (_settings.Lead is null && Counts is null)
             return;
         byte[]? own = Counts?.OwnBytes();
@@ -305,7 +301,7 @@ internal sealed class PeerNode
                 _uploads.Add(from, message, bytes);
                 break;
             case PeerMessageKind.Weights or PeerMessageKind.Same:
-                _download?.Receive(from, message, bytes);
+                _adoption?.Download.Receive(from, message, bytes);
                 _ending?.Receive(from, message, bytes);
                 break;
             case PeerMessageKind.Accept or PeerMessageKind.Decline or PeerMessageKind.Offer or PeerMessageKind.Answer:
@@ -328,36 +324,22 @@ internal sealed class PeerNode
         Phase >= PeerPhase.Ready && _roster[address] is { Phase: >= PeerPhase.Ready } other && other.Lineage == _lineage;
 
     /// <summary>Whether a peer trains the same model. In a pool, the parts of a cut network have one lineage, but other steps.</summary>
-    private bool SharesModel(string address) =>
-        _roster[address]?.Lineage == _lineage && Counts?.Lacks(_heardCounts.GetValueOrDefault(address)) != true;
+    private bool SharesModel(string address) => _roster[address]?.Lineage == _lineage && Counts?.Lacks(_roster.CountsOf(address)) != true;
 
     private (string Address, double Rate)[] Partners()
     {
         IEnumerable<string> able =
             from peer in _roster.Present
             where peer.Standing is { IsBroken: false } && SharesModel(peer.Address)
-            where peer.Standing.Phase == PeerPhase.Training || IsAnchor(peer.Standing)
+            where peer.Standing.Phase == PeerPhase.Training || peer.Standing.Anchors(Steps)
             select peer.Address;
         return IsMixing ? _settings.Partners([.. able]) : [];
-    }
-
-    /// <summary>Whether a loop has ended, and its weights still keep its data in this peer's model.</summary>
-    private bool IsAnchor(PeerStanding other) => other.Phase == PeerPhase.Finished && Ending.WeightOf(other.Steps, Steps) == 1;
-
-    private void Advise()
-    {
-        foreach ((_, PeerStanding other) in _roster.Present.Where(peer => peer.Standing is { Phase: PeerPhase.Finished, IsBroken: false }))
-            _advice.OnTrainingOn(Steps, other, IsAnchor(other));
-        foreach ((_, PeerStanding other) in _roster.Present.Where(peer => peer.Standing.Phase == PeerPhase.Training))
-            _advice.OnRates(_rates, other);
-        if (IsMixing && _roster.Present.Count > 0 && _roster.Present.All(peer => _pace.IsMoving(peer.Address, Now)))
-            _advice.OnMixing(Exchanges);
     }
 
     private void Hear(string from, PeerStanding standing, ReadOnlySpan<byte> counts)
     {
         PeerStanding? before = _roster[from];
-        _roster.Hear(from, standing, Now);
+        _roster.Hear(from, standing, counts.ToArray(), Now);
         if (before is not null && before.Since != standing.Since)
         {
             // The peer has restarted at the same address before its silence was noticed.
@@ -372,7 +354,6 @@ internal sealed class PeerNode
         _advice.OnInputs(_inputs, standing);
         if (Counts is null)
             return;
-        _heardCounts[from] = counts.ToArray();
         // An exchange that a cut has left open would hold a fragment that its partner now asks for.
         if (standing.Phase == PeerPhase.Adopting)
             _exchanges.Abandon(partner => partner == from);
@@ -430,7 +411,6 @@ internal sealed class PeerNode
         _exchanges.Abandon(partner => partner == address);
         _uploads.Forget(asker => asker == address);
         _pace.Forget(address);
-        _heardCounts.Remove(address);
     }
 
     private void Forget(string address, PeerStanding? standing)
@@ -456,7 +436,7 @@ internal sealed class PeerNode
                 return PeerPhase.Ready;
             case PeerPhase.Adopting:
                 return Adopt();
-            case PeerPhase.Ready when IsTooLate():
+            case PeerPhase.Ready when _roster.IsClosed:
                 _advice.OnComingTooLate();
                 Expected = 1;
                 return Phase;
@@ -472,7 +452,7 @@ internal sealed class PeerNode
                 return Phase;
             case PeerPhase.Training when _mirror.IsStill:
                 return PeerPhase.Finished;
-            case PeerPhase.Finished when !OthersWillTrain():
+            case PeerPhase.Finished when !_roster.WillTrain(isOwnSound: !IsBroken):
                 _exchanges.Abandon(_ => true);
                 return _mirror.IsIdle ? PeerPhase.Frozen : Phase;
             case PeerPhase.Frozen or PeerPhase.Final:
@@ -489,19 +469,6 @@ internal sealed class PeerNode
                 return Phase;
         }
     }
-
-    /// <summary>Whether another loop runs, or is about to. A newcomer can begin only where some peer has finite weights.</summary>
-    private bool OthersWillTrain()
-    {
-        bool hasDonor = !IsBroken || _roster.Present.Any(peer => peer.Standing.HasModel());
-        return _roster.Present.Any(peer =>
-            peer.Standing.Phase <= PeerPhase.Training && (hasDonor || peer.Standing.Phase >= PeerPhase.Ready)
-        );
-    }
-
-    /// <summary>Whether the final mean may have begun. It cannot take in a newcomer, whose loop therefore waits until the others have left.</summary>
-    private bool IsTooLate() =>
-        _roster.Present.Any(peer => peer.Standing.Phase >= PeerPhase.Frozen) && !_roster.Present.Any(peer => peer.Standing.IsInRun());
 
     private bool IsYounger((string Address, PeerStanding Standing) peer) =>
         peer.Standing.Since > _settings.Since
@@ -576,28 +543,18 @@ internal sealed class PeerNode
     {
         _exchanges.Abandon(_ => true);
         _uploads.Forget(_ => true);
-        (_download, _donor) = (new(_mirror, NewRequests(group: 0)), _roster[donor]);
-        _wanted = Counts is null ? null : new(own: 0, _heardCounts[donor]);
+        JobCounts? wanted = Counts is null ? null : new(own: 0, _roster.CountsOf(donor));
+        _adoption = new(new(_mirror, NewRequests(group: 0)), _roster[donor]!, wanted);
         return PeerPhase.Adopting;
     }
 
-    /// <summary>Goes on with the download. Loops that run are the best donors, since the others' weights are older or come later.</summary>
     private PeerPhase Adopt()
     {
-        (string Address, PeerStanding Standing)[] all = [.. _roster.Present.Where(HasWantedModel)];
-        (string Address, PeerStanding Standing)[] running =
-        [
-            .. all.Where(peer => peer.Standing.Phase == PeerPhase.Training && _pace.IsMoving(peer.Address, Now)),
-        ];
-        (string Address, PeerStanding Standing)[] donors = running.Length > 0 ? running : all;
-        PeerStanding donor = _donor = donors.Length > 0 ? donors[0].Standing : _donor!;
-        _download!.Advance(donors.Select(peer => peer.Address));
-        bool hasModel = _download.Model.IsWhole;
-        if (hasModel)
-            _download.Model.Apply();
-        if (!_download.Model.IsApplied && !_download.HasFailed)
+        if (!_adoption!.Advance(_roster, address => _pace.IsMoving(address, Now)))
             return PeerPhase.Adopting;
-        _download = null;
+        (PeerStanding donor, bool hasModel) = (_adoption.Donor, _adoption.HasModel);
+        (string Address, PeerStanding Standing)[] all = _adoption.Holders;
+        _adoption = null;
         EndPause();
         if (!hasModel && _hasStarted)
             _driver.Notice($"{donor.Name} has gone before it could give its model, so this peer goes on from its own weights");
@@ -607,7 +564,7 @@ internal sealed class PeerNode
         if (all.Length > 0)
             Counts?.Clear();
         foreach ((string address, _) in all)
-            Counts?.Merge(_heardCounts[address]);
+            Counts?.Merge(_roster.CountsOf(address));
         (_lineage, CameLate) = (donor.Lineage, all.Any(peer => peer.Standing.Steps > 0));
         if (CameLate && Counts is not null)
             _followsUntil = Steps + WarmUp;
@@ -615,11 +572,6 @@ internal sealed class PeerNode
             _driver.Notice($"took the model of {donor.Name} at step {Clock:0}");
         return _hasStarted ? PeerPhase.Training : PeerPhase.Ready;
     }
-
-    private bool HasWantedModel((string Address, PeerStanding Standing) peer) =>
-        peer.Standing.HasModel()
-        && peer.Standing.Lineage == _donor!.Lineage
-        && (_wanted is null || !IsFarAhead(_wanted.StepsWith(_heardCounts[peer.Address]), peer.Standing.Clock));
 
     private Requests NewRequests(long group) => new(_mirror, _links, ++_requests, group);
 

@@ -4,7 +4,9 @@ namespace Gossip.Experiments.Products.Peers;
 /// <param name="silence">Seconds without a greeting after which a peer counts as gone.</param>
 internal sealed class PeerRoster(double silence)
 {
-    private readonly SortedDictionary<string, (PeerStanding? Standing, double HeardAt)> _peers = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (PeerStanding? Standing, byte[]? Counts, double HeardAt)> _peers = new(
+        StringComparer.Ordinal
+    );
 
     /// <summary>Everybody to greet.</summary>
     public IEnumerable<string> Addresses => _peers.Keys;
@@ -15,14 +17,27 @@ internal sealed class PeerRoster(double silence)
     /// <summary>Whether every known peer has greeted.</summary>
     public bool HasHeardAll => Present.Count == _peers.Count;
 
+    /// <summary>Whether the final mean may have begun. It takes in no newcomer, whose loop waits until the others have left.</summary>
+    public bool IsClosed => Present.Any(peer => peer.Standing.Phase >= PeerPhase.Frozen) && !Present.Any(peer => peer.Standing.IsInRun());
+
     public PeerStanding? this[string address] => _peers.GetValueOrDefault(address).Standing;
 
-    /// <summary>Learns of a peer that has not greeted yet.</summary>
-    public void Meet(string address, double now) => _peers.TryAdd(address, (null, now));
+    /// <summary>The counts of a pool in a peer's last greeting; empty for none.</summary>
+    public byte[] CountsOf(string address) => _peers.GetValueOrDefault(address).Counts ?? [];
 
-    public void Hear(string address, PeerStanding standing, double now)
+    /// <summary>Whether some loop runs, or is about to. A newcomer can begin only where some peer has finite weights.</summary>
+    public bool WillTrain(bool isOwnSound)
     {
-        _peers[address] = (standing, now);
+        bool hasDonor = isOwnSound || Present.Any(peer => peer.Standing.HasModel());
+        return Present.Any(peer => peer.Standing.Phase <= PeerPhase.Training && (hasDonor || peer.Standing.Phase >= PeerPhase.Ready));
+    }
+
+    /// <summary>Learns of a peer that has not greeted yet.</summary>
+    public void Meet(string address, double now) => _peers.TryAdd(address, (null, null, now));
+
+    public void Hear(string address, PeerStanding standing, byte[] counts, double now)
+    {
+        _peers[address] = (standing, counts, now);
         Order();
     }
 

@@ -62,6 +62,9 @@ internal sealed record PeerStanding(string Name, long Since, PeerPhase Phase, lo
         }
     }
 
+    /// <summary>Whether its loop has ended, and its weights still keep its data in the model of a loop with so many steps.</summary>
+    public bool Anchors(long steps) => Phase == PeerPhase.Finished && Ending.WeightOf(Steps, steps) == 1;
+
     /// <summary>Whether it has the common weights, and can give them to others.</summary>
     public bool HasModel() => Phase is >= PeerPhase.Ready and < PeerPhase.Left && !IsBroken;
 

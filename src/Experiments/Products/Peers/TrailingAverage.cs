@@ -50,7 +50,7 @@ internal sealed class TrailingAverage(int fragments)
         }
     }
 
-    /// <summary>Forgets z, for weights that were replaced.</summary>
+    /// <summary>Forgets z, for weights that were replaced, or that move without exchanges.</summary>
     public void Clear() => Array.Clear(_z);
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
