@@ -138,8 +138,10 @@ internal sealed class Fleet
     public void StartAllWith(string keys)
     {
         for (int process = 0; process < All.Length; process++)
-            All[process] = _start(process, keys);
+            StartWith(process, keys);
     }
+
+    public Process StartWith(int process, string keys) => All[process] = _start(process, keys);
 
     /// <summary>Gives a node another objective, with the same curvature.</summary>
     public void MoveCentre(int node) => _parabolas[node].Centre[0] += 1;

@@ -168,11 +168,22 @@ internal sealed class ClusterBootstrap : IMembership
             // A member that trains waits for a finished one, which gives its result up as soon as it hears of that training.
             bool isFinished = SharedDigest.IsOfFinished(_host.Digest), isOfThisRun = SharedDigest.HaveSameSettings(_host.Digest, greeting.Digest);
             if (isFinished && isOfThisRun) _host.Fail(0, "another member trains anew");
-            else if (!greeting.IsQuestion && !(isOfThisRun && SharedDigest.IsOfFinished(greeting.Digest))) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} {_host.Difference(greeting.Digest)}");
+            else if (!greeting.IsQuestion && !(isOfThisRun && SharedDigest.IsOfFinished(greeting.Digest))) Refuse(greeting, isFinished);
             return;
         }
         _host.Remember(Akka.Actor.Address.Parse(greeting.Self));
         _admission.Hear(greeting, Now);
+    }
+
+    /// <summary>A process with fixed nodes has heard one of another experiment. The members of the larger cluster go on.</summary>
+    private void Refuse(JoinProbe other, bool isFinished)
+    {
+        string line = $"the process at {other.Self} {_host.Difference(other.Digest)}";
+        bool isAhead = _cluster.State.Members.Count > Math.Max(1, other.Members) || (_host.WasMember && !other.IsMember);
+        if (isFinished || !isAhead)
+            _host.Fail(2, $"{_host.Name}: {line}");
+        else if (_strangers.Add(other.Digest))
+            _host.Notice($"warning: {line}");
     }
 
     private string Introduce(bool isQuestion) =>
