@@ -32,6 +32,9 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     /// <summary>The nodes whose members are known to have written the result.</summary>
     private readonly HashSet<int> _informedNodes = [];
+
+    /// <summary>The nodes whose members are known to have heard that all have written the result.</summary>
+    private readonly HashSet<int> _releasedNodes = [];
     private MemberSums _sums = null!;
     private (Question Question, TaskCompletionSource<Decision> Answer)? _asked;
     private string? _trouble;
@@ -211,8 +214,12 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             : (_written.IsSupersetOf(result.Members) && !isOwedToAbsent) || all.Any(member => member.IsImpatient);
         if (hasWaited && all.All(member => member.Written is not null))
         {
-            _replicator.Close(_written);
-            return _mayLeave = true;
+            if (_releasedNodes.Count == 0)
+                _replicator.Close(_written);
+            _releasedNodes.UnionWith([.. all.SelectMany(member => member.ReleasedNodes ?? []), .. quorum.NodesOf.SelectMany(own => own)]);
+            // A member that has gone after writing would wait for others that have long left.
+            bool mustRelease = quorum is { SumsWait: true, IsMajority: true } && AwaitedBy(quorum, all).Except(_releasedNodes).Any();
+            return _mayLeave = state.IsOver || !mustRelease;
         }
         if (_hasWritten || self.SettingsHash is null)
             return false;
@@ -245,6 +252,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             MetNodes = Policy.SumsWait && self.SettingsHash is not null ? [.. _metNodes.Union(quorum.NodesOf[round.Self])] : null,
             GivenUp = Policy.SumsWait ? GivenUpHere() : null,
             InformedNodes = Policy.SumsWait && _hasWritten ? [.. _informedNodes.Union(quorum.NodesOf[round.Self])] : null,
+            ReleasedNodes = [.. _releasedNodes],
             Trouble = _trouble,
             Written = _hasWritten ? [.. _written.Append(NameOfSelf(round)).Distinct()] : null,
         };
@@ -362,6 +370,9 @@ internal sealed record MemberStatus(string Name)
 
     /// <summary>Where sums wait, the nodes whose members it knows to have written the result.</summary>
     public IReadOnlyList<int>? InformedNodes { get; init; }
+
+    /// <summary>The nodes whose members it knows to have heard that all have written the result.</summary>
+    public IReadOnlyList<int>? ReleasedNodes { get; init; }
 
     /// <summary>Why it is about to leave, without any value of its rows; null while it stays.</summary>
     public string? Trouble { get; init; }
