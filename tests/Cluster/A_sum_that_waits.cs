@@ -27,6 +27,9 @@ public sealed class A_sum_that_waits
             await job.Until(() => Array.TrueForAll(job.All, process => File.Exists(process["out/summary.json"])));
             job.All.Select(process => string.Join(' ', DrawnRows.ModelIn(process["out"]))).Distinct().Count().ShouldBe(1);
             world.TimesOf("times slower").ShouldBeEmpty();
+            // The next member to return must not wait for others that have left.
+            await job.Until(() => Array.Exists(job.All, process => process.Code == 0));
+            await world.Until(() => Array.TrueForAll(job.All, process => process.Code == 0), seconds: 60);
         });
 
     /// <summary>The first machine is the root of the sums, and alone takes the method's steps.</summary>
@@ -87,6 +90,23 @@ public sealed class A_sum_that_waits
             await world.Until(() => fleet.All[0].Code is not null);
             fleet.All[0].Code.ShouldBe(0);
             Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-4);
+        });
+
+    [Fact]
+    public Task Goes_on_when_a_machine_returns_with_other_keys() => World.With(1, async world =>
+        {
+            string keys = "graph: ring:5\nmethod: { name: dadao, constants: tuned }\nstop: { error: 1.0e-10 }";
+            Fleet fleet = new(world, keys, Sites, isJob: true) { GradientSeconds = _ => 0.2 };
+            await world.Until(() => fleet.All[0].Time >= 5);
+            fleet.All[3].Kill();
+            await world.Run(30);
+
+            Directory.Delete(fleet.All[3]["out"], recursive: true);
+            Process stranger = fleet.StartWith(3, keys.Replace("ring", "path"));
+            await world.Run(30);
+
+            stranger.Code.ShouldBe(2);
+            fleet.All.Where((_, p) => p != 3).ShouldAllBe(process => process.Code == null);
         });
 
     [Fact]

@@ -28,7 +28,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private const double WhileStarting = 0.1;
 
     /// <summary>After so many seconds with absent nodes, a run is told of methods that suit it better.</summary>
-    private const double LongWait = 120;
+    private const double LongWait = 60;
 
     private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(10);
 
@@ -176,6 +176,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (quorum.Awaited.Count == 0 || _waiting.Origin is null)
             _waiting.Origin = await _meter.Origin(round);
         _state = new(round, quorum, ends, agenda, new(quorum, ends)) { MeasuredAt = measuredAt, Measurements = measurements };
+        _state.Began = (_seconds, _pulsedAt!.Value);
         _hasStalled = false;
         _absentees.UnionWith(quorum.Awaited.Take(1));
         StopReason reason = await new RunFollower(Experiment, _model.Problem).Follow(this);
@@ -310,7 +311,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (_reported == default)
             _reported = bytes;
         long now = Wall.GetTimestamp();
-        double seconds = _seconds + Wall.GetElapsedTime(_pulsedAt!.Value, now).TotalSeconds;
+        double seconds = _state.Began.Seconds + Wall.GetElapsedTime(_state.Began.At, now).TotalSeconds;
         double measuring = Math.Min(_measuring.Last, _measuring.Before);
         Pulse pulse = await Pulse.Take(_state.Round, _model, report, _state.Roll, own.Since(_reported), seconds, measuring, _hasStalled);
         _reported = own;
@@ -367,12 +368,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             _startLoss = _record.Columns.Row(measured.Measures)["loss"];
         // Counts and estimates say nothing of the rows of absent nodes.
         Row ofRows = _record.Columns.Row([.. measured.Measures, ("time", double.MaxValue)]);
-        IEnumerable<(string, double)> counts = at
-            .Counts.Where(cell => cell.Key != Columns.ExcessLoss)
-            .Select(cell => (cell.Key, cell.Value));
-        Row row = _record.Columns.Row([.. measured.Measures, .. counts]);
-        RequireEnd(row);
-        return new(row, MayReachGoals: false, common, measured)
+        (string Name, double)[] cells = [.. measured.Measures, .. at.Counts.Select(cell => (cell.Key, cell.Value))];
+        RequireEnd(_record.Columns.Row(cells));
+        return new(_record.Columns.Row([.. cells.Where(cell => cell.Name != Columns.ExcessLoss)]), MayReachGoals: false, common, measured)
         {
             ByCounts = at.Halt ?? new StopRule(Experiment).Reached(ofRows),
             Lacking = at.Lacking,
@@ -440,6 +438,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         }
         if (_model.Learner is null && Experiment.Stop is { Time: null, Goals: null } && double.IsNaN(row[StopRule.ErrorBound]))
             throw InputException.At(Experiment.Place("stop", "time"), "nothing", Support.SiteRules.NeedsTime);
+        if (_model.Learner is null && Experiment.Source.IsGiven("stop.error") && double.IsNaN(row[StopRule.ErrorBound]))
+            _site.Notice(MemberWords.KnowsNoError);
     }
 
     /// <summary>Lets the clocks run until the next measurement or pulse is due, and never beyond the end of the run.</summary>
@@ -564,6 +564,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     /// <summary>The training with the members of one round.</summary>
     private sealed record RoundState(SumRound Round, Quorum Quorum, bool Ends, MemberAgenda Agenda, MemberRoll Roll)
     {
+        /// <summary>The run's seconds at its start. Counting from pulse to pulse would add up the delays of the latest members.</summary>
+        public (double Seconds, long At) Began { get; set; }
+
         /// <summary>The last pulse; null before the first.</summary>
         public Pulse Pulse { get; set; } = null!;
 

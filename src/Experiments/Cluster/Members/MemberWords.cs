@@ -9,9 +9,12 @@ internal static class MemberWords
 {
     public const string Starting = "paused: the members are setting up";
 
+    public const string KnowsNoError =
+        "note: these members cannot bound the error, so stop.error will not end the run; stop.gradient-norm can";
+
     public const string NeedsAllAtOnce =
         "note: some node has been away for most of this run, and adaptive constants need all at once to end a stage; "
-        + "method.constants: tuned with stop.error, or method: lbfgs, does not";
+        + "method.constants: tuned with stop.gradient-norm, or method: lbfgs, does not";
 
     /// <summary>The column of the mean loss of the batches.</summary>
     public const string TrainingLoss = "training_loss";

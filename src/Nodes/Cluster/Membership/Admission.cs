@@ -83,7 +83,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         if (double.IsNaN(_began)) _began = now;
         if (_isOver) return false;
         _isIn |= membership.IsMember;
-        if (HasOverslept(now)) Rejoin("this process has stood still for so long that the others have gone on without it; rejoining");
+        if (HasOverslept(now)) Rejoin("this process has stood still for so long that the cluster has gone on without it; rejoining");
         else if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
         else if (!_isIn) Enter(now);
         else if (membership.IsMember) RejoinIfUnanswered(now);
