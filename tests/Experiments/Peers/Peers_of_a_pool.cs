@@ -154,6 +154,49 @@ public class Peers_of_a_pool
         finished.Node.Clock.ShouldBeInRange(2000, 2005);
     }
 
+    /// <summary>Each step of the other peer adds one, so the weights tell how many of them the model has.</summary>
+    [Theory]
+    [InlineData(4, false)]
+    [InlineData(10, false)]
+    [InlineData(4, true)]
+    [InlineData(10, true)]
+    public void Count_the_steps_during_a_freeze_only_with_their_weights(double seconds, bool doesOtherDie)
+    {
+        SimulatedPeers world = new(1);
+        Loop sleeper = world.AddToPool(0, end: 5000);
+        Loop other = world.AddToPool(0, end: 5000);
+        world.RunUntil(() => sleeper.Node.Clock >= 500);
+        double wakes = sleeper.FrozenUntil = world.Now + seconds;
+        other.Train = x => Shift(x, world.Now < wakes ? 1 : 0);
+        world.RunUntil(() => world.Now > wakes - 0.01);
+        float learned = other.X[0];
+        other.IsDead = doesOtherDie;
+
+        world.RunToEnd();
+
+        sleeper.X[0].ShouldBe(doesOtherDie ? 0 : learned, tolerance: 0.01 * learned);
+        if (doesOtherDie)
+            sleeper.Node.Steps.ShouldBeGreaterThan(4700);
+    }
+
+    [Fact]
+    public void Take_a_snapshot_that_is_further_than_all_living_peers()
+    {
+        SimulatedPeers world = new(1);
+        Loop first = world.AddToPool(1, end: 5000);
+        Loop second = world.AddToPool(1, end: 5000);
+        world.RunUntil(() => first.Node.Clock >= 500);
+        Gossip.Core.Blob model = Gossip.Core.Blob.Of(to => Array.ForEach(first.X, _ => to.Write(2f)));
+
+        first.Call(node => node.Restore(model, JobCounts.Of(520)));
+        first.Node.Phase.ShouldBe(PeerPhase.Training);
+        first.Call(node => node.Restore(model, JobCounts.Of(4000)));
+        world.RunToEnd();
+
+        first.X.Concat(second.X).ShouldAllBe(number => number == 2);
+        (first.Node.Steps + second.Node.Steps).ShouldBeInRange(1500, 1600);
+    }
+
     [Fact]
     public void Do_not_give_a_further_snapshot_up_for_a_living_peer()
     {

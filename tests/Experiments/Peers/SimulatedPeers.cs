@@ -84,6 +84,8 @@ internal sealed class SimulatedPeers(ulong seed)
 
     internal sealed class Loop : IPeerDriver, IPeerLinks
     {
+        private const double Waking = 0.05;
+
         private readonly SimulatedPeers _world;
         private readonly float[] _mirror = new float[Weights + Statistics];
         private readonly Queue<Action> _orders = [];
@@ -115,6 +117,9 @@ internal sealed class SimulatedPeers(ulong seed)
 
         /// <summary>The loop evaluates until this time.</summary>
         public double PausedUntil { get; set; }
+
+        /// <summary>Its process stands still until this time. The loop then wakes first, and the messages follow in their order.</summary>
+        public double FrozenUntil { get; set; } = double.NegativeInfinity;
 
         /// <summary>Its numbers when the training began.</summary>
         public float[] AtStart { get; private set; } = [];
@@ -191,6 +196,8 @@ internal sealed class SimulatedPeers(ulong seed)
             _world._arrivals[(Name, to)] = arrival;
             if (message.Kind == PeerMessageKind.Weights)
                 arrival = Upload(bytes.Length, arrival);
+            if (arrival < receiver.FrozenUntil + Waking)
+                arrival = Math.Max(arrival, receiver.FrozenUntil + Waking + 1e-6 * _world.Now);
             _world.After(arrival - _world.Now, () => receiver.Call(node => node.Receive(Name, sent, copy)));
             return true;
         }
@@ -211,7 +218,7 @@ internal sealed class SimulatedPeers(ulong seed)
         {
             if (IsDead)
                 return;
-            if (_world.Now >= PausedUntil)
+            if (_world.Now >= Math.Max(PausedUntil, FrozenUntil))
             {
                 Train(X);
                 Action[] waiting = [.. _orders];
@@ -250,7 +257,7 @@ internal sealed class SimulatedPeers(ulong seed)
 
         public void Call(Action<PeerNode> call)
         {
-            if (IsDead || HasEnded)
+            if (IsDead || HasEnded || _world.Now < FrozenUntil)
                 return;
             Node.Now = _world.Now;
             call(Node);

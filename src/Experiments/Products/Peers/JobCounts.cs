@@ -49,12 +49,14 @@ internal sealed class JobCounts
             Raise(entry.Peer, entry.Counts);
     }
 
-    /// <summary>Makes room for the counts of another model. This peer begins a new entry, since that model lacks its steps.</summary>
-    public void Clear()
+    /// <summary>Takes the counts of another model. This peer begins a new entry, since that model lacks its steps.</summary>
+    public void Replace(IEnumerable<byte[]> others)
     {
         _entries.Clear();
         Total = default;
         _own++;
+        foreach (byte[] counts in others)
+            Merge(counts);
     }
 
     public byte[] ToBytes() => BytesOf([.. _entries.Select(each => new Entry(each.Key, each.Value))]);

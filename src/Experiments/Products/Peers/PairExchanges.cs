@@ -35,6 +35,9 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     /// <summary>Whether a snapshot has had a number that is not finite.</summary>
     public bool IsBroken { get; private set; }
 
+    /// <summary>Whether no exchange has come about since <see cref="LoseTouch"/>.</summary>
+    public bool HasLostTouch { get; private set; }
+
     /// <summary>Whether the reply to a proposal may still move the clock.</summary>
     public bool IsClockProposed => _withClock is not null;
 
@@ -134,10 +137,17 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
             Abandon(exchange);
     }
 
+    /// <summary>Gives up all exchanges after a pause. A later one is answered only after all that a partner has sent meanwhile.</summary>
+    public void LoseTouch()
+    {
+        Abandon(_ => true);
+        HasLostTouch = true;
+    }
+
     /// <summary>The weights were replaced by finite ones.</summary>
     public void Restart(double clock)
     {
-        (Clock, IsBroken) = (clock, false);
+        (Clock, IsBroken, HasLostTouch) = (clock, false, false);
         ForgetTrail();
     }
 
@@ -192,6 +202,7 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     private void Apply(Exchange exchange, ReadOnlySpan<byte> answer)
     {
         int fragment = exchange.Fragment;
+        HasLostTouch = false;
         Widen(exchange.Partner, mirror.Now - exchange.OpenedAt <= Brisk(exchange.Partner) ? 1 : -1);
         if (!IsAnchor && !Leads(exchange.Partner))
         {

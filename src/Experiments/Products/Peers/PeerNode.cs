@@ -14,8 +14,6 @@ namespace Gossip.Experiments.Products.Peers;
 /// </remarks>
 internal sealed class PeerNode
 {
-    private const double GreetEvery = 0.5;
-
     /// <summary>A loop that has missed so many exchanges of the whole model in a pause would set the others back.</summary>
     private const int FarBehind = 8;
 
@@ -35,20 +33,20 @@ internal sealed class PeerNode
     private readonly Uploads _uploads;
     private readonly Pace _pace;
     private readonly Advice _advice;
+    private readonly Greetings _greetings;
     private readonly RateHistory _rates = new();
     private PeerCounts _counted;
     private ModelCopy? _copy;
     private long _followsUntil;
     private double _advancedAt = double.NaN;
     private Adoption? _adoption;
+    private Restoration? _restoration;
     private Ending? _ending;
-    private PeerStanding? _told;
     private long _lineage;
     private long _requests;
     private double _allowed = double.PositiveInfinity;
     private string _inputs = "";
     private string _unshared = "";
-    private double _greetedAt = double.NegativeInfinity;
     private double _steppedAt = double.NaN;
     private double _stepSeconds;
     private int _waitsWith = -1;
@@ -64,8 +62,8 @@ internal sealed class PeerNode
     /// <param name="links">Carries its messages.</param>
     public PeerNode(string address, PeerSettings settings, Fragments fragments, IPeerDriver driver, IPeerLinks links)
     {
-        (Address, _settings, _driver, _links) = (address, settings, driver, links);
-        (_roster, Expected) = (new(settings.Silence), settings.Peers);
+        (_settings, _driver, _links) = (settings, driver, links);
+        (_roster, Expected) = (new(settings.Silence, settings.Since) { Own = address }, settings.Peers);
         _mirror = new(fragments, driver);
         _exchanges = new(_mirror, links, new(fragments.Mixed)) { Clock = settings.Steps };
         long own = address.Aggregate(0L, (hash, letter) => 31 * hash + letter);
@@ -75,12 +73,16 @@ internal sealed class PeerNode
         _exchanges.Leads = partner => _roster[partner]?.Follows == true && !Follows;
         _exchanges.Follows = partner => Follows && _roster[partner]?.Follows == false;
         Counts = settings.Counts is { } earlier ? new(settings.Key, earlier) : null;
-        _uploads = new(_mirror, links);
+        (_uploads, _greetings) = (new(_mirror, links), new(_roster, links, driver));
         (_pace, _advice) = (new(settings.Lead ?? double.PositiveInfinity), new(settings, driver));
     }
 
     /// <summary>The address by which the others know this peer. It may change until the peer is admitted.</summary>
-    public string Address { get; set; }
+    public string Address
+    {
+        get => _roster.Own;
+        set => _roster.Own = value;
+    }
 
     public PeerPhase Phase { get; private set; }
 
@@ -109,8 +111,7 @@ internal sealed class PeerNode
     public bool CameLate { get; private set; }
 
     /// <summary>Whether no older peer trains with finite weights.</summary>
-    public bool IsOldest =>
-        _roster.Present.All(peer => peer.Standing is not { Phase: PeerPhase.Training, IsBroken: false } || IsYounger(peer));
+    public bool IsOldest => _roster.IsOldest;
 
     /// <summary>The addresses of the peers that it has seen take the final mean, with its own, the oldest first.</summary>
     public IReadOnlyList<string> FinalGroup { get; private set; } = [];
@@ -144,6 +145,8 @@ internal sealed class PeerNode
     private bool IsAway => _mirror.Delay > Pace.Patience(_stepSeconds);
 
     private bool HasPaused => Now - _steppedAt > Pace.Patience(_stepSeconds);
+
+    private bool IsPausing => Counts is not null && Phase == PeerPhase.Training && HasPaused;
 
     /// <inheritdoc cref="PeerStanding.Follows"/>
     private bool Follows => Phase == PeerPhase.Training && Steps < _followsUntil;
@@ -203,14 +206,26 @@ internal sealed class PeerNode
     /// <summary>Takes counts of its pool that no present peer may have told it.</summary>
     public void Count(byte[] counts) => Counts!.Merge(counts);
 
+    /// <summary>Whether a snapshot of so many steps is far ahead of this peer of a pool, and of all that are present.</summary>
+    public bool Needs(double steps) =>
+        Phase == PeerPhase.Training && IsFarAhead(steps, _roster.Present.Select(peer => peer.Standing.Clock).Append(Clock).Max());
+
+    /// <summary>Goes on from a snapshot, if it <see cref="Needs"/> that.</summary>
+    public void Restore(Blob model, byte[] counts)
+    {
+        if (!Needs(TotalOf(counts).Steps))
+            return;
+        StopMixing();
+        (_restoration, Phase) = (new(_mirror, model, counts), PeerPhase.Adopting);
+        Advance();
+    }
+
     /// <summary>Begins a copy of the model of a pool's peer; null while it has not trained, or does not.</summary>
     public ModelCopy? CopyModel()
     {
         if (Phase != PeerPhase.Training || Steps == 0)
             return null;
-        if (_copy is null or { Taken.IsCompleted: true })
-            _copy = new(_mirror);
-        ModelCopy copy = _copy;
+        ModelCopy copy = _copy = _copy is { Taken.IsCompleted: false } ? _copy : new(_mirror);
         Advance();
         return copy;
     }
@@ -320,8 +335,12 @@ internal sealed class PeerNode
         _counted = now;
     }
 
+    /// <summary>After a pause, the others' steps count only once an exchange shows that their weights still arrive.</summary>
     private bool MayCount(string address) =>
-        Phase >= PeerPhase.Ready && _roster[address] is { Phase: >= PeerPhase.Ready } other && other.Lineage == _lineage;
+        Phase >= PeerPhase.Ready
+        && !(IsPausing || _exchanges.HasLostTouch)
+        && _roster[address] is { Phase: >= PeerPhase.Ready } other
+        && other.Lineage == _lineage;
 
     /// <summary>Whether a peer trains the same model. In a pool, the parts of a cut network have one lineage, but other steps.</summary>
     private bool SharesModel(string address) => _roster[address]?.Lineage == _lineage && Counts?.Lacks(_roster.CountsOf(address)) != true;
@@ -346,10 +365,7 @@ internal sealed class PeerNode
             Drop(from);
             before = null;
         }
-        if (before is null && standing.Phase < PeerPhase.Left && _hasStarted)
-            _driver.Notice($"{standing.Name} has joined; there are {_roster.Present.Count + 1} peers");
-        if (standing.IsBroken && before?.IsBroken != true)
-            _driver.Notice($"the weights of {standing.Name} are not finite; the model learns no more from its data");
+        _greetings.Hear(before, standing, _hasStarted);
         _pace.Hear(from, standing, Now);
         _advice.OnInputs(_inputs, standing);
         if (Counts is null)
@@ -381,19 +397,12 @@ internal sealed class PeerNode
             Phase = NextPhase();
         } while (Phase != before && Phase != PeerPhase.Left);
         _uploads.Advance();
-        AdvanceCopy();
+        if (Phase != PeerPhase.Training)
+            _copy?.GiveUp();
+        _copy?.Advance(Counts!);
+        _copy = _copy is { Taken.IsCompleted: false } ? _copy : null;
         Allow();
         Greet();
-    }
-
-    private void AdvanceCopy()
-    {
-        if (Phase == PeerPhase.Training)
-            _copy?.Advance(Counts!);
-        else
-            _copy?.GiveUp();
-        if (_copy is { Taken.IsCompleted: true })
-            _copy = null;
     }
 
     /// <summary>A loop with a bounded lead also waits while its model is replaced.</summary>
@@ -435,7 +444,7 @@ internal sealed class PeerNode
                     _driver.Notice("a peer has gone before it could give its model, so a new run begins, from this peer's own weights");
                 return PeerPhase.Ready;
             case PeerPhase.Adopting:
-                return Adopt();
+                return _restoration is null ? Adopt() : TakeSnapshot();
             case PeerPhase.Ready when _roster.IsClosed:
                 _advice.OnComingTooLate();
                 Expected = 1;
@@ -457,12 +466,7 @@ internal sealed class PeerNode
                 return _mirror.IsIdle ? PeerPhase.Frozen : Phase;
             case PeerPhase.Frozen or PeerPhase.Final:
                 if (_ending is null)
-                    FinalGroup =
-                    [
-                        .. others.Where(IsOlderAtEnd).Select(peer => peer.Address),
-                        Address,
-                        .. others.Where(IsYounger).Select(peer => peer.Address),
-                    ];
+                    FinalGroup = _roster.FinalGroup();
                 _uploads.Ending = _ending ??= new(_mirror, _uploads, _driver, NewRequests);
                 return _ending.Advance((Address, Standing), others);
             default:
@@ -470,23 +474,14 @@ internal sealed class PeerNode
         }
     }
 
-    private bool IsYounger((string Address, PeerStanding Standing) peer) =>
-        peer.Standing.Since > _settings.Since
-        || (peer.Standing.Since == _settings.Since && string.CompareOrdinal(peer.Address, Address) > 0);
-
-    private bool IsOlderAtEnd((string Address, PeerStanding Standing) peer) =>
-        !IsYounger(peer) && peer.Standing.Phase >= PeerPhase.Finished;
-
     /// <summary>Weights with more steps behind them found the model, and of equal ones those of the older peer.</summary>
     private bool YieldsFounding((string Address, PeerStanding Standing) peer) =>
-        peer.Standing.Clock == Clock ? IsYounger(peer) : peer.Standing.Clock < Clock;
+        peer.Standing.Clock == Clock ? _roster.IsYounger(peer) : peer.Standing.Clock < Clock;
 
-    /// <summary>Lets the loop begin. Peers that begin together take the free numbers in the order of their age.</summary>
+    /// <summary>Lets the loop begin.</summary>
     private void Start()
     {
-        IEnumerable<int> taken = _roster.Present.Select(peer => peer.Standing.Index).OfType<int>();
-        int before = _roster.Present.Count(peer => peer.Standing.Index is null && !IsYounger(peer));
-        Index = Enumerable.Range(0, _roster.Present.Count + 1).Except(taken).ElementAt(before);
+        Index = _roster.FreeIndex();
         _hasStarted = true;
         EndPause();
         Allow();
@@ -505,7 +500,7 @@ internal sealed class PeerNode
     private bool YieldsTo((string Address, PeerStanding Standing) peer)
     {
         PeerStanding other = peer.Standing;
-        if (Counts is not null && IsFarAhead(Clock, other.Clock))
+        if (IsPausing || (Counts is not null && IsFarAhead(Clock, other.Clock)))
             return false;
         if (Phase == PeerPhase.Waiting || other.Lineage < _lineage)
             return true;
@@ -513,13 +508,15 @@ internal sealed class PeerNode
             return false;
         // Of two equal parts of one lineage, the part with the oldest peer holds.
         string? oldest = _roster.Present.FirstOrDefault(each => each.Standing.HasModel() && each.Standing.Lineage == _lineage).Address;
-        return IsFarAhead(other.Clock, Clock) || (peer.Address == oldest && !IsYounger(peer));
+        return IsFarAhead(other.Clock, Clock) || (peer.Address == oldest && !_roster.IsYounger(peer));
     }
 
     private void CatchUp(bool hasPaused)
     {
         long missed = _pace.Reach(Steps);
-        if (hasPaused && missed > FarBehind * Math.Max(_settings.Every, Exchanges > 0 ? Every : 0))
+        if (hasPaused && Counts is not null)
+            _exchanges.LoseTouch();
+        else if (hasPaused && missed > FarBehind * Math.Max(_settings.Every, Exchanges > 0 ? Every : 0))
             Rejoin($"this peer has missed {missed} steps in a pause");
     }
 
@@ -539,10 +536,27 @@ internal sealed class PeerNode
         Phase = BeginAdopting(donor);
     }
 
-    private PeerPhase BeginAdopting(string donor)
+    private void StopMixing()
     {
         _exchanges.Abandon(_ => true);
         _uploads.Forget(_ => true);
+    }
+
+    private PeerPhase TakeSnapshot()
+    {
+        if (!_restoration!.Advance())
+            return PeerPhase.Adopting;
+        Counts!.Replace([_restoration.Counts]);
+        _restoration = null;
+        EndPause();
+        _exchanges.Restart(Clock);
+        _driver.Notice($"took the folder's snapshot of step {Clock:0}, which is further than any living peer");
+        return PeerPhase.Training;
+    }
+
+    private PeerPhase BeginAdopting(string donor)
+    {
+        StopMixing();
         JobCounts? wanted = Counts is null ? null : new(own: 0, _roster.CountsOf(donor));
         _adoption = new(new(_mirror, NewRequests(group: 0)), _roster[donor]!, wanted);
         return PeerPhase.Adopting;
@@ -562,9 +576,7 @@ internal sealed class PeerNode
             return _hasStarted ? PeerPhase.Training : PeerPhase.Waiting;
         _exchanges.Restart(donor.Lineage == _lineage ? Math.Max(Clock, donor.Clock) : donor.Clock);
         if (all.Length > 0)
-            Counts?.Clear();
-        foreach ((string address, _) in all)
-            Counts?.Merge(_roster.CountsOf(address));
+            Counts?.Replace(all.Select(peer => _roster.CountsOf(peer.Address)));
         (_lineage, CameLate) = (donor.Lineage, all.Any(peer => peer.Standing.Steps > 0));
         if (CameLate && Counts is not null)
             _followsUntil = Steps + WarmUp;
@@ -577,23 +589,7 @@ internal sealed class PeerNode
 
     private void Greet()
     {
-        if (IsStalled)
-            return;
-        PeerStanding standing = Standing;
-        if (standing.IsBroken && _told?.IsBroken != true)
-            _driver.Notice("this peer's weights are not finite; it exchanges no more, and takes the others' mean at the end");
-        // Counts go with the next greeting, except that of the first step, with which a peer becomes a donor to those that fall behind.
-        if (
-            Now < _greetedAt + GreetEvery
-            && _told is { } told
-            && told == standing with { Clock = told.Clock, Steps = told.Steps, StepSeconds = told.StepSeconds, Rate = told.Rate }
-            && told.Steps > 0 == Steps > 0
-        )
-            return;
-        (_told, _greetedAt) = (standing, Now);
-        byte[] counts = Counts?.ToBytes() ?? [];
-        byte[] bytes = [.. standing.ToBytes(), .. counts];
-        foreach (string address in _roster.Addresses)
-            _links.TrySend(address, new(PeerMessageKind.Hello, Id: counts.Length), bytes);
+        if (!IsStalled)
+            _greetings.Send(Standing, Counts, Now);
     }
 }

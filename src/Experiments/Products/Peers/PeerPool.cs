@@ -199,8 +199,19 @@ internal sealed class PeerPool(PoolFolders folders, FolderKeeper keeper, PoolRun
         while (!_isOver)
         {
             await Follow(saves: false);
+            await CatchUp();
             await Pause(Look);
         }
+    }
+
+    /// <summary>A peer that was frozen or cut off may outlive those that have trained on.</summary>
+    private async Task CatchUp()
+    {
+        PeerHost host = _peer!.Value.Host;
+        if (HasResult || folders.FurthestOfOthers is not { } furthest || !host.Ask(node => node.Needs(furthest.Time * StepsInUnit)))
+            return;
+        if (await keeper.Try(folders.Kept!, () => folders.Recall(run)) && run.State.ContentOf(Model) is { } model)
+            host.Do(node => node.Restore(model, StoredCounts));
     }
 
     /// <summary>One writer in a folder is enough: the oldest peer, or any other whose folder gets no snapshots from elsewhere.</summary>

@@ -2,11 +2,18 @@ namespace Gossip.Experiments.Products.Peers;
 
 /// <summary>The other peers by their addresses. A peer is present while its greetings arrive, so that any number of survivors go on.</summary>
 /// <param name="silence">Seconds without a greeting after which a peer counts as gone.</param>
-internal sealed class PeerRoster(double silence)
+/// <param name="since">When the own peer has started.</param>
+internal sealed class PeerRoster(double silence, long since)
 {
     private readonly SortedDictionary<string, (PeerStanding? Standing, byte[]? Counts, double HeardAt)> _peers = new(
         StringComparer.Ordinal
     );
+
+    /// <summary>The address of the own peer.</summary>
+    public required string Own { get; set; }
+
+    /// <summary>Whether no older peer than the own one trains with finite weights.</summary>
+    public bool IsOldest => Present.All(peer => peer.Standing is not { Phase: PeerPhase.Training, IsBroken: false } || IsYounger(peer));
 
     /// <summary>Everybody to greet.</summary>
     public IEnumerable<string> Addresses => _peers.Keys;
@@ -31,6 +38,25 @@ internal sealed class PeerRoster(double silence)
         bool hasDonor = isOwnSound || Present.Any(peer => peer.Standing.HasModel());
         return Present.Any(peer => peer.Standing.Phase <= PeerPhase.Training && (hasDonor || peer.Standing.Phase >= PeerPhase.Ready));
     }
+
+    public bool IsYounger((string Address, PeerStanding Standing) peer) =>
+        peer.Standing.Since > since || (peer.Standing.Since == since && string.CompareOrdinal(peer.Address, Own) > 0);
+
+    /// <summary>The own peer's number. Peers that begin together take the free numbers in the order of their age.</summary>
+    public int FreeIndex()
+    {
+        IEnumerable<int> taken = Present.Select(peer => peer.Standing.Index).OfType<int>();
+        int before = Present.Count(peer => peer.Standing.Index is null && !IsYounger(peer));
+        return Enumerable.Range(0, Present.Count + 1).Except(taken).ElementAt(before);
+    }
+
+    /// <summary>The addresses of the older peers whose loops have ended, then the own one, and then those of the younger peers.</summary>
+    public string[] FinalGroup() =>
+        [
+            .. Present.Where(peer => !IsYounger(peer) && peer.Standing.Phase >= PeerPhase.Finished).Select(peer => peer.Address),
+            Own,
+            .. Present.Where(IsYounger).Select(peer => peer.Address),
+        ];
 
     /// <summary>Learns of a peer that has not greeted yet.</summary>
     public void Meet(string address, double now) => _peers.TryAdd(address, (null, null, now));
