@@ -17,6 +17,9 @@ internal sealed class DriftWatch(LiveRows rows, bool outlastsAbsences)
     /// <summary>An absence is long when it has lasted so many times the <see cref="UsualAbsence"/>.</summary>
     private const double Long = 2;
 
+    /// <summary>The seconds that are taken for usual where absences overlap, and none has ended yet.</summary>
+    private const double FirstGuess = 60;
+
     /// <summary>The radius over the distance that the model has come lately.</summary>
     private const double Factor = 2;
 
@@ -73,10 +76,13 @@ internal sealed class DriftWatch(LiveRows rows, bool outlastsAbsences)
     /// <summary>The seconds of the longest absence that has ended since all nodes were last there.</summary>
     /// <param name="away">The nodes that are away from now on.</param>
     /// <param name="now">Seconds of the wall clock.</param>
-    public double UsualAbsence(ImmutableArray<int> away, double now) =>
-        away.IsEmpty || !outlastsAbsences
-            ? 0
-            : _goneAt.Where(gone => !away.Contains(gone.Key)).Select(gone => now - gone.Value).Append(_usualAbsence).Max();
+    public double UsualAbsence(ImmutableArray<int> away, double now)
+    {
+        if (away.IsEmpty || !outlastsAbsences)
+            return 0;
+        double longest = _goneAt.Where(gone => !away.Contains(gone.Key)).Select(gone => now - gone.Value).Append(_usualAbsence).Max();
+        return longest == 0 && _goneAt.Count > 0 && away.Length > _goneAt.Count ? FirstGuess : longest;
+    }
 
     /// <summary>Whether a drift still counts in the next era. It does not if the nodes that are away then have only just gone.</summary>
     public bool StaysDrifted(ImmutableArray<int> away, double now) =>
