@@ -179,6 +179,27 @@ public class Peers_of_a_pool
             sleeper.Node.Steps.ShouldBeGreaterThan(4700);
     }
 
+    /// <summary>The connection has ended during the freeze, so an exchange may come before the next greeting.</summary>
+    [Fact]
+    public void Take_the_model_after_a_freeze_in_which_messages_were_lost()
+    {
+        for (ulong seed = 0; seed < 5; seed++)
+        {
+            SimulatedPeers world = new(seed);
+            Loop sleeper = world.AddToPool(0, end: 3000);
+            Loop other = world.AddToPool(0, end: 3000);
+            world.RunUntil(() => sleeper.Node.Clock >= 500);
+            double wakes = sleeper.FrozenUntil = world.Now + 10 + world.Uniform();
+            world.Reaches = (_, _) => world.Now > wakes;
+            // Only an adoption and the final mean move the statistics.
+            other.X.AsSpan(Weights).Fill(1);
+
+            world.RunToEnd();
+
+            sleeper.X[Weights..].ShouldAllBe(number => number == 1);
+        }
+    }
+
     [Fact]
     public void Take_a_snapshot_that_is_further_than_all_living_peers()
     {

@@ -373,8 +373,9 @@ internal sealed class PeerNode
         // An exchange that a cut has left open would hold a fragment that its partner now asks for.
         if (standing.Phase == PeerPhase.Adopting)
             _exchanges.Abandon(partner => partner == from);
-        // Exchanges bring the weights of missed steps only from a loop that has been present, trains on, and has this peer's steps.
-        bool willMix = before is not null && standing.Phase <= PeerPhase.Training && !IsFarAhead(Counts.StepsWith(counts), standing.Clock);
+        // Exchanges bring the weights of missed steps only from a loop that was heard all along, trains on, and has this peer's steps.
+        bool wasHeard = before is not null && (standing.Steps - before.Steps) * standing.StepSeconds < Pace.Patience(standing.StepSeconds);
+        bool willMix = wasHeard && standing.Phase <= PeerPhase.Training && !IsFarAhead(Counts.StepsWith(counts), standing.Clock);
         if (MayCount(from) && (willMix || !Counts.Lacks(counts)))
             Counts.Merge(counts);
     }
