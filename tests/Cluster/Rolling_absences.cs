@@ -114,7 +114,7 @@ public sealed class Rolling_absences(ITestOutputHelper output)
         }
 
         JsonNode summary = JsonNode.Parse(File.ReadAllText(done["out/summary.json"]))!;
-        (summary["lacks_data_of"]?.AsArray() ?? []).ShouldBeEmpty();
+        ((summary["fit"] ?? summary)["lacks_data_of"]?.AsArray() ?? []).ShouldBeEmpty();
         PooledGradientNorm(done["out/model.json"]).ShouldBeLessThan(1.001 * GradientNorm);
         return new(began, world.Now - began, (int)(double)summary["time"]! + 1, turns);
 

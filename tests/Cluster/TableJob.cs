@@ -92,7 +92,7 @@ internal sealed class TableJob(World world, DrawnRows rows, Process[] all, Exper
         double began = world.Now;
         await Until(HasEnded);
 
-        string[] names = [.. (Summary["lacks_data_of"]?.AsArray() ?? []).Select(name => (string)name!)];
+        string[] names = [.. ((Summary["fit"] ?? Summary)["lacks_data_of"]?.AsArray() ?? []).Select(name => (string)name!)];
         int[] lacking = [.. rows.Sites.Where(site => names.Any(name => name == $"node {site}" || name == $"site-{site}"))];
         double l2 = 1.0 / rows.Sites.Sum(site => rows.Of(site).Length);
         double[] penalties = [.. rows.Deviations().Select(deviation => l2 * deviation * deviation)];
