@@ -42,7 +42,11 @@ public sealed record StopSettings(
     public bool IsReached(Row now) => Reached(now) is not null;
 
     /// <summary>The first of the goals that is reached; null where none is, and before anything has happened: then all nodes agree.</summary>
-    public Column? Reached(Row now) => now.Time <= 0 ? null : Goals?.Where(goal => Column.Of(goal.Key).Reaches(now[goal.Key], goal.Value)).Select(goal => Column.Of(goal.Key)).FirstOrDefault();
+    public Column? Reached(Row now) => now.Time <= 0 ? null : Met(now);
+
+    /// <summary>The same at any time. A job's time stands still during absences, so it may reach a goal at time 0.</summary>
+    internal Column? Met(Row now) =>
+        Goals?.Where(goal => Column.Of(goal.Key).Reaches(now[goal.Key], goal.Value)).Select(goal => Column.Of(goal.Key)).FirstOrDefault();
 
     /// <summary>The measures that are not as good as asked, each with its value now; empty where there are none.</summary>
     internal string Missed(Row now, Func<Column, string>? titleOf = null) => string.Concat((Goals ?? []).Where(goal => Column.Of(goal.Key) is { Kind: not (MeasureKind.Count or MeasureKind.Budget) } measure && !measure.Reaches(now[goal.Key], goal.Value))

@@ -50,7 +50,7 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
         string ending = run.Reason switch
         {
             StopReason.Error => $"reached an error of at most {NumberFormat.Number(last[StopRule.ErrorBound])} {at}{with}",
-            StopReason.Goal => $"reached stop.{Experiment.Stop.Reached(last)?.Key} {at}{with}",
+            StopReason.Goal => $"reached stop.{Experiment.Stop.Met(last)?.Key} {at}{with}",
             StopReason.Rounds => $"played {Display.Count(last.Count("rounds"))} rounds at each {Node}{with}",
             StopReason.Stalled => $"stopped {at}{with}: {RoundingFloor.Explain(Experiment.Stop, last)}",
             StopReason.Budget => $"spent its privacy budget {at}{with}",
