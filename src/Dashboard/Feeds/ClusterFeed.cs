@@ -222,11 +222,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     private static PoolLines Lines(PoolReport pool, IReadOnlyDictionary<string, double> speeds)
     {
         IEnumerable<PoolMember> members = pool.Members.OrderBy(member => member.Name, NaturalOrder.Comparer);
-        return new([.. members.Select(LineOf)], [.. pool.Changes.Select(WordsOf)]);
-
-        // The curves beside these lines count seconds, and not the run's time.
-        static string WordsOf(PoolChange change) =>
-            FormattableString.Invariant($"after {PoolWords.Move(change).From:0} s, {change.Cause}, which cost {change.Seconds:0.0} s");
+        return new([.. members.Select(LineOf)], [.. pool.Changes.Select(PoolWords.ChangeInSeconds)]);
 
         string LineOf(PoolMember member) =>
             PoolWords.Holding(member.Name, member.Nodes)

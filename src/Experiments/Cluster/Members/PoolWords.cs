@@ -50,8 +50,10 @@ internal static class PoolWords
 
     public static string Speed(double speed) => speed >= 100 ? $"{speed:0}" : $"{speed:G3}";
 
-    public static string Change(PoolChange change) =>
-        $"at time {NumberFormat.Number(change.Time)}, {change.Cause}, which cost {change.Seconds:0.0} s";
+    public static string Change(PoolChange change) => $"at time {NumberFormat.Number(change.Time)}, {CauseAndCost(change)}";
+
+    /// <summary>A change as it stands beside curves that count seconds, and not the run's time.</summary>
+    public static string ChangeInSeconds(PoolChange change) => $"after {Move(change).From:0} s, {CauseAndCost(change)}";
 
     public static Interruption Move(PoolChange change) =>
         new($"{change.Cause}: {change.Seconds:0.0} s", Math.Max(0, change.Until - change.Seconds), change.Until);
@@ -66,6 +68,9 @@ internal static class PoolWords
         if (!deal.Changes.IsEmpty)
             yield return new("changes of the pool", string.Join("; ", deal.Changes.Select(Change)));
     }
+
+    private static string CauseAndCost(PoolChange change) =>
+        FormattableString.Invariant($"{change.Cause}, which cost {change.Seconds:0.0} s");
 
     private static string Assignments(Deal deal) =>
         string.Join(
