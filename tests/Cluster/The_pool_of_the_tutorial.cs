@@ -32,13 +32,16 @@ public sealed partial class The_pool_of_the_tutorial : IDisposable
         string[] shown = step.Groups["output"].Value.TrimEnd().Split('\n');
         shown.Select(Words).ShouldBeSubsetOf(first.Said.Split('\n').Select(Words));
         first.Said.ShouldContain(shown[^1].Split(" with ")[1]);
-        LastLoss(first.Said.Split("b went")[0]).ShouldBeGreaterThan(LastLoss(shown[^1]), "the model still learns when b is killed");
+        string untilTheKill = first.Said.Split("b went")[0];
+        Last("loss", untilTheKill).ShouldBeGreaterThan(Last("loss", shown[^1]), "the model still learns when b is killed");
+        Last("gradient norm", first.Said).ShouldBeLessThan(Last("gradient norm", untilTheKill) / 10);
         ShouldPrintItsComments(page.Split("```python\n")[1].Split("```")[0]);
     }
 
     private static string Words(string line) => Number().Replace(line, "N");
 
-    private static double LastLoss(string text) => double.Parse(Loss().Matches(text)[^1].Value, CultureInfo.InvariantCulture);
+    private static double Last(string figure, string text) =>
+        double.Parse(Regex.Matches(text, $@"(?<={figure} )\d[\d.e-]*")[^1].Value, CultureInfo.InvariantCulture);
 
     private void ShouldPrintItsComments(string script)
     {
@@ -62,7 +65,4 @@ public sealed partial class The_pool_of_the_tutorial : IDisposable
 
     [GeneratedRegex(@"(?<=time |cost |loss |accuracy |norm )\d[\d.e-]*")]
     private static partial Regex Number();
-
-    [GeneratedRegex(@"(?<=loss )\d[\d.]*")]
-    private static partial Regex Loss();
 }
