@@ -41,6 +41,8 @@ TABLE = ROOT / "examples/data/breast_cancer.csv"
 MACHINES, NODES, QUIET_SECONDS, BUSY_SECONDS, PATIENCE = 3, 6, 2, 120, 120
 # The usual seconds between two checkpoints, and those that an upload on loopback may take.
 CHECKPOINT_EVERY, UPLOAD = 2, 0.5
+# The seconds after which gloo gives up: those of silence that a pool allows, and a limit that suits only very short steps.
+EQUAL_LIMIT, SHORT_LIMIT = 3, 1
 
 # The pool's program notes when it takes each gradient. The first two draws also serve to recognise the code.
 PROGRAM = f"""import os, time, numpy, gossip
@@ -61,14 +63,15 @@ class Node:
         return self.a.T @ (0.5 + 0.5 * numpy.tanh(self.a @ x / 2) - self.y) / len(self.a) + 0.01 * x
 gossip.serve(Node)"""
 
-# torchrun at its best: gloo gives up after 3 s, the workers fork from a launcher that has loaded PyTorch, and the heartbeats are short.
-# With its defaults, each change takes half a minute. A worker says when the first step of its group is done.
+# torchrun at its best: gloo soon gives up, the workers fork from a launcher that has loaded PyTorch, and the heartbeats are short.
+# With fewer attempts at a heartbeat, no group forms. With the defaults, each change takes half a minute.
+# A worker says when the first step of its group is done.
 LAUNCHER = f"""import datetime, os, sys, numpy, torch, torch.distributed as dist
 from torch.distributed.launcher.api import LaunchConfig, elastic_launch
 def work():
     os.nice(10)  # so that the agents, which share the cores, miss no heartbeat
     dist.init_process_group("gloo", timeout=datetime.timedelta(seconds=30))
-    group = dist.new_group(timeout=datetime.timedelta(seconds=3))
+    group = dist.new_group(timeout=datetime.timedelta(seconds=int(sys.argv[2])))
     rank, size = dist.get_rank(), dist.get_world_size()
     rows = torch.tensor(numpy.loadtxt({str(TABLE)!r}, delimiter=",", skiprows=1))
     x, y = ((rows - rows.mean(0)) / rows.std(0))[rank::size, :-1], rows[rank::size, -1]
@@ -242,22 +245,26 @@ def losses(options: argparse.Namespace) -> Figures:
 
 
 def torchrun(options: argparse.Namespace) -> Figures:
+    return torchrun_with(EQUAL_LIMIT, options.runs) | torchrun_with(SHORT_LIMIT, options.runs)
+
+
+def torchrun_with(limit: int, runs: int) -> Figures:
     """The first machine, which torchrun cannot lose, has a head start."""
     figures = collections.defaultdict(list)
-    command = [sys.executable, "-c", LAUNCHER, f"127.0.0.1:{free_ports(1)[0]}"]
+    command = [sys.executable, "-c", LAUNCHER, f"127.0.0.1:{free_ports(1)[0]}", str(limit)]
     variables = {"GLOO_SOCKET_IFNAME": "lo", "OMP_NUM_THREADS": "1", "TORCH_DISABLE_SHARE_RDZV_TCP_STORE": "1"}
     with Machines() as machines:
         for count, name in enumerate("ab", start=1):
             machines.run(name, command, **variables)
             await_line(machines.log("a"), f"{count} workers train")
-        for _, accident in itertools.product(range(options.runs), LOSSES):
+        for _, accident in itertools.product(range(runs), LOSSES):
             with machines.until("a", f"{MACHINES} workers train"):
                 third = machines.run("c", command, **variables)
             time.sleep(QUIET_SECONDS)
             lost = time.monotonic()
             with machines.until("a", f"{MACHINES - 1} workers train"):
                 LOSSES[accident](third)
-            figures[f"torchrun, seconds of standstill after {accident}"].append(time.monotonic() - lost)
+            figures[f"torchrun with {limit} s, seconds of standstill after {accident}"].append(time.monotonic() - lost)
             kill(third)
     return figures
 
@@ -374,7 +381,7 @@ def misses(figures: Figures) -> Iterator[str]:
     for (name, each), (words, goal) in itertools.product(figures.items(), goals.items()):
         if words in name and max(each) > goal:
             yield f"{name}: {max(each):.2f}, but the goal is at most {goal}"
-    ours, theirs = (figures.get(f"{side}, seconds of standstill after silence") for side in ("gossip", "torchrun"))
+    ours, theirs = (figures.get(f"{side}, seconds of standstill after silence") for side in ("gossip", f"torchrun with {EQUAL_LIMIT} s"))
     if ours and theirs and statistics.median(ours) > statistics.median(theirs):
         yield "a silent machine stops the pool for longer than it stops torchrun"
 
