@@ -39,6 +39,23 @@ public sealed class Stages_with_dear_gradients
         RunUntil(cluster, () => cluster.Alive.All(node => node.ExcessLoss < 1e-9));
     }
 
+    /// <summary>A process looks at its clock seldom after long units, so whole stages may pass between two looks.</summary>
+    [Fact]
+    public void Leave_no_long_unit_behind_when_gradients_become_cheap()
+    {
+        using SimulatedCluster cluster = Start("ring:8", out _);
+        cluster.GradientSeconds = _ => 4;
+        RunUntil(cluster, () => cluster.Unit > 0.5);
+
+        cluster.GradientSeconds = _ => 0.01;
+
+        RunUntil(cluster, () => cluster.Time > 40);
+        (double seconds, double time) = (cluster.Now, cluster.Time);
+        cluster.Run(1);
+        double unit = (cluster.Now - seconds) / (cluster.Time - time);
+        cluster.Unit.ShouldBeInRange(unit / 1.5, unit * 1.5);
+    }
+
     private static SimulatedCluster Start(string graph, out Func<long> applied)
     {
         IObjective[] objectives = [.. Swarms.Dadao(graph).Objectives];

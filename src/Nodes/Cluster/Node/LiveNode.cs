@@ -70,6 +70,9 @@ internal sealed class LiveNode(
     /// <summary>The logical time at which the members have agreed to begin the era.</summary>
     public double EraTime { get; private set; }
 
+    /// <summary>The <see cref="EraTime"/> of the latest era that had a census.</summary>
+    public double CensusTime { get; private set; }
+
     /// <summary>The logical time before which it has taken all its events. Other threads may read it.</summary>
     public double Time { get; private set; }
 
@@ -566,6 +569,7 @@ internal sealed class LiveNode(
         double skipped = Epoch.Away.IsEmpty ? _means!.Time - Time : 0;
         TimeWithAll = _census?.Largest(entry => entry.TimeWithAll) ?? TimeWithAll + skipped;
         Time = EraTime = _means!.Time;
+        CensusTime = _census is null ? CensusTime : EraTime;
         AgreedStart agreed = Model.Finish(_start, _census);
         if (HasDualRows)
         {

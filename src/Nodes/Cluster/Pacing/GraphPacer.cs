@@ -156,8 +156,8 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     private double ObserveUnit()
     {
         (double seconds, double time) = (Clock.Seconds, Time);
-        // Time may jump at the start of an era.
-        _marks.RemoveAll(mark => mark.Time <= nodes[0].EraTime && nodes[0].EraTime > 0);
+        // Time may jump at a census. Marks outlast the end of a stage, since a stage may be too short for two of them.
+        _marks.RemoveAll(mark => mark.Time <= nodes[0].CensusTime && nodes[0].CensusTime > 0);
         if (_marks is [.., var last] && last.Time >= time)
             return Clock.Unit;
         _marks.Add((seconds, time));
