@@ -55,6 +55,22 @@ public sealed class A_sum_that_waits
         }
     }
 
+    [Theory]
+    [InlineData("gradient-norm: 1.0e-9", "stop.gradient-norm")]
+    [InlineData("test-loss: 1.0e-9", "stop.test-loss")]
+    [InlineData("loss: 1.0e-9", null)]
+    public Task Of_a_fit_names_a_goal_that_it_does_not_measure(string goal, string? named) => World.With(1, async world =>
+        {
+            TableJob job = await TableJob.Start(world, new(2), Sites, 600, [.. TableJob.Newton, $"stop={{ {goal} }}"]);
+
+            await job.Play([]);
+
+            string[] cautions = [.. job.Summary["fit"]!["cautions"]?.AsArray().Select(caution => (string)caution!) ?? []];
+            cautions
+                .Where(caution => caution.Contains("does not measure"))
+                .ShouldBe(named is null ? [] : [$"this fit does not measure {named}, so its model may fall short of that"]);
+        });
+
     /// <summary>A part of the old objective would stay in the total, and spoil the search along the line.</summary>
     [Fact]
     public Task Is_discarded_when_a_machine_returns_with_other_code() => World.With(1, async world =>

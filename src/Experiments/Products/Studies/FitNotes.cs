@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
@@ -78,6 +79,20 @@ internal static class FitNotes
             yield return "without a penalty, lbfgs does not notice aliased columns or separable classes; newton names them";
         if (result.Reason == StopReason.Time)
             yield return $"the model is not the optimum yet: {Remedy(setup, result)}";
+    }
+
+    /// <summary>Names the goals that no pass has measured. <c>gossip run</c> refuses them, but a job takes them.</summary>
+    public static IEnumerable<string> OfGoals(SumSetup setup, FitResult result)
+    {
+        Row[] passes = [.. result.Progress.Rows.Select(values => new Row(setup.Columns, values))];
+        string[] unmeasured =
+        [
+            .. (setup.Experiment.Stop.Goals ?? [])
+                .Keys.Where(goal => Array.TrueForAll(passes, pass => double.IsNaN(pass[goal])))
+                .Select(goal => $"stop.{Column.Of(goal).Key}"),
+        ];
+        if (unmeasured is [_, ..] && result.Reason is not (StopReason.Diverged or StopReason.Interrupted))
+            yield return $"this fit does not measure {WordList.Of(unmeasured)}, so its model may fall short of that";
     }
 
     /// <summary>What would leave a site during a fit, as lines for a person.</summary>

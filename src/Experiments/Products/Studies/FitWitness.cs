@@ -63,7 +63,12 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
             TestR2 = result.TestR2,
             ConfusionMatrix = result.Confusion,
             Sparsity = HasModel && HasTerm ? Sparsity.Of(setup.CoefficientsOf(result.X)) : null,
-            Fit = _facts with { Cautions = [.. FitNotes.After(setup, result)], Descriptives = Descriptives, Notes = setup.Warnings },
+            Fit = _facts with
+            {
+                Cautions = [.. FitNotes.After(setup, result), .. FitNotes.OfGoals(setup, result)],
+                Descriptives = Descriptives,
+                Notes = setup.Warnings,
+            },
         };
 
     /// <summary>A model is shared without its folder, so its file has the standard errors and the strata, and says whose data it lacks.</summary>

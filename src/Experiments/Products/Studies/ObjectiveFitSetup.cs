@@ -119,7 +119,7 @@ internal sealed class ObjectiveFitSetup : SumSetup
                 EventsPerSecond = summary.Gradients / result.Seconds,
                 Fit = result.Facts with
                 {
-                    Cautions = [.. ObjectiveFitNotes.After(setup, result)],
+                    Cautions = [.. ObjectiveFitNotes.After(setup, result), .. FitNotes.OfGoals(setup, result)],
                     Ending = ObjectiveFitNotes.Ending(setup.Experiment, result, run.Last),
                 },
             };
