@@ -6,7 +6,7 @@ fashion: the test accuracy of softmax over the last third of twenty units of tim
 gloo: real seconds of four processes, one five times slower, over those of FedAvg on PyTorch's gloo. Both take five local steps of
     the same size. A step sleeps for most of its time, so two cores can stand for four machines. Starting the processes is not counted.
 tuned: that race in simulated seconds, with each side's best step size and number of local steps. All-reduce also gets its best momentum,
-    and may let the slow client take fewer, longer steps. Messages take no time.
+    Nesterov's or Polyak's, and its best step of the server. It may let the slow client take fewer, longer steps. Messages take no time.
 It needs numpy, pandas and PyTorch. 'benchmarks/run.sh 9 server' measures the server's processor time.
 """
 
@@ -230,7 +230,15 @@ def compare_gloo(gossip: Path, folder: Path) -> None:
         print(f"seconds to the loss {loss:.3f}, over gloo's with momentum {momentum}: {time_ratio(latest, rivals[momentum], loss):.2f}")
 
 
-def all_reduce_curve(clients: list[Client], steps: tuple[int, ...], size: float, momentum: float, seconds: float) -> Array:
+@dataclass(frozen=True)
+class Tuning:
+    size: float
+    momentum: float
+    is_nesterov: bool = True
+    server_step: float = 1
+
+
+def all_reduce_curve(clients: list[Client], steps: tuple[int, ...], tuning: Tuning, seconds: float) -> Array:
     """The seconds and the losses of FedAvg. A client with fewer steps takes longer ones, so that each counts alike."""
     x = before = clients[0].start()
     round_seconds = max(np.multiply(steps, STEP_SECONDS))
@@ -239,10 +247,14 @@ def all_reduce_curve(clients: list[Client], steps: tuple[int, ...], size: float,
         models = [x] * len(clients)
         for node, client in enumerate(clients):
             for _ in range(steps[node]):
-                models[node] = models[node] - size * max(steps) / steps[node] * client.slope(models[node])
-        mean = np.mean(models, axis=0)
-        x, before = mean + momentum * (mean - before), mean
-        curve.append((done * round_seconds, np.mean([client.measure(mean) for client in clients])))
+                models[node] = models[node] - tuning.size * max(steps) / steps[node] * client.slope(models[node])
+        model = x + tuning.server_step * (np.mean(models, axis=0) - x)
+        if tuning.is_nesterov:
+            x, before = model + tuning.momentum * (model - before), model
+        else:
+            model = model + tuning.momentum * (x - before)
+            x, before = model, x
+        curve.append((done * round_seconds, np.mean([client.measure(model) for client in clients])))
     return np.array(curve)
 
 
@@ -263,8 +275,8 @@ def compare_tuned(gossip: Path, folder: Path, seconds: float = 2.5) -> None:
     np.savetxt(folder / "rows.csv", table("digits"), fmt="%.5g", delimiter=",")
     clients = [Client(node) for node in range(len(STEP_SECONDS))]
     equal, single, uneven = (LOCAL_STEPS,) * 4, (1,) * 4, (LOCAL_STEPS,) * 3 + (1,)
-    goal = all_reduce_curve(clients, equal, STEP_SIZE, 0.9, ROUNDS * LOCAL_STEPS * max(STEP_SECONDS))[-1, 1]
-    sizes = (0.3, 0.4, 0.6, 0.8, 1.2, 1.6, 2.4, 3.2)
+    goal = all_reduce_curve(clients, equal, Tuning(STEP_SIZE, 0.9), ROUNDS * LOCAL_STEPS * max(STEP_SECONDS))[-1, 1]
+    sizes = (0.3, 0.4, 0.5, 0.6, 0.7, 0.9, 1.1, 1.4, 1.8, 2.4, 3.0, 3.8, 4.8)
 
     def report(side: str, curves: dict[str, Array]) -> None:
         times = {name: min(curve[curve[:, 1] <= goal, 0], default=np.inf) for name, curve in curves.items()}
@@ -275,8 +287,9 @@ def compare_tuned(gossip: Path, folder: Path, seconds: float = 2.5) -> None:
         curves = {f"the step size {size}": latest_curve(gossip, folder, steps, size, seconds) for size in sizes}
         report(f"latest models, {steps} local steps", curves)
     for each in (equal, single, uneven):
-        settings = itertools.product(sizes, (0.7, 0.75, 0.8, 0.85, 0.9))
-        curves = {f"the step size {a} and the momentum {b}": all_reduce_curve(clients, each, a, b, 2 * seconds) for a, b in settings}
+        grid = itertools.product(sizes, (0.6, 0.65, 0.7, 0.75, 0.8, 0.85, 0.9), (True, False), (1,) if each == single else (1, 10))
+        tunings = [Tuning(size / server_step, momentum, is_nesterov, server_step) for size, momentum, is_nesterov, server_step in grid]
+        curves = {str(tuning): all_reduce_curve(clients, each, tuning, 2 * seconds if each == equal else 1) for tuning in tunings}
         report(f"all-reduce, local steps {each}", curves)
 
 
