@@ -162,6 +162,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         if (_site.State.Pause is null || IsAtLimit)
             return;
+        // A member that returns trains on before its first round tells it the limit, which is the end or later.
+        if (_site.Ends && Host is LiveHost && double.IsPositiveInfinity(Host.Clock.Limit))
+            Host.Clock.KeepWithin(0, Experiment.Stop.Time ?? double.PositiveInfinity);
         _site.State.Pause = null;
         Host.Resume();
     }
