@@ -157,14 +157,16 @@ public sealed class A_pool
     public Task Takes_the_better_model_of_a_machine_that_has_trained_alone(string method, int nodes) => World.Each(10, async world =>
         {
             PoolJob job = new(world, nodes, method, gradientSeconds: method == "dadao" ? 0.5 : 0.2);
-            if (method != "dadao")
-                job.Changes = ["stop={ rounds: 150, time: 100000 }"];
+            job.Changes = [method == "dadao" ? "stop={ time: 100000 }" : "stop={ rounds: 150, time: 100000 }"];
             world.Connects = (from, to) => (from == "p0") == (to == "p0");
             job.Start(0);
+            List<double> curve = [];
+            job[0].Measured += () => curve.Add(job.FractionLeft(job[0]));
             await world.Until(() => job[0].Time > 0 && job.FractionLeft(job[0]) < 1e-3);
             job.Start(1, 2);
             await world.Until(() => job[1].Time > 0);
-            double left = job.FractionLeft(job[0]);
+            // The server's momentum lets its loss swing from one measurement to the next.
+            double left = curve.TakeLast(method == "dadao" ? 1 : 3).Max();
 
             world.Connects = (_, _) => true;
 

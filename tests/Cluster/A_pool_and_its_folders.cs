@@ -131,7 +131,10 @@ public sealed class A_pool_and_its_folders
 
             await world.ShouldAllEndWell(job[0], job[1]);
             world.Storage.Rewritten.ShouldBeEmpty();
-            Directory.GetFiles(kept, "*.gossip-snapshot").Length.ShouldBeInRange(1, 4);
+            // Each member saves when it has the result, and again if the last checkpoints of its nodes come later.
+            int results = Directory.GetFiles(kept, "*-result.gossip-snapshot").Length;
+            results.ShouldBeInRange(1, 2 * 2);
+            (Directory.GetFiles(kept, "*.gossip-snapshot").Length - results).ShouldBeLessThanOrEqualTo(2);
             Directory.GetFiles(job.Result!, ".*.gossip-metrics").ShouldBeEmpty();
         });
 

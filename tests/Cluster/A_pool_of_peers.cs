@@ -111,25 +111,40 @@ public sealed class A_pool_of_peers : IDisposable
         _lab.Summary("runs/table")["loss"]!.GetValue<double>().ShouldBe(_lab.Summary("alone")["loss"]!.GetValue<double>(), 1e-9);
     }
 
+    /// <summary>The manual's job may end before its first line of progress, so this one has no end.</summary>
     [FullFact]
-    public void Trains_the_network_on_machines_that_are_replaced_and_gives_a_late_one_the_result()
+    public void Trains_the_network_on_from_a_machine_that_is_replaced_and_refuses_a_stranger()
     {
         WriteModule();
-        string[] command = [.. CommandOf("node examples/pool/network.yaml"), .. WithTestRows()];
+        string[] command = [.. CommandOf("node examples/pool/network.yaml"), "--set", "stop.time=1e7"];
         Running first = _lab.Start([.. command, "--name", "a"]);
         first.Tells("^network: time [1-9]");
         first.Signal(Running.Terminate);
         first.Code().ShouldBe(130, first.Said);
         double stored = StoredTime(_lab["runs/network/checkpoints"]);
 
-        Running[] heirs = [_lab.Start([.. command, "--name", "b"]), _lab.Start([.. command, "--name", "c"])];
+        Running heir = _lab.Start([.. command, "--name", "b"]);
         Running stranger = _lab.Start([.. command, "--set", "problem.batch=8"]);
 
         stranger.Code().ShouldBe(2, stranger.Said);
         stranger.Said.ShouldContain("problem.batch: found '8', expected '32', as in the pool's run");
-        heirs.ShouldAllBe(heir => heir.Code(300) == 0, heirs[0].Said + heirs[1].Said);
         stored.ShouldBeGreaterThanOrEqualTo(1);
-        Number(heirs[0].Tells("^network: time").Split(' ')[2]).ShouldBeGreaterThanOrEqualTo(Math.Floor(stored));
+        Number(heir.Tells("^network: time").Split(' ')[2]).ShouldBeGreaterThanOrEqualTo(Math.Floor(stored));
+    }
+
+    [FullFact]
+    public void Trains_the_network_on_machines_that_are_replaced_and_gives_a_late_one_the_result()
+    {
+        WriteModule();
+        string[] command = [.. CommandOf("node examples/pool/network.yaml"), .. WithTestRows()];
+        Running first = _lab.Start([.. command, "--name", "a", "--set", "cluster.checkpoint-every=0.1"]);
+        Wait.Until(() => StoredTime(_lab["runs/network/checkpoints"]) >= 1 || first.HasEnded, 90, () => first.Said);
+        first.Signal(Running.Terminate);
+        first.Code().ShouldBe(130, first.Said);
+
+        Running[] heirs = [_lab.Start([.. command, "--name", "b"]), _lab.Start([.. command, "--name", "c"])];
+
+        Array.ForEach(heirs, heir => heir.Code(300).ShouldBe(0, heir.Said));
         ShouldHaveResult(_lab["runs/network"]);
         byte[] model = File.ReadAllBytes(_lab["runs/network/model.safetensors"]);
         Running late = _lab.Start(command);

@@ -153,8 +153,8 @@ public sealed class A_pool_on_rented_machines
             (world.LoadSeconds["p1"], world.LoadSeconds["p2"]) = (5, 40);
             job.Start(1, 2);
 
-            await job[0].Tells(@"pool: p0 has nodes [^;]*; p1 has nodes \d-\d; p2 is a spare");
-            await job[0].Tells(@"pool: p0 has nodes 0-1; p1 has nodes \d-\d; p2 has nodes");
+            await job[0].Tells(@"pool: p0 has nodes [^;]*; p1 has nodes \d[-,]\d; p2 is a spare");
+            await job[0].Tells(@"pool: p0 has nodes 0-1; p1 has nodes \d[-,]\d; p2 has nodes");
             await world.Run(10);
             job[0].Said.Split('\n').Count(line => line.Contains("train again")).ShouldBe(2);
             job.LongestPause().ShouldBeLessThan(3);
