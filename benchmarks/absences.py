@@ -13,7 +13,12 @@ from pathlib import Path
 
 from pool import simulated
 
-METHODS = {"dadao": ("tuned DADAO", "#0b6bcb"), "lbfgs": ("lbfgs", "#c2410c"), "newton": ("newton", "#15803d")}
+METHODS = {
+    "dadao": ("tuned DADAO", "#0b6bcb"),
+    "lbfgs": ("lbfgs", "#c2410c"),
+    "unwhitened": ("unwhitened lbfgs", "#a16207"),
+    "newton": ("newton", "#15803d"),
+}
 LEFT, RIGHT, TOP, BOTTOM = 64, 520, 20, 300
 
 Curves = dict[str, dict[int, float]]

@@ -17,7 +17,15 @@ public sealed class Rolling_absences(ITestOutputHelper output)
     private const double GradientNorm = 2.4e-5;
 
     private const double L2 = 0.01;
-    private const string Tuned = "{ name: dadao, constants: tuned }";
+
+    /// <summary>A fit's tolerance ends it with the first pass that meets the goal.</summary>
+    private static readonly Dictionary<string, Contender> s_contenders = new()
+    {
+        ["dadao"] = new("{ name: dadao, constants: tuned }"),
+        ["lbfgs"] = new("{ name: lbfgs, tolerance: 0.003 }", "whiten: true"),
+        ["unwhitened"] = new("{ name: lbfgs, tolerance: 0.005 }"),
+        ["newton"] = new("{ name: newton, tolerance: 0.01 }"),
+    };
 
     private static readonly string s_table = Repository.PathOf("examples/data/breast_cancer.csv");
 
@@ -49,7 +57,7 @@ public sealed class Rolling_absences(ITestOutputHelper output)
         ratio.ShouldBeLessThanOrEqualTo(1.5);
     }
 
-    /// <summary><c>GOSSIP_JOBS</c> names other jobs, each by its method, machines, absent ones, mishap and seed.</summary>
+    /// <summary><c>GOSSIP_JOBS</c> names other jobs, each by its contender, machines, absent ones, mishap and seed.</summary>
     [LongFact]
     public async Task Leave_a_result_with_all_rows()
     {
@@ -74,22 +82,21 @@ public sealed class Rolling_absences(ITestOutputHelper output)
     private static async Task<Played> Play(ulong seed, string method, int machines, int away, Mishap mishap)
     {
         Played played = null!;
-        string keys = method == "dadao" ? Tuned : $"{{ name: {method}, tolerance: 1.0e-9 }}";
-        await World.With(seed, async world => played = await Play(world, keys, machines, away, mishap));
+        await World.With(seed, async world => played = await Play(world, s_contenders[method], machines, away, mishap));
         return played;
     }
 
     /// <summary>Plays a job with absences from its third second on, and checks that its result has all rows.</summary>
-    private static async Task<Played> Play(World world, string method, int machines, int away, Mishap mishap)
+    private static async Task<Played> Play(World world, Contender contender, int machines, int away, Mishap mishap)
     {
         (world.WorkSeconds, world.ChargesPasses) = (_ => 1, true);
         string text = string.Create(
             CultureInfo.InvariantCulture,
             $$"""
-            problem: { loss: logistic, l2: {{L2}}, data: '{{s_table}}', standardise: true }
+            problem: { loss: logistic, l2: {{L2}}, data: '{{s_table}}', standardise: true, {{contender.Problem}} }
             clients: { weights: samples }
             graph: exponential:{{machines}}
-            method: {{method}}
+            method: {{contender.Method}}
             stop: { gradient-norm: {{GradientNorm:0.0e0}}, time: 100000 }
             """
         );
@@ -148,6 +155,8 @@ public sealed class Rolling_absences(ITestOutputHelper output)
         );
         return (L2 * x - a.TransposeThisAndMultiply(1 / (1 + (a * x).PointwiseExp())) / a.RowCount).L2Norm();
     }
+
+    private sealed record Contender(string Method, string Problem = "");
 
     private sealed record Played(double Began, double Seconds, int Passes, Turns Turns)
     {
