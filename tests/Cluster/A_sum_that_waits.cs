@@ -221,6 +221,21 @@ public sealed class A_sum_that_waits
             world.Now.ShouldBeLessThan(70);
         });
 
+    /// <summary>Each other machine is away every 40 s, so none of them lives through the whole wait.</summary>
+    [Theory]
+    [InlineData("dadao", Mishap.Freeze)]
+    [InlineData("lbfgs", Mishap.Kill)]
+    public Task Gives_up_a_lost_machine_although_all_others_come_and_go(string method, Mishap mishap) => World.With(1, async world =>
+        {
+            TableJob job = await TableJob.Start(world, new(1), Sites, waitForReturn: 60, KeysOf(method));
+            (double, Accident)[] turns = [.. Enumerable.Range(0, 60).Select(turn => (1.0 + 10 * turn, new Accident(mishap, turn % 4, 6)))];
+
+            int[] lacking = await job.Play([(0.5, new(Mishap.Kill, 4, double.PositiveInfinity)), .. turns]);
+
+            lacking.ShouldBe([4]);
+            world.Now.ShouldBeInRange(60, 300);
+        });
+
     [Fact]
     public Task Makes_a_job_of_adaptive_constants_name_the_methods_that_suit() => World.With(1, async world =>
         {

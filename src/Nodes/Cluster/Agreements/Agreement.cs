@@ -103,6 +103,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             _patience.See(quorum, HasBegun);
             MemberStatus[] all = await round.Union(OwnStatus(round, quorum));
             quorum.SumsWait = all.All(member => member.GivenUp is not null);
+            _patience.Adopt(all.SelectMany(member => member.Waits ?? []));
             bool hasAdvanced = _replicator.Log.On(Decision.Result) is { } result
                 ? await Part(result, quorum, all)
                 : await Advance(round, quorum, all);
@@ -251,6 +252,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             HasGivenUp = Policy.AfterWait == AfterWait.GiveUp ? PatienceLeft <= 0 : _patience.AreMissingExcluded,
             MetNodes = Policy.SumsWait && self.SettingsHash is not null ? [.. _metNodes.Union(quorum.NodesOf[round.Self])] : null,
             GivenUp = Policy.SumsWait ? GivenUpHere() : null,
+            Waits = Policy.SumsWait ? _patience.Waits : null,
             InformedNodes = Policy.SumsWait && _hasWritten ? [.. _informedNodes.Union(quorum.NodesOf[round.Self])] : null,
             ReleasedNodes = [.. _releasedNodes],
             Trouble = _trouble,
@@ -367,6 +369,9 @@ internal sealed record MemberStatus(string Name)
 
     /// <summary>The missing nodes for which it would let no sum wait; null where sums never wait.</summary>
     public IReadOnlyList<int>? GivenUp { get; init; }
+
+    /// <summary>Where sums wait, its <see cref="Patience.Waits"/>.</summary>
+    public Dictionary<int, double>? Waits { get; init; }
 
     /// <summary>Where sums wait, the nodes whose members it knows to have written the result.</summary>
     public IReadOnlyList<int>? InformedNodes { get; init; }

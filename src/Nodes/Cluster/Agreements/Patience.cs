@@ -30,6 +30,9 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
     /// <summary>The missing nodes whose wait is over.</summary>
     public int[] Overdue => [.. _quorum!.MissingNodes.Where(node => LeftFor(node) <= 0)];
 
+    /// <summary>The seconds for which each missing node has been awaited to return, up to the whole wait.</summary>
+    public Dictionary<int, double> Waits => _awaitsReturn ? _quorum!.MissingNodes.ToDictionary(node => node, WaitedFor) : [];
+
     /// <summary>Takes who is present now.</summary>
     /// <param name="quorum">Who is present.</param>
     /// <param name="hasBegun">Whether the run has decided something, or has trained.</param>
@@ -46,6 +49,16 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
             self.Register.Miss(node);
     }
 
+    /// <summary>
+    /// Takes over the <see cref="Waits"/> of the other members. Where all come and go, none would sit through a whole wait by itself.
+    /// A minority takes none, since the nodes that it misses may be with the others.
+    /// </summary>
+    public void Adopt(IEnumerable<KeyValuePair<int, double>> waits)
+    {
+        foreach ((int node, double seconds) in _quorum!.IsMajority ? waits : [])
+            self.Register.Miss(node, seconds);
+    }
+
     /// <summary>A member leaves to mend its table. That takes a person, so the others wait as they do before the start.</summary>
     public void AwaitMending(string member) => _mending.Add(member);
 
@@ -59,6 +72,8 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
         foreach (int node in withoutMissing ? _quorum!.GivenUp : [])
             self.Register.EndWait(node);
     }
+
+    private double WaitedFor(int node) => Math.Clamp(policy.WaitForReturn - LeftFor(node), 0, policy.WaitForReturn);
 
     private double LeftFor(int node) =>
         _awaitsReturn ? self.Register.SecondsLeft(node, policy.WaitForReturn)

@@ -93,11 +93,11 @@ internal sealed class AbsenceRegister(Func<double> now)
     /// <summary>Takes the nodes that an order has excluded for good.</summary>
     public void Exclude(IReadOnlyList<int> nodes) => _excluded = nodes;
 
-    /// <summary>No reachable process has a node. Its wait begins, unless it has begun.</summary>
-    public void Miss(int node)
+    /// <summary>No reachable process has had a node for so many seconds. Its wait begins then, unless it has begun earlier.</summary>
+    public void Miss(int node, double seconds = 0)
     {
         lock (_gate)
-            _missedAt.TryAdd(node, now());
+            _missedAt[node] = Math.Min(now() - seconds, _missedAt.GetValueOrDefault(node, double.PositiveInfinity));
     }
 
     /// <summary>A reachable process has a node, which ends the wait for it.</summary>

@@ -63,7 +63,7 @@ internal static class ClusterConfig
             log-remote-lifecycle-events = off
             # one connection that failed must not shut the way for longer than somebody outside waits
             retry-gate-closed-for = 1s
-            # a silent connection is dialled anew, and through another member if its link is cut, before anybody is expelled
+            # a silent connection is dialled anew, and through another member if its link is cut, before Akka expels anybody
             transport-failure-detector { heartbeat-interval = 1s, acceptable-heartbeat-pause = 3.5s }
             untrusted-mode = on
             trusted-selection-paths = ["/user/member", "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
