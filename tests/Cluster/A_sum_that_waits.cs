@@ -32,6 +32,22 @@ public sealed class A_sum_that_waits
             await world.Until(() => Array.TrueForAll(job.All, process => process.Code == 0), seconds: 60);
         });
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public Task Keeps_the_point_of_a_goal_if_a_machine_dies_before_the_result_is_agreed(int victim) => World.With(1, async world =>
+        {
+            world.CableOf = (_, _) => new(Delay: 0.1);
+            TableJob job = await Start(world, TableJob.Tuned, Mishap.Freeze, spared: [0, 2]);
+            await job.Until(() => job.All[victim].Said.Contains("the members agree on the result"));
+            string[][] rows = [.. File.ReadLines(job.All[victim]["out/metrics.csv"]).Select(line => line.Split(','))];
+            job.Done.ShouldBeNull();
+
+            await job.Play([(0, new(Mishap.Kill, victim, 3))]);
+
+            job.Summary["gradients"]!.ToString().ShouldBe(rows[^1][Array.IndexOf(rows[0], "gradients")]);
+        });
+
     /// <summary>The first machine is the root of the sums, and alone takes the method's steps.</summary>
     [Theory]
     [InlineData(0)]

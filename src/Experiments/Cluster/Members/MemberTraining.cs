@@ -233,6 +233,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         }
         if (end is not null)
             Pause(AtEnd);
+        else if (reading.Lacking is not null)
+            _waiting.Drop();
         _record.Add(reading.Row);
         // These columns keep the books of the run, and say nothing of its model.
         string[] books = [Columns.ElapsedSeconds, .. AbsentWork.ColumnsOf(Experiment)];

@@ -45,7 +45,10 @@ internal sealed class WaitingMeter(MemberMeter meter, TimeProvider clock) : ICar
         );
     }
 
-    /// <summary>Adds the parts of the present members. Returns the measurement once it has all, and null until then.</summary>
+    /// <summary>
+    /// Adds the parts of the present members. Returns the measurement once it has all, and null until then. The point stays until it is
+    /// dropped, so a goal outlives a round that is over before the result is agreed.
+    /// </summary>
     public async Task<(FixedPoint, CommonModel, MemberMeasurement)?> Add(SumRound round, Quorum quorum)
     {
         FixedPoint point = Point!;
@@ -58,9 +61,7 @@ internal sealed class WaitingMeter(MemberMeter meter, TimeProvider clock) : ICar
         }
         if (await Add(round, quorum, _own.Score ??= meter.Score(Common(), _state.Means, Origin, isLast: true)) is not { } measured)
             return null;
-        CommonModel common = Common();
-        Drop();
-        return (point, common, measured);
+        return (point, Common(), measured);
     }
 
     /// <summary>Gives the point up.</summary>
