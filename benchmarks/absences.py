@@ -24,12 +24,16 @@ LEFT, RIGHT, TOP, BOTTOM = 64, 520, 20, 300
 Curves = dict[str, dict[int, float]]
 
 
+def play(job: str) -> float:
+    """The seconds of one job. Several large ones would exceed the time that a test may take."""
+    os.environ["GOSSIP_JOBS"] = job
+    return simulated("Rolling_absences.Leave_a_result")["seconds"][0]
+
+
 def seconds(options: argparse.Namespace, method: str, away: int) -> float:
     """The median over the seeds, which take turns in killing and freezing."""
     mishaps = zip(range(1, options.seeds + 1), itertools.cycle(["Kill", "Freeze"]))
-    jobs = [f"{method} {options.machines} {away} {mishap} {seed}" for seed, mishap in mishaps]
-    os.environ["GOSSIP_JOBS"] = ";".join(jobs)
-    return statistics.median(simulated("Rolling_absences.Leave_a_result")["seconds"])
+    return statistics.median(play(f"{method} {options.machines} {away} {mishap} {seed}") for seed, mishap in mishaps)
 
 
 def draw(path: Path, curves: Curves, machines: int) -> None:
