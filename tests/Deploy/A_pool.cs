@@ -21,6 +21,7 @@ public sealed class A_pool(TestCluster cluster)
         string[] two = AwaitDeal(user, pods: 2);
         string checkpoints = $"{user.Volume("checkpoints-spot-gossip")}/checkpoints";
         user.Until(() => Directory.GetFiles(checkpoints, "*.gossip-snapshot").Any(file => !file.Contains("-time0.000-")));
+        user.Until(() => GradientNorms(user, two[0]).Any());
 
         user.Follow("Scale a pool");
         string[] four = AwaitDeal(user, pods: 4);
@@ -32,13 +33,16 @@ public sealed class A_pool(TestCluster cluster)
         four.ShouldContain(last);
         AwaitTraining(user, last);
         Failures(user).ShouldBeEmpty();
+        // On a quick cluster, both changes are over before the model has come far.
+        double early = GradientNorms(user, two[0]).First();
+        user.Until(() => GradientNorms(user, last).Any(norm => norm < early / 8));
 
         user.Run($"kubectl delete pod {last} --grace-period=0 --force --wait=false");
         user.End("spot-gossip").ShouldBe("Complete");
         string heir = Pods(user, "Succeeded").ShouldHaveSingleItem();
         four.ShouldNotContain(heir);
         // The heir begins with the model of the checkpoints, which has trained through both changes.
-        FirstGradientNorm(user, heir).ShouldBeLessThan(FirstGradientNorm(user, two[0]) / 4);
+        GradientNorms(user, heir).First().ShouldBeLessThan(early / 4);
 
         user.Follow("The model of a pool");
         user.Unpack();
@@ -196,8 +200,10 @@ public sealed class A_pool(TestCluster cluster)
     private static void AwaitTraining(Operator user, string pod) =>
         user.Until(() => user.Logs(pod).Single().Split($"{pod} has node")[^1].Contains("pool: all nodes train again"));
 
-    private static double FirstGradientNorm(Operator user, string pod) =>
-        double.Parse(Regex.Match(user.Logs(pod).Single(), @"gradient norm (\S+)").Groups[1].Value, CultureInfo.InvariantCulture);
+    private static IEnumerable<double> GradientNorms(Operator user, string pod) =>
+        Regex
+            .Matches(user.Logs(pod).Single(), @"gradient norm (\S+)")
+            .Select(norm => double.Parse(norm.Groups[1].Value, CultureInfo.InvariantCulture));
 
     /// <summary>The pods that have nodes in the latest deal of a log.</summary>
     private static string[] Holders(string log)
