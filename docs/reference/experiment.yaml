@@ -506,8 +506,7 @@ cluster:                    # options of a cluster in real time
     longest: null           # longer updates, or differences to a neighbour, are reported and not applied; default: no limit
     jump: null              # a vector is reported if it is so many times as long as all earlier ones of its sender; default 1000
     exclude: null           # exclude whoever is reported, without waiting for an operator; default false
-  stable-after: null        # seconds for which a process must stay unreachable before the others expel it; default: 10 log10(processes), at least 5,
-                            #   or 0.2 in a job whose sums wait
+  stable-after: null        # seconds for which a process must stay unreachable before the others expel it; default: 10 log10(processes), at least 5
   wait-to-start: null       # seconds that sites wait for one that has not arrived, before more than half of them start without it; default 3600
   wait-for-return: null     # seconds that members wait for one that has gone, before they give it up and more than half of them finish without it;
                             #   default 600. With async-fedavg, fedbuff or fedfix and one server, the training goes on at once by default

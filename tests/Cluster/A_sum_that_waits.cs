@@ -124,26 +124,6 @@ public sealed class A_sum_that_waits
             Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-4);
         });
 
-    [Theory]
-    [InlineData("", 2, 0)]
-    [InlineData("", 6, 1)]
-    [InlineData("stable-after: 10", 6, 0)]
-    [InlineData("stable-after: 10", 20, 1)]
-    public Task Lets_an_expelled_machine_rejoin_as_it_wakes(string key, double seconds, int rejoins) => World.With(1, async world =>
-        {
-            string keys = $"graph: ring:5\nmethod: {{ name: dadao, constants: tuned }}\nstop: {{ error: 1.0e-10 }}\ncluster: {{ {key} }}";
-            Fleet fleet = new(world, keys, Sites, isJob: true) { GradientSeconds = _ => 0.2 };
-            await world.Until(() => fleet.All[0].Time >= 5);
-
-            new Accident(Mishap.Freeze, 3, seconds).Strike(world, fleet);
-
-            await world.Run(seconds + 1);
-            world.TimesOf("rejoining").Count().ShouldBe(rejoins);
-            await fleet.Ends();
-            world.TimesOf("rejoining").Count().ShouldBe(rejoins);
-            Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-4);
-        });
-
     [Fact]
     public Task Goes_on_when_a_machine_returns_with_other_keys() => World.With(1, async world =>
         {

@@ -26,8 +26,7 @@ public sealed record ClusterSettings(
     public Screening? Screening { get; init; }
 
     /// <summary>Seconds for which a process must stay unreachable before the others expel it; null follows the number of processes.</summary>
-    [Key("seconds for which a process must stay unreachable before the others expel it; "
-        + "default: 10 log10(processes), at least 5, or 0.2 in a job whose sums wait", Least = 1, Most = 3600)]
+    [Key("seconds for which a process must stay unreachable before the others expel it; default: 10 log10(processes), at least 5", Least = 1, Most = 3600)]
     public double? StableAfter { get; init; }
 
     /// <summary>Seconds to wait for sites that have not arrived; null for an hour.</summary>

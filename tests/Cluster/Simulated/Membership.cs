@@ -103,7 +103,7 @@ internal sealed class Membership(World world)
         _downed.RemoveAll(down => side.Contains(down.By));
         Life[] unreachable = Unreachable(roll, side);
         Life[] missed = [.. unreachable.Where(life => roll[life].Status != MemberStatus.Down)];
-        double calm = ClusterConfig.StableAfter(roll.Count);
+        double calm = ClusterConfig.CalmOf(side[0].Expels, ClusterConfig.StableAfter(roll.Count));
         if (missed.Length == 0 && roll.All(seat => side.Contains(seat.Key) || seat.Value.Status == MemberStatus.Down))
             Advance(roll, side);
         else if (missed.Length > 0 && world.Now > side.Max(life => _lives[life].StableSince) + calm)

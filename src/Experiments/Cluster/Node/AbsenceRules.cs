@@ -33,7 +33,7 @@ internal static class AbsenceRules
         return new(mode)
         {
             SumsWait = sumsWait,
-            Expels = sumsWait ? Expelling.AtOnce : Expelling.WhenCalm,
+            Expels = sumsWait ? Expelling.WhenInTheWay : Expelling.WhenCalm,
             Doubt = keys.StableAfter ?? AbsencePolicy.UsualDoubt,
             AfterWait = afterWait,
             WaitToStart = keys.WaitToStart ?? (isLaunched ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitToStart),

@@ -36,10 +36,10 @@ internal enum Expelling
     /// <summary>When nobody has come or gone for some seconds.</summary>
     WhenCalm,
 
-    /// <summary>
-    /// As soon as its port is closed, or it has been silent for a moment. Where absences overlap, Akka would never take it back: one
-    /// that has missed it is silent by then, and cannot report its return.
-    /// </summary>
+    /// <summary>Also as soon as its port is closed, or another process waits to come or to go.</summary>
+    WhenInTheWay,
+
+    /// <summary>Without any wait.</summary>
     AtOnce,
 }
 

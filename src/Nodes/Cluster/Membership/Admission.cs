@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster.Churn;
 
 namespace Gossip.Nodes.Live;
 
@@ -25,6 +26,12 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds after which a process that listens, but answers none of a member's questions, is mute at the earliest.</summary>
     private const double LeastMute = 15;
 
+    /// <summary>Without calm, a member can be expelled when it has been silent for so many seconds.</summary>
+    private static readonly double s_expelled = ClusterConfig.SilenceOf(Expelling.AtOnce) + 1.5;
+
+    /// <summary>Seconds in which a member that has stood still reaches the others again, unless they have expelled it.</summary>
+    private const double Waking = 4;
+
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
 
@@ -35,6 +42,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt, _outsideSince = double.NaN;
 
     private double _beatAt = double.NaN;
+    private double _wokeAt = double.NaN;
 
     /// <summary>The member that it has asked to let it in.</summary>
     private string? _door;
@@ -46,8 +54,8 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds for which a member must stay unreachable before it is expelled. Nobody is admitted meanwhile.</summary>
     public double StableAfter { get; init; } = ClusterConfig.LeastStableAfter;
 
-    /// <summary>Seconds of silence after which the others are sure to have expelled it.</summary>
-    public double ExpelledAfter { get; init; } = double.PositiveInfinity;
+    /// <summary>When the others expel a silent process.</summary>
+    public Expelling Expels { get; init; }
 
     /// <summary>Whether each process may begin alone, as in a pool, after a short look for the others.</summary>
     public bool PartsGoOn { get; init; }
@@ -132,9 +140,12 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Whether the process has been expelled while it stood still. Akka would take many seconds to find that out.</summary>
     private bool HasOverslept(double now)
     {
-        bool hasStoodStill = now > _beatAt + ExpelledAfter;
+        if (now > _beatAt + s_expelled && Expels != Expelling.WhenCalm) _wokeAt = now;
         _beatAt = now;
-        return hasStoodStill && membership is { IsMember: true, Members: > 1 };
+        bool isSure = Expels == Expelling.AtOnce;
+        if (!(now >= _wokeAt + (isSure ? 0 : Waking))) return false;
+        _wokeAt = double.NaN;
+        return membership is { IsMember: true, Members: > 1 } && (isSure || !membership.ReachesOthers);
     }
 
     private void RejoinIfUnanswered(double now)

@@ -12,15 +12,12 @@ internal static class ClusterConfig
     /// <summary>Seconds for which a member of up to three must stay unreachable before it is expelled.</summary>
     public const double LeastStableAfter = 5;
 
-    /// <summary>Seconds which the failure detector and the news of its verdict add to a silence.</summary>
-    private const double Noticing = 1.3;
-
     /// <summary>Seconds without a heartbeat that a member is forgiven. Sums stand still for so long.</summary>
     public static double SilenceOf(Expelling expels) => expels == Expelling.WhenCalm ? 4 : 2.5;
 
-    /// <summary>Seconds of silence after which a member is sure to be expelled; +∞ where that needs calm.</summary>
-    public static double ExpelledAfter(AbsencePolicy policy) =>
-        policy.Expels == Expelling.WhenCalm ? double.PositiveInfinity : SilenceOf(policy.Expels) + Noticing + policy.Doubt;
+    /// <summary>The calm seconds before Akka expels. Noticing a silence sooner does not make that sooner.</summary>
+    public static double CalmOf(Expelling expels, double stableAfter) =>
+        expels == Expelling.WhenInTheWay ? stableAfter + SilenceOf(Expelling.WhenCalm) - SilenceOf(expels) : stableAfter;
 
     private const string Threads = "Gossip.Nodes.Engines.Events.SleepingThreads, Gossip.Nodes";
 
@@ -63,7 +60,7 @@ internal static class ClusterConfig
             log-remote-lifecycle-events = off
             # one connection that failed must not shut the way for longer than somebody outside waits
             retry-gate-closed-for = 1s
-            # a silent connection is dialled anew, and through another member if its link is cut, before Akka expels anybody
+            # a silent connection is dialled anew, and through another member if its link is cut, before anybody is expelled
             transport-failure-detector { heartbeat-interval = 1s, acceptable-heartbeat-pause = 3.5s }
             untrusted-mode = on
             trusted-selection-paths = ["/user/member", "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
@@ -79,7 +76,7 @@ internal static class ClusterConfig
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
             split-brain-resolver {
               active-strategy = keep-majority
-              stable-after = {{(long)Math.Ceiling(1000 * (options.StableAfter ?? LeastStableAfter))}}ms
+              stable-after = {{(long)Math.Ceiling(1000 * CalmOf(options.Absence.Expels, options.StableAfter ?? LeastStableAfter))}}ms
               down-all-when-unstable = off
             }
             failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{1000 * SilenceOf(options.Absence.Expels)}}ms }

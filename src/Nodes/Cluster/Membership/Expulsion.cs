@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// Akka admits nobody while a member is unreachable, and expels only after some calm seconds, which a large fleet never has. So where the
-/// policy says so, the oldest member expels sooner. That needs half of the members: fewer may be the ones who are cut off.
+/// policy says so, the oldest member expels sooner. That needs a majority, or half of a pool: fewer may be the ones who are cut off.
 /// They wait until Akka ends their cluster, and then look for the others. All times are in seconds.
 /// </summary>
 /// <param name="lane">The process's lane.</param>
@@ -24,6 +24,7 @@ internal sealed class Expulsion(Transport lane)
     /// <summary>To be called several times a second. The oldest member and the others watch each other's ports.</summary>
     public void Look(ICluster cluster, AbsenceRegister register, AbsencePolicy policy, double now)
     {
+        Expelling when = policy.Expels;
         if (now > _lookedAt + Asleep)
             _wokeAt = now;
         _lookedAt = now;
@@ -32,13 +33,13 @@ internal sealed class Expulsion(Transport lane)
             member => _missedAt.GetValueOrDefault(member.UniqueAddress, now)
         );
         Member[] present = [.. register.Reached.Where(member => !MemberRoles.IsRelay(member))];
-        bool mayExpel = policy.Expels == Expelling.AtOnce && cluster.SelfMember.Status == MemberStatus.Up;
-        if (!mayExpel || present is not [var oldest, .. var others])
+        if (when == Expelling.WhenCalm || cluster.SelfMember.Status != MemberStatus.Up || present is not [var oldest, .. var others])
             return;
         bool isOldest = oldest.UniqueAddress == cluster.SelfUniqueAddress;
         (_deaths ??= new(lane)).Look(cluster, isOldest ? others : [oldest]);
-        bool areEnough = 2 * _missedAt.Count <= register.Living;
-        if (!isOldest || !areEnough || now <= _wokeAt + Asleep)
+        bool isDue = when == Expelling.AtOnce || cluster.State.Members.Any(member => member.Status != MemberStatus.Up);
+        bool areEnough = when == Expelling.AtOnce ? 2 * _missedAt.Count <= register.Living : 2 * _missedAt.Count < register.Living;
+        if (!isOldest || !isDue || !areEnough || now <= _wokeAt + Asleep)
             return;
         foreach ((UniqueAddress member, _) in _missedAt.Where(missed => now >= missed.Value + policy.Doubt))
             cluster.Expel(member.Address);
