@@ -26,7 +26,7 @@ Curves = dict[str, dict[int, float]]
 
 def play(job: str) -> float:
     """The seconds of one job. Several large ones would exceed the time that a test may take."""
-    os.environ["GOSSIP_JOBS"] = job
+    os.environ["GOSSIP_JOB"] = job
     return simulated("Rolling_absences.Leave_a_result")["seconds"][0]
 
 

@@ -57,16 +57,15 @@ public sealed class Rolling_absences(ITestOutputHelper output)
         ratio.ShouldBeLessThanOrEqualTo(1.5);
     }
 
-    /// <summary><c>GOSSIP_JOBS</c> names other jobs, each by its contender, machines, absent ones, mishap and seed.</summary>
+    /// <summary><c>GOSSIP_JOB</c> names another job by its contender, machines, absent ones, mishap and seed.</summary>
     [LongFact]
     public async Task Leave_a_result_with_all_rows()
     {
-        string jobs = Environment.GetEnvironmentVariable("GOSSIP_JOBS") ?? "newton 16 3 Freeze 1";
-        foreach (string[] job in jobs.Split(';').Select(job => job.Split(' ')))
-        {
-            Played played = await Play((ulong)Number(job[4]), job[0], Number(job[1]), Number(job[2]), Enum.Parse<Mishap>(job[3]));
-            output.WriteLine($"{string.Join(' ', job)}, figure: seconds: {played.Seconds:0}");
-        }
+        string[] job = (Environment.GetEnvironmentVariable("GOSSIP_JOB") ?? "newton 16 3 Freeze 1").Split(' ');
+
+        Played played = await Play((ulong)Number(job[4]), job[0], Number(job[1]), Number(job[2]), Enum.Parse<Mishap>(job[3]));
+
+        output.WriteLine($"{string.Join(' ', job)}, figure: seconds: {played.Seconds:0}");
 
         static int Number(string word) => int.Parse(word, CultureInfo.InvariantCulture);
     }
