@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -64,6 +65,32 @@ public sealed class A_network_that_parts : IDisposable
 
         Running Member(int k) => _lab.StartIn(network.Machines[k], Secret,
             ["node", "job.yaml", "--nodes", $"{k}", "--host", Firewalls.AddressOf(k), "--port", "4053", "--seeds", $"{Firewalls.AddressOf(2)}:4053", "--out", $"out-{k}"]);
+    }
+
+    [LongFact]
+    public void Between_two_machines_of_a_pool_lets_all_end_with_its_result()
+    {
+        if (Firewalls.Missing() is { } why) Assert.Skip(why);
+        _lab.KeepNoPlaces();
+        using Firewalls network = new(machines: 3, _lab.Folder);
+        _lab.Write("parabolas.csv", "2,1\n3,2\n4,3\n2,4\n3,5\n4,6\n");
+        _lab.Write("job.yaml", """
+            problem: { loss: quadratic, data: parabolas.csv }
+            graph: complete:6
+            stop: { time: 200 }
+            cluster: { min-time-scale: 0.3 }
+            """);
+        Running[] all = [.. Enumerable.Range(0, 3).Select(Machine)];
+        all[0].Tells("^job: time [1-9]", 150);
+
+        network.Cut(0, 1);
+
+        foreach (Running process in all) process.Code(200).ShouldBe(0, process.Said);
+        string model = File.ReadLines(_lab["out/state.csv"]).Last().Split(',')[^1];
+        double.Parse(model, CultureInfo.InvariantCulture).ShouldBe(67.0 / 18, 1e-3, "the mean of the centres, weighted by curvature");
+
+        Running Machine(int k) => _lab.StartIn(network.Machines[k], Secret,
+            ["node", "job.yaml", "--nodes", "any", "--host", Firewalls.AddressOf(k), "--out", "out"]);
     }
 
     [LongFact]
