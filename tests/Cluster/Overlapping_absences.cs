@@ -32,6 +32,21 @@ public sealed class Overlapping_absences
         });
 
     [Fact]
+    public Task Say_that_a_node_is_not_awaited_once_it_is_given_up() => World.With(1, async world =>
+        {
+            Fleet fleet = new(world, "graph: ring:4\nmethod: dadao\nstop: { time: 200 }\ncluster: { wait-for-return: 8 }", 4, isJob: true)
+            {
+                GradientSeconds = _ => 0.2,
+            };
+            await world.Until(() => fleet.All[0].Time >= 5);
+
+            fleet.All[3].Kill();
+
+            await fleet.Ends();
+            fleet.All[0].Said.Split('\n').Last(line => line.Contains("waiting for")).ShouldContain("no longer waiting for node 3");
+        });
+
+    [Fact]
     public async Task Leave_the_optimum_of_the_nodes_that_the_result_claims()
     {
         foreach (ulong seed in World.Seeds(Drawn_accidents.Count))

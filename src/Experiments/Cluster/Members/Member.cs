@@ -206,7 +206,9 @@ internal sealed class Member : IMember, IDisposable
         Request.Members(quorum.Present);
         if (_isLeaving)
             return;
-        string standing = State.Standing = MemberWords.Waiting(quorum, Absent(quorum));
+        bool areGivenUp =
+            quorum is { IsMajority: true, MissingNodes: [_, ..] missing } && missing.All(node => Register[node] == Presence.GivenUp);
+        string standing = State.Standing = MemberWords.Waiting(quorum, Absent(quorum), areGivenUp);
         if (_work is { IsHosted: true } hosted)
         {
             if (trainsOn)

@@ -19,13 +19,13 @@ internal static class MemberWords
     /// <summary>The column of the mean loss of the batches.</summary>
     public const string TrainingLoss = "training_loss";
 
-    /// <summary>Who is there, and who is missing.</summary>
-    public static string Waiting(Quorum quorum, string missing)
+    /// <summary>Who is there, who is missing, and whether they are awaited.</summary>
+    public static string Waiting(Quorum quorum, string missing, bool areGivenUp)
     {
         if (quorum.IsComplete)
             return $"all {quorum.All} {quorum.Unit} are here";
         string present = quorum.Present is [_, ..] here ? $": {Core.WordList.Of(here, 8)}" : "";
-        return $"waiting for {missing}; {quorum.Count} of {quorum.All} {quorum.Unit} are here{present}";
+        return $"{(areGivenUp ? "no longer " : "")}waiting for {missing}; {quorum.Count} of {quorum.All} {quorum.Unit} are here{present}";
     }
 
     /// <summary>Who is missing. Replicas whose names end in their numbers, as those of pods do, are named beside their nodes.</summary>
