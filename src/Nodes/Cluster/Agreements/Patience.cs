@@ -24,14 +24,14 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
         : (_awaitsReturn ? policy.WaitForReturn : policy.WaitToStart) - Waited;
 
     /// <summary>Whether an order has excluded all who are missing.</summary>
-    public bool AreMissingExcluded =>
-        _quorum!.MissingNodes is [_, ..] missing && missing.All(node => self.Register[node] == Presence.Excluded);
+    public bool AreMissingExcluded => _quorum!.MissingNodes is [_, ..] missing && missing.All(IsExcluded);
 
     /// <summary>The missing nodes whose wait is over.</summary>
     public int[] Overdue => [.. _quorum!.MissingNodes.Where(node => LeftFor(node) <= 0)];
 
-    /// <summary>The seconds for which each missing node has been awaited to return, up to the whole wait.</summary>
-    public Dictionary<int, double> Waits => _awaitsReturn ? _quorum!.MissingNodes.ToDictionary(node => node, WaitedFor) : [];
+    /// <summary>The seconds for which each missing node has been awaited to return, up to the whole wait. Excluded ones are not.</summary>
+    public Dictionary<int, double> Waits =>
+        _awaitsReturn ? _quorum!.MissingNodes.Where(node => !IsExcluded(node)).ToDictionary(node => node, WaitedFor) : [];
 
     /// <summary>Takes who is present now.</summary>
     /// <param name="quorum">Who is present.</param>
@@ -72,6 +72,8 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
         foreach (int node in withoutMissing ? _quorum!.GivenUp : [])
             self.Register.EndWait(node);
     }
+
+    private bool IsExcluded(int node) => self.Register[node] == Presence.Excluded;
 
     private double WaitedFor(int node) => Math.Clamp(policy.WaitForReturn - LeftFor(node), 0, policy.WaitForReturn);
 
