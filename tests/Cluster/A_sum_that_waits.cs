@@ -124,6 +124,26 @@ public sealed class A_sum_that_waits
             Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-4);
         });
 
+    [Theory]
+    [InlineData("", 2, 0)]
+    [InlineData("", 6, 1)]
+    [InlineData("stable-after: 10", 6, 0)]
+    [InlineData("stable-after: 10", 20, 1)]
+    public Task Lets_an_expelled_machine_rejoin_as_it_wakes(string key, double seconds, int rejoins) => World.With(1, async world =>
+        {
+            string keys = $"graph: ring:5\nmethod: {{ name: dadao, constants: tuned }}\nstop: {{ error: 1.0e-10 }}\ncluster: {{ {key} }}";
+            Fleet fleet = new(world, keys, Sites, isJob: true) { GradientSeconds = _ => 0.2 };
+            await world.Until(() => fleet.All[0].Time >= 5);
+
+            new Accident(Mishap.Freeze, 3, seconds).Strike(world, fleet);
+
+            await world.Run(seconds + 1);
+            world.TimesOf("rejoining").Count().ShouldBe(rejoins);
+            await fleet.Ends();
+            world.TimesOf("rejoining").Count().ShouldBe(rejoins);
+            Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-4);
+        });
+
     [Fact]
     public Task Goes_on_when_a_machine_returns_with_other_keys() => World.With(1, async world =>
         {
@@ -215,6 +235,19 @@ public sealed class A_sum_that_waits
             await job.Until(() => job.All[0].Code is not null);
             (job.All[0].Code, job.Done).ShouldBe((1, null));
             world.Now.ShouldBeLessThan(70);
+        });
+
+    [Fact]
+    public Task Fails_no_returning_machine_for_an_excluded_one() => World.With(1, async world =>
+        {
+            TableJob job = await TableJob.Start(world, new(1), Sites, 60, TableJob.Tuned, AfterWait.Fail);
+            job.All[4].Kill();
+            await (await world.Visit("p0")).Order(OperatorCommand.Exclude([4]));
+
+            int[] lacking = await job.Play([(0.5, new(Mishap.Kill, 1, 10)), (1, new(Mishap.Kill, 2, 20))]);
+
+            lacking.ShouldBe([4]);
+            job.All.ShouldAllBe(process => process.Code != 1);
         });
 
     /// <summary>Each other machine is away every 40 s, so none of them lives through the whole wait.</summary>

@@ -224,7 +224,6 @@ internal sealed class MemberSimulation
 
         bool IMembership.IsMember => IsUp;
         bool IMembership.IsJoining => Group is not null && !IsUp;
-        bool IMembership.ReachesOthers => Group?.Members.Any(other => other != this && ((IMembership)this).Reaches(other.Self)) == true;
         int IMembership.Members => Group?.Members.Count ?? 0;
         string IMembership.Leader => Group?.Members.Where(m => m.IsUp).Select(m => m.Self).Order(StringComparer.Ordinal).FirstOrDefault() ?? "";
         bool IMembership.Knows(string address) => Group?.Members.Exists(m => m.Self == address) == true;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Gossip.Nodes.Cluster.Churn;
 
 namespace Gossip.Nodes.Live;
 
@@ -26,12 +25,6 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds after which a process that listens, but answers none of a member's questions, is mute at the earliest.</summary>
     private const double LeastMute = 15;
 
-    /// <summary>Without calm, a member can be expelled when it has been silent for so many seconds.</summary>
-    private static readonly double s_expelled = ClusterConfig.SilenceOf(Expelling.AtOnce) + 1.5;
-
-    /// <summary>Seconds in which a member that has stood still reaches the others again, unless they have expelled it.</summary>
-    private const double Waking = 4;
-
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
 
@@ -42,7 +35,6 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt, _outsideSince = double.NaN;
 
     private double _beatAt = double.NaN;
-    private double _wokeAt = double.NaN;
 
     /// <summary>The member that it has asked to let it in.</summary>
     private string? _door;
@@ -54,8 +46,8 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds for which a member must stay unreachable before it is expelled. Nobody is admitted meanwhile.</summary>
     public double StableAfter { get; init; } = ClusterConfig.LeastStableAfter;
 
-    /// <summary>When the others expel a silent process.</summary>
-    public Expelling Expels { get; init; }
+    /// <summary>Seconds for which it may stand still, and go on in the same life.</summary>
+    public double ForgivenFor { get; init; } = double.PositiveInfinity;
 
     /// <summary>Whether each process may begin alone, as in a pool, after a short look for the others.</summary>
     public bool PartsGoOn { get; init; }
@@ -83,7 +75,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         if (double.IsNaN(_began)) _began = now;
         if (_isOver) return false;
         _isIn |= membership.IsMember;
-        if (HasOverslept(now)) Rejoin("this process has stood still for so long that the cluster has gone on without it; rejoining");
+        if (HasOverslept(now)) Rejoin("this process has stood still for so long that the cluster may have gone on without it; rejoining");
         else if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
         else if (!_isIn) Enter(now);
         else if (membership.IsMember) RejoinIfUnanswered(now);
@@ -137,15 +129,15 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         return now > _outsideSince + 3 * (JoinPatience + StableAfter);
     }
 
-    /// <summary>Whether the process has been expelled while it stood still. Akka would take many seconds to find that out.</summary>
+    /// <summary>
+    /// Whether the others have missed the process while it stood still. They may have expelled it, which Akka would take many seconds to
+    /// find out. If not, Akka takes it back only when all who missed it say so, and one of them may be silent by now.
+    /// </summary>
     private bool HasOverslept(double now)
     {
-        if (now > _beatAt + s_expelled && Expels != Expelling.WhenCalm) _wokeAt = now;
+        bool hasStoodStill = now > _beatAt + ForgivenFor;
         _beatAt = now;
-        bool isSure = Expels == Expelling.AtOnce;
-        if (!(now >= _wokeAt + (isSure ? 0 : Waking))) return false;
-        _wokeAt = double.NaN;
-        return membership is { IsMember: true, Members: > 1 } && (isSure || !membership.ReachesOthers);
+        return hasStoodStill && membership is { IsMember: true, Members: > 1 };
     }
 
     private void RejoinIfUnanswered(double now)

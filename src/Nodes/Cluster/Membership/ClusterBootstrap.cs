@@ -47,7 +47,7 @@ internal sealed class ClusterBootstrap : IMembership
         _admission = new(Address, host.Digest, [.. host.Options.Seeds.Select(AddressOf)], [.. host.Seeds.Select(AddressOf)], host.WasMember, this)
         {
             StableAfter = host.Options.StableAfter ?? ClusterConfig.LeastStableAfter,
-            Expels = host.Options.Absence.Expels,
+            ForgivenFor = ClusterConfig.ForgivenFor(host.Options.Absence),
             PartsGoOn = host.Options.Ownership.PartsGoOn,
         };
     }
@@ -75,8 +75,6 @@ internal sealed class ClusterBootstrap : IMembership
     private bool IsMember => Own is { Status: MemberStatus.Up };
 
     bool IMembership.Knows(string address) => _cluster.State.Members.Any(m => m.Address.ToString() == address);
-
-    bool IMembership.ReachesOthers => MemberRoles.Present(_cluster).Any(member => member.UniqueAddress != _cluster.SelfUniqueAddress);
 
     bool IMembership.Reaches(string address) => _cluster.State.Members.Except(_cluster.State.Unreachable).Any(m => m.Address.ToString() == address);
 

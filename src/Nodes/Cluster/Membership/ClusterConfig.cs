@@ -12,8 +12,15 @@ internal static class ClusterConfig
     /// <summary>Seconds for which a member of up to three must stay unreachable before it is expelled.</summary>
     public const double LeastStableAfter = 5;
 
+    /// <summary>Seconds which the failure detector and the news of its verdict add to a silence.</summary>
+    private const double Noticing = 1.3;
+
     /// <summary>Seconds without a heartbeat that a member is forgiven. Sums stand still for so long.</summary>
     public static double SilenceOf(Expelling expels) => expels == Expelling.WhenCalm ? 4 : 2.5;
+
+    /// <summary>Seconds of silence after which a member may be expelled without calm; +∞ where none is.</summary>
+    public static double ForgivenFor(AbsencePolicy policy) =>
+        policy.Expels == Expelling.WhenCalm ? double.PositiveInfinity : SilenceOf(policy.Expels) + Noticing + policy.Doubt;
 
     /// <summary>The calm seconds before Akka expels. Noticing a silence sooner does not make that sooner.</summary>
     public static double CalmOf(Expelling expels, double stableAfter) =>

@@ -24,9 +24,6 @@ internal interface IMembership
     /// <summary>Whether that one can be reached, too.</summary>
     bool Reaches(string address);
 
-    /// <summary>Whether any other member can be reached.</summary>
-    bool ReachesOthers { get; }
-
     /// <summary>Begins a cluster.</summary>
     void Begin();
 
