@@ -79,7 +79,7 @@ public sealed class A_pool
 
             await other.Tells($"pool: {other.Name} has nodes 0-3");
             await other.Tells($"all nodes train again.*{sleeper.Name} came");
-            sleeper.Said.ShouldContain("has gone on without it");
+            sleeper.Said.ShouldContain("may have gone on without it");
             sleeper.Said.ShouldNotContain($"pool: {sleeper.Name} has nodes 0-3");
             await job.ShouldEndAtOptimum();
         });
