@@ -74,6 +74,29 @@ public class Peers_in_simulated_time
         loops[1].Node.Steps.ShouldBeInRange(190, 215);
     }
 
+    /// <summary>Replies take many steps here, so some arrive after the end of a loop.</summary>
+    [Fact]
+    public void Keep_the_clock_at_which_their_loop_has_ended()
+    {
+        for (ulong seed = 0; seed < 100; seed++)
+        {
+            SimulatedPeers world = new(seed) { Latency = 0.05 };
+            Loop[] loops = [.. Enumerable.Range(1, 3).Select(k => world.Add(1, 3, 0, seconds: 0.001 * k))];
+            Array.ForEach(loops, loop => loop.GoesOn = () => GoesOn(loop));
+
+            world.RunToEnd();
+
+            loops.Min(loop => loop.Node.Clock).ShouldBeGreaterThanOrEqualTo(300, $"seed {seed}");
+        }
+
+        // As in a cluster, a loop at its end takes no step while it waits for a reply that may move its clock.
+        static bool GoesOn(Loop loop)
+        {
+            loop.PausedUntil = loop.Node.Clock < 300 ? 0 : double.PositiveInfinity;
+            return loop.Node.Clock < 300 || loop.Node.IsClockProposed;
+        }
+    }
+
     [Theory]
     [InlineData(float.NaN)]
     [InlineData(float.PositiveInfinity)]

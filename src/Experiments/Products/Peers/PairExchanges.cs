@@ -70,7 +70,8 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     public void Propose(string partner, int fragment, long id)
     {
         Exchange exchange = Open(partner, fragment, id, isInitiator: true);
-        _withClock ??= exchange;
+        if (!IsAnchor)
+            _withClock ??= exchange;
         if (!links.TrySend(partner, new(PeerMessageKind.Propose, fragment, id, _withClock == exchange ? Clock : double.NaN)))
             Close(exchange);
     }
