@@ -46,6 +46,8 @@ public sealed class A_sum_that_waits
             await job.Play([(0, new(Mishap.Kill, victim, 3))]);
 
             job.Summary["gradients"]!.ToString().ShouldBe(rows[^1][Array.IndexOf(rows[0], "gradients")]);
+            foreach (var process in job.All)
+                File.ReadAllLines(process["out/metrics.csv"]).ShouldBeUnique();
         });
 
     /// <summary>The first machine is the root of the sums, and alone takes the method's steps.</summary>

@@ -38,12 +38,9 @@ internal sealed class MemberRecord : IDisposable
         _member.BeginOutput();
         if (_member.Folder is { } folder)
             _file ??= new(folder[RunFolder.Metrics], Columns, _rows);
-        if (!_member.Ends)
-            _rows.Clear();
-        _rows.Add(row);
-        Count++;
-        _file?.Add(row);
-        _file?.Flush();
+        // A point that has met a goal comes again if a member is lost before the result is agreed.
+        if (!row.Equals(_rows.LastOrDefault()))
+            Append(row);
         if (_member.Kept is not { } kept)
             return;
         Row[] rows = [.. _rows];
@@ -93,6 +90,16 @@ internal sealed class MemberRecord : IDisposable
             .Concat(experiment.IsAdaptive ? [Columns.ExcessLoss] : [])
             .Append(Columns.ElapsedSeconds)
             .Concat(AbsentWork.ColumnsOf(experiment));
+    }
+
+    private void Append(Row row)
+    {
+        if (!_member.Ends)
+            _rows.Clear();
+        _rows.Add(row);
+        Count++;
+        _file?.Add(row);
+        _file?.Flush();
     }
 
     private List<Row> Parse(byte[]? kept) =>
