@@ -27,7 +27,12 @@ internal sealed class Membership(World world)
     public static Member MemberOf(Life life, MemberStatus status, int age = int.MaxValue) =>
         Create(null, life.SelfUniqueAddress, age, status, life.Roles, AppVersion.Zero);
 
-    public void Add(Life life) => _lives.Add(life, new());
+    /// <summary>Processes that start at the same moment may do so on threads of their own.</summary>
+    public void Add(Life life)
+    {
+        lock (_lives)
+            _lives.Add(life, new());
+    }
 
     /// <summary>The present life at an address.</summary>
     public Life? At(Address address) => _lives.Keys.FirstOrDefault(life => !life.HasEnded && life.SelfUniqueAddress.Address == address);
