@@ -58,7 +58,8 @@ public sealed class A_federated_cluster : IDisposable
         Running run = _lab.Start(["cluster", "fed.yaml", "--processes", "3", "--restart", "--out", "out", "--set", "cluster.min-time-scale=0.01", .. ring, "--set", "stop.time=1e6"]);
         _lab.WaitForTime("out", 3, run);
         Running.Signal(run.Child("p0"), Running.Kill);
-        Wait.Until(() => (run.Said.Split("with nodes 0-2, again") is [_, var later] && later.Contains("p0: membership: 8 of 8", StringComparison.Ordinal)) || run.HasEnded, 60, () => run.Said);
+        string SecondLife() => run.Said.Split("with nodes 0-2, again") is [_, var later] ? later : "";
+        Wait.Until(() => SecondLife().Contains("p0: membership: 8 of 8", StringComparison.Ordinal) || run.HasEnded, 60, () => run.Said);
         _lab.WaitForTime("out", _lab.Time("out") + 130, run);
         run.Signal(Running.Interrupt);
         run.Code().ShouldBe(130, run.Said);
@@ -115,7 +116,9 @@ public sealed class A_federated_cluster : IDisposable
         nodes[2] = _lab.Start(secret, "node", "fed.yaml", "--nodes", "6,7", "--name", "c", "--seeds", seed);
         nodes[0].Tells("hosts the server in term 1, after 0 rounds");
         nodes[1].Tells("8 of 8 clients take part, in 3 processes");
-        Wait.Until(() => InProcess.Gossip(_lab.Folder, secret, "status", "--seeds", seed, "--json").Out is [_, ..] status && JsonNode.Parse(status)!["server"]?["rounds"]!.GetValue<long>() > 0, 30, () => nodes[0].Said);
+        string Status() => InProcess.Gossip(_lab.Folder, secret, "status", "--seeds", seed, "--json").Out;
+        bool HasRounds() => Status() is [_, ..] status && JsonNode.Parse(status)!["server"]?["rounds"]!.GetValue<long>() > 0;
+        Wait.Until(HasRounds, 30, () => nodes[0].Said);
         nodes[0].Signal(Running.Terminate);
         nodes[0].Code().ShouldBe(0, nodes[0].Said);
         Wait.Until(() => nodes.Skip(1).Any(n => n.Said.Contains("hosts the server in term", StringComparison.Ordinal)), 30, () => nodes[1].Said + nodes[2].Said);
