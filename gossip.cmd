@@ -2,7 +2,7 @@
 rem Runs the command line from a clone in cmd or PowerShell. Each call first builds what has changed.
 rem "gossip.cmd --compile-ahead" adds machine code, with which commands start faster; later builds keep it.
 setlocal
-set "program=%~dp0src\Cli\bin\Release\net10.0\gossip.exe"
+set "program=%~dp0src\Cli\bin\Release\net11.0\gossip.exe"
 if not exist "%program%" echo building gossip: the first time this loads its packages and takes a minute or two 1>&2
 if "%~1"=="--compile-ahead" mkdir "%~dp0src\Cli\obj\ahead" 2>nul
 set "ahead=false"
@@ -20,5 +20,5 @@ if "%~1"=="--compile-ahead" exit /b 0
 exit /b %errorlevel%
 
 :failed
-echo error: gossip was not built; that needs the .NET 10 SDK, from https://dotnet.microsoft.com/download 1>&2
+echo error: gossip was not built; that needs the .NET 11 SDK, from https://dotnet.microsoft.com/download 1>&2
 exit /b 1

@@ -50,11 +50,13 @@ export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 DOTNET_EnableWriteXorExecute
 # Adds up lines of user and system seconds, whose decimal mark depends on the locale.
 cpu_seconds() { tr , . | LC_ALL=C awk '{ sum += $1 + $2 } END { printf "%.0f CPU seconds", sum }'; }
 
+program_of() { echo "$(tests/output-of.sh "tests/$1")/Gossip.$1.Tests"; }
+
 # run NAME FILTER...: runs a project, such as Core, or one of its processes, such as Cluster.1.
 run() {
   local name=$1 project=${1%.*} began=$SECONDS TIMEFORMAT='%1U %1S'; shift
-  local program=tests/$project/bin/Release/net10.0/Gossip.$project.Tests
-  { time "$program" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1; } 2>"$results/$name.cpu"
+  { time "$(program_of "$project")" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1; } \
+    2>"$results/$name.cpu"
   local code=$?
   [ "$code" -eq 0 ] || cat "$results/$name.txt"
   # A project that crashed, or failed outside its tests as in a fixture's cleanup, counts as one failure.
@@ -63,7 +65,7 @@ run() {
   fi
   echo "$name: $((SECONDS - began)) s, $(tail -n1 "$results/$name.cpu" | cpu_seconds)"
 }
-export -f run cpu_seconds
+export -f run program_of cpu_seconds
 
 # Takes the arguments of run, a line for each process.
 run_all() { xargs -P 4 -L 1 bash -c 'run "$@"' run; }
@@ -82,7 +84,7 @@ list_full_processes() {
   for project in $projects; do
     half=
     if [[ $project =~ ^(Cluster|EndToEnd)$ ]]; then
-      half=$("tests/$project/bin/Release/net10.0/Gossip.$project.Tests" -noLogo -noColor -list classes </dev/null |
+      half=$("$(program_of "$project")" -noLogo -noColor -list classes </dev/null |
         grep '^Gossip\.' | LC_ALL=C sort | awk 'NR % 2 { printf " -class %s", $0 }')
     fi
     if [ -n "$half" ]; then printf '%s\n' "$project.1$half" "$project.2${half// -class / -class- }"; else echo "$project"; fi

@@ -19,11 +19,12 @@ from typing import Any
 import fit_tables
 import numpy as np
 import pandas as pd
+from ahead import ROOT, output_of
 from sklearn.datasets import load_svmlight_file
 from sklearn.linear_model import Lasso, LogisticRegression, PoissonRegressor
 from threadpoolctl import threadpool_limits
 
-PROJECT = Path(__file__).parent / "Fits"
+PROJECT = "benchmarks/Fits"
 NEWTON = {"name": "newton", "tolerance": 0.1}
 
 
@@ -135,7 +136,7 @@ def objective(case: Case, model: Any) -> float:
 
 def measure(case: Case, folder: Path, runs: int) -> None:
     (folder / "run.yaml").write_text(json.dumps(case.experiment))
-    program = PROJECT / "bin/Release/net10.0/Gossip.Benchmarks.Fits.dll"
+    program = output_of(PROJECT) / "Gossip.Benchmarks.Fits.dll"
     ours = json.loads(subprocess.check_output(["dotnet", str(program), str(folder / "run.yaml"), str(folder / "out"), str(1 + runs)]))
     summary = json.loads((folder / "out/summary.json").read_text())
     seconds = min(ours["seconds"])
@@ -169,7 +170,7 @@ def main() -> None:
     parser.add_argument("--no-build", action="store_true")
     options = parser.parse_args()
     if not options.no_build:
-        subprocess.run(["dotnet", "build", str(PROJECT), "-c", "Release", "-v", "q"], check=True)
+        subprocess.run(["dotnet", "build", str(ROOT / PROJECT), "-c", "Release", "-v", "q"], check=True)
     with tempfile.TemporaryDirectory() as folder, threadpool_limits(1), warnings.catch_warnings(action="ignore"):
         for case in cases(options, Path(folder)):
             measure(case, Path(folder), options.runs)

@@ -5,4 +5,4 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 tests/Torch/hollow/build.sh
 dotnet build src/Cli -c Release --nologo -v q
-tests/Torch/obj/hollow/conda/bin/python benchmarks/hollow.py src/Cli/bin/Release/net10.0/gossip "$@"
+tests/Torch/obj/hollow/conda/bin/python benchmarks/hollow.py "$(tests/output-of.sh src/Cli)/gossip" "$@"

@@ -8,4 +8,4 @@ dotnet build benchmarks/Torch -c Release --nologo -v q
 
 # CUDA's allocator keeps its memory, so the stand-in's must not return it to the system. No compiler may run in the background.
 export MALLOC_ARENA_MAX=1 MALLOC_MMAP_MAX_=0 MALLOC_TRIM_THRESHOLD_=8000000000 DOTNET_TieredCompilation=0
-GOSSIP_LIBTORCH=tests/Torch/obj/standin/torch benchmarks/Torch/bin/Release/net10.0/Gossip.Benchmarks.Torch host "$@"
+GOSSIP_LIBTORCH=tests/Torch/obj/standin/torch "$(tests/output-of.sh benchmarks/Torch)/Gossip.Benchmarks.Torch" host "$@"

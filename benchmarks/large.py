@@ -23,11 +23,11 @@ from typing import Any
 os.environ["OMP_NUM_THREADS"] = "1"
 
 import numpy as np
+from ahead import ROOT, output_of
 from numpy.typing import NDArray
 from ports import free_ports
 
 Vector = NDArray[np.float32]
-ROOT = Path(__file__).resolve().parent.parent
 CLASSES, TINY, SLEEP = 1000, 8000, 0.01
 DADAO = {"name": "dadao", "constants": "tuned"}
 FEDAVG = {"name": "async-fedavg", "combine": "latest-models", "local": {"steps": 1, "step-size": 0.1}}
@@ -168,7 +168,7 @@ def gloo(numbers: int) -> float:
 
 def bare_tls() -> float:
     """The milliseconds of CPU for a byte that a bare SslStream sends and receives."""
-    said = subprocess.check_output([ROOT / "benchmarks/Cluster/bin/Release/net10.0/Gossip.Benchmarks.Cluster", "3", "tls"], text=True)
+    said = subprocess.check_output([output_of("benchmarks/Cluster") / "Gossip.Benchmarks.Cluster", "3", "tls"], text=True)
     return float(re.findall(r"bare SslStream ([\d.]+)", said)[0]) / 1e6
 
 

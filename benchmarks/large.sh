@@ -6,4 +6,4 @@ cd "$(dirname "$0")/.."
 tests/Torch/hollow/build.sh
 dotnet build src/Cli -c Release --nologo -v q
 dotnet build benchmarks/Cluster -c Release --nologo -v q
-"${PYTHON:-python3}" benchmarks/large.py src/Cli/bin/Release/net10.0/gossip "$@"
+"${PYTHON:-python3}" benchmarks/large.py "$(tests/output-of.sh src/Cli)/gossip" "$@"

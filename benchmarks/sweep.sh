@@ -7,7 +7,7 @@ threads=${1:-2}
 out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 dotnet build src/Cli -c Release --nologo -v q >"$out/build.log" || { cat "$out/build.log"; exit 1; }
-sweep() { dotnet src/Cli/bin/Release/net10.0/gossip.dll sweep benchmarks/sweep.yaml --threads "$threads" --out "$1"; }
+sweep() { dotnet "$(tests/output-of.sh src/Cli)/gossip.dll" sweep benchmarks/sweep.yaml --threads "$threads" --out "$1"; }
 TIMEFORMAT='whole: %R s, of computing %U s'
 time sweep "$out/whole" 2>"$out/progress.log" | head -1
 sweep "$out/cut" >"$out/cut.log" 2>&1 & first=$!

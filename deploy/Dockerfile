@@ -5,9 +5,9 @@
 #   docker build -f deploy/Dockerfile -t gossip:0.8.0-cpu --build-arg TORCH=cpu .
 #   docker build -f deploy/Dockerfile -t gossip:0.8.0-cuda --build-arg TORCH=cuda .
 # TORCH: none (small; no neural networks), or for amd64 cpu (0.5 GB more) or cuda.
-# .NET is named by digest: what is built today is built tomorrow. The runtime stands in src/Cli/Gossip.Cli.csproj too.
-ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0.403-noble@sha256:de4fe90a98845d75910b9769662465c84de1a934665c431279d1382b2bddc02b
-ARG RUNTIME=mcr.microsoft.com/dotnet/aspnet:10.0.15-noble-chiseled@sha256:7c625e44e5d588b4d7b2a913e94ca4bd5098ce47442da404829e4c7936a764e1
+# The tags of .NET name one patch. The runtime stands in src/Cli/Gossip.Cli.csproj too.
+ARG SDK=mcr.microsoft.com/dotnet/sdk:11.0.101-resolute
+ARG RUNTIME=mcr.microsoft.com/dotnet/aspnet:11.0.1-resolute-chiseled
 ARG PYTHON=python:3.12-slim-bookworm
 ARG TORCH=none
 

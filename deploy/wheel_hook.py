@@ -38,7 +38,7 @@ class WithProgram(BuildHookInterface):  # type: ignore[misc]
         if target not in TAGS:
             raise SystemExit(f"platform: found {target}, expected one of {', '.join(TAGS)}")
         if not shutil.which("dotnet"):
-            raise SystemExit("building from the sources needs the .NET 10 SDK; install it, or install a wheel, which needs no .NET")
+            raise SystemExit("building from the sources needs the .NET 11 SDK; install it, or install a wheel, which needs no .NET")
         self.folder = tempfile.mkdtemp(prefix="gossip-wheel-")
         runtime = "linux-x64" if target == WITHOUT_NETWORKS else target
         options = ["-c", "Release", "-r", runtime, "--self-contained", "-o", self.folder, "--nologo", "-v", "q"]

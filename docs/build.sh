@@ -10,10 +10,12 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 ./gossip --version >/dev/null # builds what has changed
 mkdir -p "$work" && find "$work" -mindepth 1 -maxdepth 1 ! -name api -exec rm -rf {} +
 cp -r docs/site/. "$work"
+built=$(tests/output-of.sh src/Cli)
+sed "s#BUILT#$built#" docs/site/docfx.json >"$work/docfx.json"
 mkdir "$work/template/partials"
 run() { (cd "$work" && dotnet docfx "$@" --warningsAsErrors) >"$work/log" || { grep -E 'error|warning' "$work/log" || cat "$work/log"; exit 1; } >&2; }
 (cd "$work" && dotnet tool restore >/dev/null)
-[ -f "$work/api/toc.yml" ] && [ -z "$(find src/Cli/bin/Release/net10.0 -name 'Gossip.*' -newer "$work/api/toc.yml")" ] || run metadata
+[ -f "$work/api/toc.yml" ] && [ -z "$(find "$built" -name 'Gossip.*' -newer "$work/api/toc.yml")" ] || run metadata
 
 pages() { find README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md docs deploy examples -name '*.md'; }
 links=$(pages | while read -r page; do grep -oE '\]\([^):#]+' "$page" | sed "s#^](#$(dirname "$page")/#" || :; done | sort -u)

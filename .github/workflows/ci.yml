@@ -23,6 +23,9 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: tests/EndToEnd/browser/package.json
       - run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" CI=true .ci/run
   # The runner has cgroups of version 2, where the tests' own kubelet does not run. It has Docker, kind, kubectl and Helm.
   kubernetes:

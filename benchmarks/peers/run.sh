@@ -49,7 +49,7 @@ if [ -n "$dadao" ]; then
   [ -f "$dadao/optimizers.py" ] || { echo "error: --dadao: found '$dadao', expected a clone of github.com/AdelNabli/DADAO" >&2; exit 2; }
   "$python" -c 'import numpy, torch, networkx, scipy, sklearn' 2>/dev/null || { echo "error: --python: $python lacks one of numpy, torch, networkx, scipy, sklearn" >&2; exit 2; }
   dotnet build src/Cli -c Release --nologo -v q >/dev/null
-  gossip=(dotnet src/Cli/bin/Release/net10.0/gossip.dll)
+  gossip=(dotnet "$(tests/output-of.sh src/Cli)/gossip.dll")
   echo "DADAO's published code: events per second of CPU, one thread, medians of $rounds rounds in turns; events until the error is 1e-2 (0: not reached in the time)"
   printf '%-36s%14s%12s%10s%12s%12s\n' case ours theirs ratio "our events" theirs
   compare_dadao cycle ring:16 16 10 100

@@ -3,7 +3,7 @@
 # Usage: examples/papers/run.sh [a part of the lines of expected.tsv, such as sea/ or path:16]
 set -uo pipefail
 cd "$(dirname "$0")/../.."
-table=tests/Conformance/bin/Release/net10.0/papers.tsv
+table=$(tests/output-of.sh tests/Conformance)/papers.tsv
 dotnet build tests/Conformance -c Release --nologo -v q || exit 1
 # names of tests: DisplayName holds a figure's experiment, changes and key
 GOSSIP_LONG=1 dotnet test tests/Conformance -c Release --no-build --nologo ${1:+--filter "DisplayName~$1"} >"${table%.tsv}.log"

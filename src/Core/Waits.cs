@@ -11,7 +11,14 @@ public static class Waits
     /// <summary>The same on another clock.</summary>
     internal static async Task Explain(Task work, TimeProvider clock, Action tell)
     {
-        if (await Task.WhenAny(work, Task.Delay(Expected, clock)).ConfigureAwait(false) != work) tell();
+        if (!await work.EndsWithin(Expected, clock).ConfigureAwait(false)) tell();
         await work.ConfigureAwait(false);
+    }
+
+    /// <summary>Waits for some work, for a limited time, and says whether it has ended. Its failure is not thrown.</summary>
+    internal static async Task<bool> EndsWithin(this Task work, TimeSpan patience, TimeProvider clock)
+    {
+        await work.WaitAsync(patience, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return work.IsCompleted;
     }
 }

@@ -199,7 +199,7 @@ public sealed class A_process_in_a_container : IDisposable
             $$"""
             ip link set lo up
             export GOSSIP_SECRET={{Old}} GOSSIP_HTTP_TOKEN=token
-            gossip={{Repository.PathOf("src/Cli/bin/Release/net10.0/gossip")}}
+            gossip={{Repository.PathOf($"{Repository.OutputOf("src/Cli")}/gossip")}}
             $gossip node lab.yaml --nodes 0-7 --host :: --public-host localhost --port 4053 --http '[::]:8080' &
             trap "kill $!" EXIT
             for host in 127.0.0.1 ::1; do

@@ -185,7 +185,7 @@ public sealed class The_chart
         own.Only<V1NetworkPolicy>().Spec.PolicyTypes.ShouldBe(["Ingress", "Egress"]);
     }
 
-    /// <summary>Both ways to build the image stand on the same base, and a digest says which.</summary>
+    /// <summary>Both ways to build the image stand on the same base, whose tag names one patch of our .NET.</summary>
     [Fact]
     public void Runs_images_that_a_digest_names()
     {
@@ -193,7 +193,7 @@ public sealed class The_chart
         Chart.Manifests("--set", $"image.digest={digest}").Container.Image.ShouldBe($"gossip:0.8.0@{digest}");
         string[] bases = [.. File.ReadLines(Repository.PathOf("deploy/Dockerfile")).Where(line => line.StartsWith("ARG") && line.Contains("mcr."))];
         bases.Length.ShouldBe(2);
-        bases.ShouldAllBe(line => Regex.IsMatch(line, "@sha256:[0-9a-f]{64}$"));
+        bases.ShouldAllBe(line => Regex.IsMatch(line, $@":{Environment.Version.Major}\.0\.\d+-[a-z-]+$"));
         File.ReadAllText(Repository.PathOf("src/Cli/Gossip.Cli.csproj")).ShouldContain($">{bases[1]["ARG RUNTIME=".Length..]}<");
     }
 

@@ -28,7 +28,7 @@ public sealed class A_clone_is_built_when_it_must
         clone.WriteOld("Directory.Build.props", "two");
         Expect("ctwo", 7);
         // somebody else has built other sources in the same place
-        File.WriteAllText(clone["src/Cli/bin/Release/net10.0/gossip"], "#!/bin/sh\necho other\n");
+        File.WriteAllText(clone[$"{Repository.OutputOf("src/Cli")}/gossip"], "#!/bin/sh\necho other\n");
         Expect("ctwo", 8);
         // neither what is made nor a new date is a change
         clone.Write("src/Cli/obj/made.cs", "x");
@@ -180,7 +180,7 @@ public sealed class A_clone_is_built_when_it_must
     {
         using Clone clone = new();
         clone.Write("src/Cli/a.cs", "a");
-        clone.Write("src/Cli/obj/Release/net10.0/Half.dll", "half of it");
+        clone.Write($"src/Cli/obj/Release/{Repository.Framework}/Half.dll", "half of it");
         clone.Write("slow", "");
         using (Process killed = clone.Start())
         {
@@ -190,7 +190,7 @@ public sealed class A_clone_is_built_when_it_must
         }
         using Process one = clone.Start(), two = clone.Start();
         Shell.Until(() => clone.Builds == 2, "no second build");
-        File.Exists(clone["src/Cli/obj/Release/net10.0/Half.dll"]).ShouldBeFalse();
+        File.Exists(clone[$"src/Cli/obj/Release/{Repository.Framework}/Half.dll"]).ShouldBeFalse();
         clone.Write("go", "");
         Shell.Wait(one).Out.ShouldBe("aone\n");
         Shell.Wait(two).Out.ShouldBe("aone\n");
@@ -202,7 +202,15 @@ public sealed class A_clone_is_built_when_it_must
     public void The_real_build_takes_sources_that_seem_old()
     {
         using Clone clone = new(isReal: true);
-        clone.Write("src/Cli/Cli.csproj", """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><OutputType>Exe</OutputType><AssemblyName>gossip</AssemblyName><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""");
+        clone.Write("src/Cli/Cli.csproj", $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <OutputType>Exe</OutputType>
+                <AssemblyName>gossip</AssemblyName>
+                <TargetFramework>{Repository.Framework}</TargetFramework>
+              </PropertyGroup>
+            </Project>
+            """);
         clone.Write("src/Cli/Program.cs", """System.Console.WriteLine("first");""");
         Finished first = clone.Gossip();
         first.Out.ShouldBe("first\n", first.Error);

@@ -14,7 +14,7 @@ public sealed class Clone : IDisposable
         [ ! -e "$CLONE/killed" ] || kill -9 $$
         [ ! -e "$CLONE/slow" ] || while [ ! -e "$CLONE/go" ]; do sleep 0.02; done
         if grep -q mistake "$CLONE"/src/Cli/*.cs; then echo "Program.cs(1,1): error CS1002: ; expected"; exit 1; fi
-        out="$CLONE/src/Cli/bin/Release/net10.0"; mkdir -p "$out"
+        out="$CLONE/$OUTPUT"; mkdir -p "$out"
         { echo '#!/bin/sh'; echo "echo '$(cat "$CLONE"/src/Cli/*.cs "$CLONE"/Directory.Build.props)' \"\$@\""; } >"$out/new"
         cat >>"$out/new" <<'END'
         echo "$DOTNET_GCgen0size" >"$CLONE/settings"
@@ -44,7 +44,7 @@ public sealed class Clone : IDisposable
     /// <summary>How often it has been built.</summary>
     public int Builds => File.Exists(this["builds"]) ? File.ReadAllLines(this["builds"]).Length : 0;
 
-    public bool IsCompiledAhead => File.ReadAllText(this["src/Cli/bin/Release/net10.0/gossip.dll"]) == "ahead\n";
+    public bool IsCompiledAhead => File.ReadAllText(this[$"{Repository.OutputOf("src/Cli")}/gossip.dll"]) == "ahead\n";
 
     /// <summary>Writes a file that seems to be from long ago, as after <c>cp -p</c> or from an archive.</summary>
     public void WriteOld(string file, string text)
@@ -73,7 +73,7 @@ public sealed class Clone : IDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             WorkingDirectory = Folder, // other tests change that of this process
-            Environment = { ["CLONE"] = Folder },
+            Environment = { ["CLONE"] = Folder, ["OUTPUT"] = Repository.OutputOf("src/Cli") },
         };
         if (!_isReal) start.Environment["PATH"] = $"{this["tools"]}:{Environment.GetEnvironmentVariable("PATH")}";
         return ChildProcess.Start(start);

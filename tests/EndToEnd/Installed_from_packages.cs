@@ -9,11 +9,11 @@ namespace Gossip.EndToEnd.Tests;
 /// <summary>What <c>dotnet pack</c> makes, in an empty folder with a package cache of its own: all that people without a clone have.</summary>
 public sealed class Installed_from_packages : IDisposable
 {
-    private const string Project = """
+    private static readonly string s_project = $"""
         <Project Sdk="Microsoft.NET.Sdk">
           <PropertyGroup>
             <OutputType>Exe</OutputType>
-            <TargetFramework>net10.0</TargetFramework>
+            <TargetFramework>{Repository.Framework}</TargetFramework>
             <ImplicitUsings>enable</ImplicitUsings>
             <UseCurrentRuntimeIdentifier>true</UseCurrentRuntimeIdentifier>
             <DefaultItemExcludes>$(DefaultItemExcludes);examples/**</DefaultItemExcludes>
@@ -41,7 +41,7 @@ public sealed class Installed_from_packages : IDisposable
         string installed = Do("tools/gossip", "run", "examples/quickstart.yaml", "--json"), own = _shell.Gossip("run", "examples/quickstart.yaml", "--json", "--out", "own").Out;
         Digest(installed).ShouldBe(Digest(own));
 
-        _shell.Write("program.csproj", Project);
+        _shell.Write("program.csproj", s_project);
         string lines = File.ReadAllText(Repository.PathOf("src/Experiments/README.md")).Split("```csharp\n")[1].Split("```")[0];
         _shell.Write("Program.cs", $"using Gossip.Experiments;\n{lines}");
         Do("dotnet", "run").ShouldContain("reached error ");

@@ -153,7 +153,8 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
         using Process process = _shell.StartIn("sh begin.sh 2>&1 #");
         Finished begun = Shell.Wait(process);
         begun.Code.ShouldBe(0, begun.Out);
-        string[] plugins = [.. new[] { "HeavyBall", "LogCosh" }.SelectMany(name => (string[])["--plugin", $"{name}/bin/Debug/net10.0/{name}.dll"])];
+        string[] plugins = [.. new[] { "HeavyBall", "LogCosh" }.SelectMany(name => (string[])["--plugin", Built(name)])];
+        static string Built(string name) => $"{name}/bin/Debug/{Repository.Framework}/{name}.dll";
         Finished run = _shell.Gossip(["run", "lazy.yaml", .. plugins, "--set", "method=heavy-ball", "--set", "problem={ loss: log-cosh, l2: 0.1, data: rows.csv }", "--out", "begun"]);
         run.Code.ShouldBe(0, run.Error);
     }
@@ -209,7 +210,9 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
             Environment = { ["PATH"] = _shell.Folder, ["DOTNET_ROOT"] = Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory()) },
         };
         using Process process = Process.Start(start)!;
-        Shell.Wait(process).ShouldBe(new(2, "", "error: New.cs: found no .NET 10 SDK, which compiles C# files; install it (https://dotnet.microsoft.com/download), or name a library (.dll) that was built elsewhere\n"));
+        Shell.Wait(process).ShouldBe(new(2, "",
+            $"error: New.cs: found no .NET {Environment.Version.Major} SDK, which compiles C# files; "
+            + "install it (https://dotnet.microsoft.com/download), or name a library (.dll) that was built elsewhere\n"));
     }
 
     /// <summary>The centre of a star gets far more messages than it sends, so plain averaging would miss the mean.</summary>

@@ -37,12 +37,12 @@ public sealed class The_script_of_the_tests : IDisposable
 
     public The_script_of_the_tests()
     {
-        foreach (string file in (string[])["test.sh", "tests/skips.awk", "tests/build.sh"])
+        foreach (string file in (string[])["test.sh", "tests/skips.awk", "tests/build.sh", "tests/output-of.sh", "Directory.Build.props"])
             _shell.Write(file, File.ReadAllText(Repository.PathOf(file)));
         foreach (string name in s_projects)
         {
             _shell.Write($"tests/{name}/{name}.csproj", "");
-            _shell.Write($"tests/{name}/bin/Release/net10.0/Gossip.{name}.Tests", Project);
+            _shell.Write($"{Repository.OutputOf($"tests/{name}")}/Gossip.{name}.Tests", Project);
         }
         _shell.Write("tests/long-parts", "# a comment\ncluster Cluster\ncluster Nodes\nsites Cluster A B\n");
         _shell.Write("tests/quick-tests", "# a comment\nCluster + A.\nCluster - A.Dear\n\nCore    - B.\n");
@@ -75,7 +75,7 @@ public sealed class The_script_of_the_tests : IDisposable
         Run("");
         Directory.Exists(_shell["TestResults"]).ShouldBeFalse();
         string failing = Project.Replace("NotExecuted", "Failed").Replace("failed=\"0\"", "failed=\"1\"");
-        _shell.Write("tests/Core/bin/Release/net10.0/Gossip.Core.Tests", failing);
+        _shell.Write($"{Repository.OutputOf("tests/Core")}/Gossip.Core.Tests", failing);
 
         string[] last = Run("", code: 1).Split('\n')[^5..];
 

@@ -14,9 +14,9 @@ public sealed class The_tools_of_the_build : IDisposable
     [InlineData("packages/")]
     public void Find_the_compiler_of_machine_code_with_and_without_a_final_slash(string packages)
     {
-        string compiler = _shell.Write("packages/microsoft.netcore.app.crossgen2.linux-x64/10.0.0/tools/crossgen2", "");
+        string compiler = _shell.Write("packages/microsoft.netcore.app.crossgen2.linux-x64/1.2.3/tools/crossgen2", "");
         // This mark of an earlier search forbids a download.
-        _shell.Write("ahead/sought-10.0.0", "");
+        _shell.Write("ahead/sought-1.2.3", "");
         _shell.Write(
             "ahead.proj",
             $"""
@@ -25,7 +25,7 @@ public sealed class The_tools_of_the_build : IDisposable
                 <CompileAhead>true</CompileAhead>
                 <NuGetPackageRoot>{_shell[packages]}</NuGetPackageRoot>
                 <NETCoreSdkPortableRuntimeIdentifier>linux-x64</NETCoreSdkPortableRuntimeIdentifier>
-                <BundledNETCoreAppPackageVersion>10.0.0</BundledNETCoreAppPackageVersion>
+                <BundledNETCoreAppPackageVersion>1.2.3</BundledNETCoreAppPackageVersion>
               </PropertyGroup>
               <Import Project="{Repository.PathOf("src/Cli/Ahead/Ahead.targets")}" />
             </Project>

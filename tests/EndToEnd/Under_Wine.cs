@@ -161,7 +161,7 @@ public sealed class Under_Wine : IClassFixture<Wine>, IDisposable
     {
         File.Copy(Repository.PathOf("gossip.cmd"), _shell["gossip.cmd"]);
         Directory.CreateDirectory(_shell["src/Cli/bin/Release"]);
-        Directory.CreateSymbolicLink(_shell["src/Cli/bin/Release/net10.0"], _wine.Program);
+        Directory.CreateSymbolicLink(_shell[Repository.OutputOf("src/Cli")], _wine.Program);
         using Process launcher = _wine.Start(_shell, ["cmd", "/c", "gossip.cmd", "data", "two words.csv"]);
         Finished finished = Shell.Wait(launcher);
         finished.Error.ShouldContain("dotnet in Łódź got build");

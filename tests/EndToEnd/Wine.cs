@@ -27,11 +27,11 @@ public sealed class Wine : IDisposable
         System.Console.In.ReadLine();
         """;
 
-    private const string HelperProject = """
+    private static readonly string s_helperProject = $"""
         <Project Sdk="Microsoft.NET.Sdk">
           <PropertyGroup>
             <OutputType>Exe</OutputType>
-            <TargetFramework>net10.0</TargetFramework>
+            <TargetFramework>{Repository.Framework}</TargetFramework>
             <InvariantGlobalization>true</InvariantGlobalization>
           </PropertyGroup>
         </Project>
@@ -76,7 +76,7 @@ public sealed class Wine : IDisposable
         string[] quickly = ["-p:PublishReadyToRun=false", "-p:RunAnalyzers=false", "-p:TorchBackend=none", "-p:LibtorchLater=true"];
         Do("dotnet", ["publish", Repository.PathOf("src/Cli"), .. forWindows, .. quickly, "--artifacts-path", s_builds, "-o", "program"]);
 
-        _home.Write("excel/excel.csproj", HelperProject);
+        _home.Write("excel/excel.csproj", s_helperProject);
         _home.Write("excel/Program.cs", Helper);
         Do("dotnet", ["publish", "excel", .. forWindows, "-o", "helper"]);
         foreach (string name in (string[])["parent", "python", "dotnet"])

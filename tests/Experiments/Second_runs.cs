@@ -350,7 +350,7 @@ public sealed class Second_runs : IDisposable
                     Stop = stop.Token,
                     Cluster = new()
                     {
-                        Command = [Repository.PathOf("src/Cli/bin/Release/net10.0/gossip")],
+                        Command = [Repository.PathOf($"{Repository.OutputOf("src/Cli")}/gossip")],
                         Checkpoint = this["kept"],
                         Told = notices.Enqueue,
                     },

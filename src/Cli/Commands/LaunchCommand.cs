@@ -138,7 +138,7 @@ internal static class LaunchCommand
         {
             await copy.WaitForExitAsync(CancellationToken.None);
             if (copy.ExitCode != 0)
-                await Console.Error.WriteLineAsync($"error: p{number} ended with code {copy.ExitCode}");
+                await Console.Error.WriteLineAsync($"error: p{number} ended with code {copy.ExitCode}", CancellationToken.None);
             return copy.ExitCode == 0;
         }
     }

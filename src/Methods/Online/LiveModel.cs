@@ -271,7 +271,7 @@ internal sealed class LiveModel(int slots, int outputs)
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void AddWeights(Span<Weight> weights, double value, Span<double> scores, Span<double> lags)
+    private void AddWeights(ReadOnlySpan<Weight> weights, double value, Span<double> scores, Span<double> lags)
     {
         for (int output = 0; output < outputs; output++)
         {

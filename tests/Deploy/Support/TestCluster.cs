@@ -3,7 +3,7 @@ using Gossip.Deploy.Tests;
 
 [assembly: AssemblyFixture(typeof(TestCluster))]
 // Tests of the cluster mostly wait, and more than three of them starve each other's pods.
-[assembly: CollectionBehavior(MaxParallelThreads = 3)]
+[assembly: Xunit.v3.Parallelization(MaxThreads = 3)]
 
 namespace Gossip.Deploy.Tests;
 

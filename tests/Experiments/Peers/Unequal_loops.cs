@@ -176,7 +176,7 @@ public class Unequal_loops
     private static float Lowest(SimulatedPeers world, Loop loop)
     {
         float lowest = float.PositiveInfinity;
-        loop.Train += x => lowest = Math.Min(lowest, x[..Weights].Min());
+        loop.Train += x => lowest = Math.Min(lowest, x.Take(Weights).Min());
         world.RunToEnd();
         return lowest;
     }

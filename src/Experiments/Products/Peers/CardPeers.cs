@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 
@@ -71,7 +72,7 @@ internal sealed class CardPeers : IDisposable
     {
         Stop();
         Task all = Task.WhenAll(_threads);
-        _platform.Wait(Task.WhenAny(all, Task.Delay(s_patience, _platform)));
+        _platform.Wait(all.EndsWithin(s_patience, _platform));
         if (!all.IsCompleted)
             return;
         // Whatever has ended a loop has been told, or has come after another end.

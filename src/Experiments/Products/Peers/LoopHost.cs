@@ -112,7 +112,7 @@ internal sealed class LoopHost : IAsyncDisposable
     {
         if (_host is null)
             return;
-        Task left = Task.WhenAny(_pool?.End() ?? Task.CompletedTask, Task.Delay(s_endPatience, _host.Platform));
+        Task left = _pool?.End().EndsWithin(s_endPatience, _host.Platform) ?? Task.CompletedTask;
         await _host.DisposeAsync();
         await left;
     }

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Wire;
@@ -65,7 +66,7 @@ internal sealed class ResultRelay
     {
         _offered.SetResult(AgreedResult.Pack(result, SHA256.HashData(MemoryMarshal.AsBytes(result.Model.AsSpan()))));
         int younger = _hasFetched ? 0 : Members.SkipWhile(member => member != _host.Lane).Skip(1).Count();
-        Task enough = Task.WhenAny(stopped, Task.Delay(s_silence, _host.Platform));
+        Task enough = stopped.EndsWithin(s_silence, _host.Platform);
         for (bool hasServed = younger == 0; !hasServed && !enough.IsCompleted; )
         {
             hasServed = Volatile.Read(ref _served) >= younger;
@@ -77,7 +78,7 @@ internal sealed class ResultRelay
     /// <summary>An empty answer says that there is no result yet.</summary>
     private async Task<byte[]> Answer(byte[] request)
     {
-        if (await Task.WhenAny(_offered.Task, Task.Delay(2 * s_moment, _host.Platform)) != _offered.Task)
+        if (!await _offered.Task.EndsWithin(2 * s_moment, _host.Platform))
             return [];
         Interlocked.Increment(ref _served);
         return await _offered.Task;

@@ -191,5 +191,5 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
     private static double UnitOf(double mean, double factor) =>
         factor == 0 || Math.Abs(mean * (1 - mean) * factor * factor - 1) < 1e-6 ? 1 : Math.Pow(10, Math.Floor(-Math.Log10(factor) + 1e-9));
 
-    private long[][] Rows(Span<double> counts) => [.. counts.ToArray().Select(count => (long)count).Chunk(_problem.Shape.Classes)];
+    private long[][] Rows(ReadOnlySpan<double> counts) => [.. counts.ToArray().Select(count => (long)count).Chunk(_problem.Shape.Classes)];
 }

@@ -143,7 +143,7 @@ internal static class EmbeddingFiles
     {
         string[] ofFeatures = [.. options.Columns?.Names ?? [], .. options.Drop?.Names ?? []];
         if (lists.AreArrays)
-            return ofFeatures.Length > 0 || options.CodeNames.Any();
+            return ofFeatures.Length > 0 || options.CodeNames.Count > 0;
         ListColumn column = new(lists.Name, 0, lists.Width);
         string[] keys = [.. options.Target?.Names ?? [], .. ofFeatures];
         return options.CodeNames.Any(column.MatchesAnyPart) || keys.Any(key => key != lists.Name && column.MatchesAnyPart(key));

@@ -68,7 +68,7 @@ internal sealed record TableSize(long Rows, long Width, long Bytes, bool MayBeCo
             for (int k = 0; k < separators.Length; k++)
                 counts[k] += block.Count(separators[k]);
         }
-        long cells = lines + (counts[..^1].Max() is > 0 and var most ? most : counts[^1]);
+        long cells = lines + (counts.SkipLast(1).Max() is > 0 and var most ? most : counts[^1]);
         return new(lines, cells / Math.Max(1, lines), cells * sizeof(double), hasText);
     }
 
