@@ -91,9 +91,7 @@ internal static class Online
         long began = Stopwatch.GetTimestamp();
         try
         {
-            using Process process = Process.Start(new ProcessStartInfo("python3", ["benchmarks/Engine/online.py", method]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
-            string text = process.StandardOutput.ReadToEnd();
-            process.WaitForExit();
+            string text = Process.RunAndCaptureText("python3", ["benchmarks/Engine/online.py", method]).StandardOutput;
             return double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double rate) ? rate * Stopwatch.GetElapsedTime(began).TotalSeconds : 0;
         }
         catch (System.ComponentModel.Win32Exception)

@@ -55,13 +55,10 @@ static double Seconds(Graph graph, RateObjective objective, int times, out Plan 
 
 static string? Run(string program, params string[] arguments)
 {
-    ProcessStartInfo start = new(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
     try
     {
-        using Process process = Process.Start(start)!;
-        string output = process.StandardOutput.ReadToEnd().Trim();
-        process.WaitForExit();
-        return process.ExitCode == 0 ? output : null;
+        ProcessTextOutput printed = Process.RunAndCaptureText(program, arguments);
+        return printed.ExitStatus.ExitCode == 0 ? printed.StandardOutput.Trim() : null;
     }
     catch (System.ComponentModel.Win32Exception)
     {

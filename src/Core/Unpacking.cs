@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using SharpCompress.Compressors.BZip2;
 using SharpCompress.Compressors.Xz;
-using SharpCompress.Compressors.ZStandard;
 
 namespace Gossip.Core;
 
@@ -23,7 +22,7 @@ public static class Unpacking
     internal static Stream Of(Stream file, string path) => Ending(path) switch
     {
         ".gz" => new BufferedStream(new GZipStream(file, CompressionMode.Decompress), 1 << 16),
-        ".zst" => new DecompressionStream(file),
+        ".zst" => new ZstandardStream(file, CompressionMode.Decompress),
         ".bz2" => BZip2Stream.Create(file, SharpCompress.Compressors.CompressionMode.Decompress, decompressConcatenated: true, leaveOpen: true),
         ".xz" => new XZStream(file),
         ".zip" => Only(new ZipArchive(file), path),

@@ -15,7 +15,8 @@ namespace Gossip.Experiments.Plugins;
 /// </summary>
 internal static partial class SourceCompiler
 {
-    private const int OldestSdk = 10;
+    /// <summary>An older compiler may not understand the libraries of the .NET that runs this program.</summary>
+    private static readonly int s_oldestSdk = Environment.Version.Major;
 
     private const UnixFileMode Own = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
@@ -44,7 +45,7 @@ internal static partial class SourceCompiler
             File.WriteAllBytes(own, source);
             File.WriteAllText(usings, Usings);
             File.WriteAllLines(arguments, [.. s_options, $"-out:\"{library}\"", .. PluginContext.Program.Select(file => $"-r:\"{file}\""), $"\"{own}\"", $"\"{usings}\""]);
-            string output = Run("dotnet", compiler, "-noconfig", $"@{arguments}")!;
+            string output = Dotnet(compiler, "-noconfig", $"@{arguments}")!;
             if (!File.Exists(library)) throw new InputException(Error().Match(output) is { Success: true } error ? $"{Shown(path)}:{error.Groups[1]}: {error.Groups[2].Value.Trim()}" : $"{Shown(path)}: {output.Trim()}");
             byte[] made = DiskFile.ReadBytes(library);
             if (kept is not null) Keep(kept, made);
@@ -92,21 +93,23 @@ internal static partial class SourceCompiler
     /// <summary>The newest compiler here.</summary>
     private static string Compiler(string name)
     {
-        Match newest = Sdk().Matches(Run("dotnet", "--list-sdks") ?? "").LastOrDefault(sdk => int.Parse(sdk.Groups[2].ValueSpan, null) >= OldestSdk)
-            ?? throw new InputException($"{name}: found no .NET {OldestSdk} SDK, which compiles C# files; install it (https://dotnet.microsoft.com/download), or name a library (.dll) that was built elsewhere");
+        MatchCollection sdks = Sdk().Matches(Dotnet("--list-sdks") ?? "");
+        Match newest = sdks.LastOrDefault(sdk => int.Parse(sdk.Groups[2].ValueSpan, null) >= s_oldestSdk)
+            ?? throw new InputException(
+                $"{name}: found no .NET {s_oldestSdk} SDK, which compiles C# files; install it (https://dotnet.microsoft.com/download), "
+                + "or name a library (.dll) that was built elsewhere");
         return Path.Combine(newest.Groups[3].Value, newest.Groups[1].Value, "Roslyn", "bincore", "csc.dll");
     }
 
-    /// <summary>What a program prints; null where there is no such program.</summary>
-    private static string? Run(string program, params string[] arguments)
+    /// <summary>What <c>dotnet</c> prints; null where it is not installed.</summary>
+    private static string? Dotnet(params string[] arguments)
     {
         try
         {
-            using Process process = ChildProcess.Start(new(program, arguments) { RedirectStandardOutput = true, RedirectStandardInput = true });
-            process.StandardInput.Close();
-            string output = process.StandardOutput.ReadToEnd();
-            process.WaitForExit();
-            return output;
+            ProcessStartInfo start = new("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
+            ChildProcess.MakePortable(start);
+            ProcessTextOutput printed = Process.RunAndCaptureText(start);
+            return printed.StandardOutput + printed.StandardError;
         }
         catch (Win32Exception)
         {

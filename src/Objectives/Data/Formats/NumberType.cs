@@ -18,7 +18,7 @@ internal sealed record NumberType(string? Numpy, string Safetensors, int Size, N
         Of("<f8", "F64", 8, BinaryPrimitives.ReadDoubleLittleEndian),
         Of("<f4", "F32", 4, BinaryPrimitives.ReadSingleLittleEndian),
         Of("<f2", "F16", 2, bytes => (float)BinaryPrimitives.ReadHalfLittleEndian(bytes)),
-        Of(null, "BF16", 2, bytes => BitConverter.Int32BitsToSingle(BinaryPrimitives.ReadUInt16LittleEndian(bytes) << 16)),
+        Of(null, "BF16", 2, bytes => (float)BinaryPrimitives.ReadBFloat16LittleEndian(bytes)),
         Of<double>("<i8", "I64", 8, bytes => BinaryPrimitives.ReadInt64LittleEndian(bytes)),
         Of<double>("<i4", "I32", 4, bytes => BinaryPrimitives.ReadInt32LittleEndian(bytes)),
         Of<float>("<i2", "I16", 2, bytes => BinaryPrimitives.ReadInt16LittleEndian(bytes)),

@@ -85,7 +85,7 @@ public static class Safetensors
                 "F64" => BinaryPrimitives.ReadDoubleLittleEndian(one),
                 "F32" => BinaryPrimitives.ReadSingleLittleEndian(one),
                 "F16" => (double)BinaryPrimitives.ReadHalfLittleEndian(one),
-                _ => BitConverter.Int32BitsToSingle(BinaryPrimitives.ReadUInt16LittleEndian(one) << 16),
+                _ => (double)BinaryPrimitives.ReadBFloat16LittleEndian(one),
             };
             if (!double.IsFinite(to[k])) throw InputException.At(place, $"{to[k]}", "finite numbers");
         }
