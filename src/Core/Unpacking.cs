@@ -10,6 +10,9 @@ public static class Unpacking
     /// <summary>The ends of names, for messages.</summary>
     public const string Endings = ".gz, .zst, .bz2, .xz or .zip";
 
+    /// <summary>The most that <c>zstd --long</c> writes, as a power of 2.</summary>
+    private const int LongestWindow = 31;
+
     private static readonly string[] s_endings = [".gz", ".zst", ".bz2", ".xz", ".zip"];
 
     /// <summary>The name that the unpacked file has.</summary>
@@ -22,7 +25,7 @@ public static class Unpacking
     internal static Stream Of(Stream file, string path) => Ending(path) switch
     {
         ".gz" => new BufferedStream(new GZipStream(file, CompressionMode.Decompress), 1 << 16),
-        ".zst" => new ZstandardStream(file, CompressionMode.Decompress),
+        ".zst" => new ZstandardStream(file, new ZstandardDecompressionOptions { MaxWindowLog2 = LongestWindow }, leaveOpen: false),
         ".bz2" => BZip2Stream.Create(file, SharpCompress.Compressors.CompressionMode.Decompress, decompressConcatenated: true, leaveOpen: true),
         ".xz" => new XZStream(file),
         ".zip" => Only(new ZipArchive(file), path),

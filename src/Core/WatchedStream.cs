@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using SharpCompress.Compressors.Xz;
 
 namespace Gossip.Core;
@@ -81,8 +82,11 @@ internal sealed class WatchedStream(Stream file, string path, ReadOptions readin
         try
         {
             int count = _from.Read(buffer);
+            if (count > 0 || buffer.IsEmpty) return count;
+            // this reader takes a damaged beginning of a further frame for the end of the data
+            if (_from is ZstandardStream && file.CanSeek && file.Position < _size) throw Broken(path);
             // files of this kind may stand one after another
-            if (count > 0 || buffer.IsEmpty || _from is not XZStream || file.Position == _size) return count;
+            if (_from is not XZStream || file.Position == _size) return 0;
             _from = Opened(file, path);
             return _from.Read(buffer);
         }

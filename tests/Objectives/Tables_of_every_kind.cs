@@ -51,6 +51,27 @@ public sealed class Tables_of_every_kind : IDisposable
     }
 
     [Fact]
+    public void A_zst_file_whose_further_frame_is_damaged_is_refused()
+    {
+        byte[] whole = File.ReadAllBytes(TestData.Of("tables/kinds.csv.zst"));
+        byte[][] ends = [whole[..3], [0, .. whole[1..]], [.. new byte[4096], .. whole]];
+        foreach (byte[] end in ends)
+        {
+            string path = _folder.Write("damaged.csv.zst", [.. whole, .. end]);
+            Should.Throw<InputException>(() => Read(path)).Message.ShouldBe($"{path}: found a broken file, expected readable data");
+        }
+    }
+
+    [Fact]
+    public void A_zst_file_with_a_long_window_is_read()
+    {
+        // RFC 8878: the magic number, a window of 2^28 bytes, and one last block that is not compressed
+        byte[] text = "a,y\n1,0\n2,1\n"u8.ToArray();
+        byte[] frame = [0x28, 0xB5, 0x2F, 0xFD, 0, (28 - 10) << 3, (byte)(text.Length << 3 | 1), 0, 0, .. text];
+        Read(_folder.Write("long.csv.zst", frame)).Nodes[0].Rows.ShouldBe(2);
+    }
+
+    [Fact]
     public void What_says_nothing_about_text_is_refused_for_other_files()
     {
         string path = TestData.Of("tables/kinds.feather");
