@@ -117,6 +117,18 @@ public sealed partial class Loops_in_Python_that_join : IDisposable
         refused.Error.ShouldContain(message);
     }
 
+    [Fact]
+    public void End_with_a_launcher_that_is_killed()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux has /proc");
+        string script = _shell.Write("wait.sh", "echo $$\nexec sleep 3600\n");
+        using Process launcher = _shell.Start("launch", "--processes", "1", "sh", script);
+        string status = $"/proc/{launcher.StandardOutput.ReadLine()!.Split(' ')[1]}/exe";
+        File.Exists(status).ShouldBeTrue();
+        launcher.Kill();
+        SpinWait.SpinUntil(() => new FileInfo(status).LinkTarget is null, Effort.Patience(3)).ShouldBeTrue();
+    }
+
     public void Dispose() => _shell.Dispose();
 
     private static void ShouldAgree(string output, int copies = 2)

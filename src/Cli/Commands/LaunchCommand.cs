@@ -98,6 +98,8 @@ internal static class LaunchCommand
         variables.TryAdd("PYTHONUNBUFFERED", "1");
         PythonPath.AddTo(start);
         ChildProcess.MakePortable(start);
+        if (OperatingSystem.IsLinux() || OperatingSystem.IsWindows())
+            start.KillOnParentExit = true;
         try
         {
             Process copy = Process.Start(start)!;
