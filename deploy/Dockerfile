@@ -6,8 +6,8 @@
 #   docker build -f deploy/Dockerfile -t gossip:0.8.0-cuda --build-arg TORCH=cuda .
 # TORCH: none (small; no neural networks), or for amd64 cpu (0.5 GB more) or cuda.
 # The tags of .NET name one patch. The runtime stands in src/Cli/Gossip.Cli.csproj too.
-ARG SDK=mcr.microsoft.com/dotnet/sdk:11.0.101-resolute
-ARG RUNTIME=mcr.microsoft.com/dotnet/aspnet:11.0.1-resolute-chiseled
+ARG SDK=mcr.microsoft.com/dotnet/sdk:11.0.100-resolute
+ARG RUNTIME=mcr.microsoft.com/dotnet/aspnet:11.0.0-resolute-chiseled
 ARG PYTHON=python:3.12-slim-bookworm
 ARG TORCH=none
 
