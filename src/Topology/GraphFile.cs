@@ -106,13 +106,12 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// </summary>
     public ImmutableArray<double>? Milliseconds() => new LinkTimes(this, bytes: 0).OfMessages();
 
-    /// <summary>
-    /// Refuses <see cref="Unread"/> numbers, for a caller whose result depends on times. An earlier edition gets a warning instead.
-    /// </summary>
-    internal IEnumerable<string> RequireClearTimes(ReadingKeys keys) =>
-        Unread is null ? []
-        : Unread.AreRefused ? throw Unread.Refusal(keys)
-        : [Unread.Warning];
+    /// <summary>Refuses <see cref="Unread"/> numbers, for a caller whose result depends on times.</summary>
+    internal void RequireClearTimes(ReadingKeys keys)
+    {
+        if (Unread is not null)
+            throw Unread.Refusal(keys);
+    }
 
     /// <summary>Another graph, whose edges have the numbers of some of this file's edges.</summary>
     internal GraphFile On(Graph graph, int[] edges)
@@ -129,7 +128,7 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     {
         bool isWorkbook = LinkTable.IsWorkbook(text);
         if (reading.Sheet is { } sheet && !isWorkbook) throw InputException.At("sheet", sheet, $"no sheet: {Path.GetFileName(text.Name)} is not a workbook");
-        text = isWorkbook ? LinkTable.OfWorkbook(text, reading) : reading.Follows(Editions.LinkTables) ? text.Decoded(reading.Encoding) : text;
+        text = isWorkbook ? LinkTable.OfWorkbook(text, reading) : text.Decoded(reading.Encoding);
         text.Reading = reading;
         try
         {

@@ -30,7 +30,7 @@ public static class GraphSpec
     {
         string name = text.Trim().Split(':', ',')[0].TrimEnd();
         if (Generators.Contains(name))
-            return (reading ?? GraphReading.Usual) with { Edition = null } == GraphReading.Usual ? Generate(new(text.Trim(), seed, place, folder))
+            return (reading ?? GraphReading.Usual) == GraphReading.Usual ? Generate(new(text.Trim(), seed, place, folder))
                 : throw InputException.At(place, $"the generator '{text.Trim()}' with parallel, part or weight", "a graph file, or none of these keys");
         string path = UserPath.Combine(folder, text.Trim());
         if (File.Exists(path)) return GraphFile.Read(path, reading, isPart);

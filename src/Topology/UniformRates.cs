@@ -19,10 +19,10 @@ public static class UniformRates
     }
 
     /// <summary>Rates a little above the smallest, from bounds on χ₁ and χ₂; null where the exact values of all graphs are cheap.</summary>
-    internal static RatedGraph[]? ByBounds(IReadOnlyList<Graph> graphs, double kappa, bool isLegacy = false)
+    internal static RatedGraph[]? ByBounds(IReadOnlyList<Graph> graphs, double kappa)
     {
         RatedGraph[] rated = [.. graphs.Select(g => RatedGraph.Uniform(g))];
-        Spectrum?[] bounds = [.. rated.Select(g => SpectrumBounds.Of(g, isLegacy))];
+        Spectrum?[] bounds = [.. rated.Select(g => SpectrumBounds.Of(g))];
         if (bounds.All(s => s is null) || !graphs.All(Connectivity.IsConnected)) return null;
         Spectrum[] unit = [.. rated.Zip(bounds, (g, s) => s ?? Spectrum.Of(g))];
         double total = Math.Sqrt(unit.Max(s => s.Chi1) * unit.Max(s => s.Chi2) / kappa);

@@ -63,15 +63,6 @@ public class Bounds_on_the_spectrum
         }
     }
 
-    /// <summary>Version 0.5.0 bounded the resistances of this mesh by the edge alone, and its runs go on with the same rates.</summary>
-    [Fact]
-    public void Stay_as_they_were_for_earlier_editions()
-    {
-        RatedGraph rated = RatedGraph.Uniform(Check.Graph("grid:28x28x28"));
-
-        SpectrumBounds.Of(rated, isLegacy: true)!.Chi2.ShouldBe(1 / rated.Rates[0] / 2);
-    }
-
     /// <summary>A hypercube of dimension k at rate r has λ₂ = 2r, and the resistance (n − 1)/(mr) on each of its m edges.</summary>
     [Fact]
     public void Give_a_large_graph_rates_that_meet_the_condition()

@@ -129,12 +129,6 @@ public class Logs_of_pings
         Read("source,target,rtt_ns|a,b,120000000|b,c,150000000", new()).Times!.Value.ShouldBe([120.0, 150], 1e-9);
 
     [Theory]
-    [InlineData("source,target,rtt,ping,time|a,b,5,1,3|b,c,7,1,4")]
-    [InlineData("source,target,rtt,bandwidth_mbps|a,b,5,10|b,c,#DIV/0!,10")]
-    public void Keep_their_earlier_reading_with_a_warning(string text) =>
-        Read(text, new() { Edition = 5 }).Notes.ShouldContain(note => note.Contains("wrong results, and reading: 6"));
-
-    [Theory]
     [InlineData("source,destination,timestamp,min,avg,max,mdev|a,b,1772000000,4,5,6,1|b,c,1772000001,6,7,8,1", null)]
     [InlineData("source,target,rtt,avg|a,b,5,1|b,c,7,1", null)]
     [InlineData("source,target,probe_us,rtt|a,b,5000,1|b,c,7000,1", "probe_us")]

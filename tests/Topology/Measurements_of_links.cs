@@ -30,11 +30,10 @@ public class Measurements_of_links
     public void A_time_of_zero_is_no_measurement() => Read("source,target,rtt|a,b,200|b,a,0", null).Times!.Value.ShouldBe([200.0]);
 
     [Fact]
-    public void An_exchange_gets_the_smaller_bandwidth_and_earlier_runs_keep_the_larger()
+    public void An_exchange_gets_the_smaller_bandwidth()
     {
         const string Text = "source,target,bandwidth_mbps\na,b,10\nb,a,1000\nb,c,200\nc,b,200";
         GraphFile.Parse(Text, "net").Costs!.Value.ShouldBe([20.0, 1]);
-        GraphFile.Parse(Text, "net", new() { Edition = 3 }).Costs!.Value.ShouldBe([1.0, 5]);
     }
 
     [Theory]
@@ -106,11 +105,7 @@ public class Measurements_of_links
     [InlineData("source,target,rtt|a,b,5|b,c,|c,d,7", 7)]
     [InlineData("source,target,rtt,latency|a,b,5,1|b,c,NA,3|c,d,7,1", 6)]
     [InlineData("source,target,rtt|a,b,5|b,c,1 s|c,d,7|a,d,-1 s", 1000)]
-    public void A_blank_or_a_unit_drops_its_column_only_in_earlier_runs(string text, double time)
-    {
-        Read(text, null).Times!.Value.ShouldBe([5, time, 7]);
-        GraphFile.Parse(text.Replace('|', '\n'), "net", new() { Edition = 4 }).Times.ShouldBeNull();
-    }
+    public void A_blank_or_a_unit_keeps_its_column(string text, double time) => Read(text, null).Times!.Value.ShouldBe([5, time, 7]);
 
     private static GraphFile Read(string text, LinkWeight? weight) => GraphFile.Parse(text.Replace('|', '\n'), "net", new(Weight: weight));
 }

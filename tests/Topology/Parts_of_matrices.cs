@@ -68,22 +68,19 @@ public class Parts_of_matrices
     [InlineData("12,,,|25,18,,|80,71,64,|95,88,79,16", "a triangle with numbers on its diagonal")]
     [InlineData(",a,b,c,d|a,0,5,2,7|b,0,6,3|c,0,4|d,0", "rows that get shorter")]
     [InlineData(",a,b,c|x,1.5,5,2|y,4,3,6|z,7,8,9", "the row 'x' in the place of the column 'a'")]
-    public void Are_refused_where_their_shape_is_unclear_and_earlier_editions_warn(string lines, string doubt)
+    public void Are_refused_where_their_shape_is_unclear(string lines, string doubt)
     {
         string text = lines.Replace('|', '\n');
 
         Should.Throw<InputException>(() => GraphFile.Parse(text, "net.csv", s_times)).Message.ShouldContain(doubt);
-        GraphFile earlier = GraphFile.Parse(text, "net.csv", s_times with { Edition = 7 });
-        earlier.Notes.ShouldContain(note => note.Contains(doubt) && note.Contains("which gives wrong results"));
     }
 
     [Fact]
-    public void Are_named_to_an_earlier_edition_that_loses_a_node()
+    public void Keep_the_node_that_blank_cells_hide()
     {
         string text = ",,,,|12,,,,|25,18,,,|80,71,64,,|95,88,79,16,".Replace('|', '\n');
 
         GraphFile.Parse(text, "net.csv", s_times).Graph.Nodes.ShouldBe(5);
-        GraphFile.Parse(text, "net.csv", s_times with { Edition = 7 }).Notes.ShouldContain(note => note.Contains("gives wrong results"));
     }
 
     [Theory]

@@ -88,11 +88,7 @@ public partial class Renamed_tables_of_links
     [InlineData("source,target,rtt|a,b,90|a,b,10|a,b,100|b,c,7", 90)]
     [InlineData("source,target,rtt|a,b,90|a,b,10|a,b,timeout|a,b,|b,c,7", 50)]
     [InlineData("source,target,rtt|a,b,90|a,b,10|a,b,100|b,a,30|b,c,7|c,b,7", 60)]
-    public void Count_repeated_pings_by_their_median(string text, double time)
-    {
-        Read(text, new()).Times!.Value.ShouldBe([time, 7]);
-        Read(text, new() { Edition = 6 }).Notes.ShouldContain(note => note.Contains("takes the fastest, which gives wrong results"));
-    }
+    public void Count_repeated_pings_by_their_median(string text, double time) => Read(text, new()).Times!.Value.ShouldBe([time, 7]);
 
     [Theory]
     [InlineData("source,target,rtt|a,b,\"1,250\"|b,c,7", 1250, 1.25)]
@@ -104,7 +100,6 @@ public partial class Renamed_tables_of_links
 
         Read(text, new() { Decimal = "point" }).Times!.Value.ShouldBe([withPoint, 7]);
         Read(text, new() { Decimal = "comma" }).Times!.Value.ShouldBe([withComma, 7]);
-        Read(text, new() { Edition = 6 }).Times!.Value[0].ShouldBeOneOf(withPoint, withComma);
     }
 
     [Fact]
@@ -115,7 +110,6 @@ public partial class Renamed_tables_of_links
         Should.Throw<InputException>(() => Read(Text, new())).Message.ShouldContain("--ends source,target confirms");
 
         Read(Text, new() { Ends = ["source", "target"] }).Graph.Nodes.ShouldBe(4);
-        Read(Text, new() { Edition = 6 }).Notes.ShouldContain(note => note.Contains("makes two nodes of each, which gives wrong"));
     }
 
     [Theory]
@@ -198,7 +192,7 @@ public partial class Renamed_tables_of_links
             try
             {
                 GraphFile file = GraphFile.Parse(text, "net", reading);
-                file.RequireClearTimes(ReadingKeys.Options).ShouldBeEmpty();
+                file.RequireClearTimes(ReadingKeys.Options);
                 return file;
             }
             catch (InputException refusal) when (turn < 2 && Advice().Match(refusal.Message) is { Success: true, Groups: var words })

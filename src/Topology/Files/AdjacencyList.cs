@@ -28,9 +28,10 @@ internal sealed class AdjacencyList : GraphFormat
     {
         char usual = FirstSeparator(file);
         // names may have commas, so the separator is the one by which the whole file fits
-        char separator = to.Follows(Editions.SpacedNames) ? ((char[])[usual, '\t', ';', ' ']).FirstOrDefault(each => Fits(file, each), usual) : usual;
+        char separator = ((char[])[usual, '\t', ';', ' ']).FirstOrDefault(each => Fits(file, each), usual);
         bool isMultiline = Rows(file, separator).Any(row => row.Data != "");
-        if (to.Follows(Editions.AdjacencyLines)) AddNodes(Rows(file, separator), isMultiline, to);
+        // the order of their own lines is that of the nodes in the other formats
+        foreach ((_, string[] cells, _) in Rows(file, separator).Where(row => row.Data == "")) to.Node(cells[0]);
         HashSet<int> first = [];
         int node = 0, left = 0;
         foreach ((int line, string[] cells, string data) in Rows(file, separator))
@@ -51,16 +52,6 @@ internal sealed class AdjacencyList : GraphFormat
         }
         int missing = Enumerable.Range(0, to.Ids.Count).FirstOrDefault(id => !first.Contains(id), -1);
         if (missing >= 0) throw InputException.At(file.Name, $"no line that begins with node {to.Names[missing]}", $"one for each node; {Blanks}");
-    }
-
-    /// <summary>Adds the nodes in the order of their own lines, which is their order in the other formats.</summary>
-    private static void AddNodes(IEnumerable<(int Line, string[] Cells, string Data)> rows, bool isMultiline, GraphDraft to)
-    {
-        string[] nodes = [.. rows.Where(row => row.Data == "").Select(row => row.Cells[0]).Distinct()];
-        foreach (string node in nodes) to.Node(node);
-        IEnumerable<string> mentioned = rows.SelectMany(row => isMultiline ? row.Cells[..1] : row.Cells).Distinct();
-        if (to.Reading.Edition is null && !nodes.All(node => node.All(char.IsAsciiDigit)) && !nodes.SequenceEqual(mentioned))
-            to.Notes.Add($"data are assigned to the nodes in the order of their lines{Editions.AdjacencyLines.Contrast(to.Reading.Edition)}");
     }
 
     /// <summary>Whether a separator gives links, and each neighbour a line of its own.</summary>

@@ -24,7 +24,11 @@ internal static class AdjacencyMatrix
     {
         foreach ((int other, double value) in row.Index())
         {
-            if (double.IsNaN(value) || (double.IsInfinity(value) && !to.Follows(Editions.FailedLinks)) || other >= to.Ids.Count) throw InputException.At(to.Name, $"{(other < to.Ids.Count ? "no number" : $"{other + 1} numbers")} in row {node + 1}", $"{to.Ids.Count} numbers");
+            if (double.IsNaN(value) || other >= to.Ids.Count)
+            {
+                string found = other < to.Ids.Count ? "no number" : $"{other + 1} numbers";
+                throw InputException.At(to.Name, $"{found} in row {node + 1}", $"{to.Ids.Count} numbers");
+            }
             if (other == node || value == 0) continue;
             to.Link(node, other);
             to.Numbers.Add(to.Links.Count - 1, LinkWeight.Ignore, value);

@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Topology.Files;
 
 /// <summary>
@@ -41,10 +39,7 @@ internal sealed class BlankCells(GraphDraft draft, int[] links, Action<string> n
         {
             string others = alike.Count() > 1 ? $" (like {alike.Count() - 1} more)" : "";
             string source = alike.Key ? $"it gets the {word} of the other links" : "its other numbers or its places stand in";
-            note(
-                $"the link {draft.NameOf(alike.First())} has no {kind.ToString().ToLowerInvariant()}{others}, so {source}"
-                    + Editions.BlankCells.Contrast(draft.Reading.Edition)
-            );
+            note($"the link {draft.NameOf(alike.First())} has no {kind.ToString().ToLowerInvariant()}{others}, so {source}");
         }
     }
 

@@ -51,10 +51,8 @@ internal static partial class CellUnits
                 example ??= text;
             }
         }
-        if (example is not null && draft.Reading.Edition is null)
-            draft.Notes.Add(
-                $"cells such as '{example}' are read with their units{Editions.CellsWithUnits.Contrast(draft.Reading.Edition)}"
-            );
+        if (example is not null)
+            draft.Notes.Add($"cells such as '{example}' are read with their units");
     }
 
     /// <summary>A comma before exactly three digits may group thousands, so such a cell is not read.</summary>

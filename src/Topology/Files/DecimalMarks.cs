@@ -15,8 +15,7 @@ internal static class DecimalMarks
 
     /// <summary>Whether a line has a point that may separate thousands: the user says so, or semicolons suggest it.</summary>
     public static bool MayMislead(GraphReading reading, string line, char separator) =>
-        (reading.Decimal == "comma" || (separator == ';' && reading.Follows(Editions.ClearSeparators)))
-        && line.Split(separator).Any(cell => TextNumbers.IsGrouped(cell.Trim(), '.'));
+        (reading.Decimal == "comma" || separator == ';') && line.Split(separator).Any(cell => TextNumbers.IsGrouped(cell.Trim(), '.'));
 
     /// <summary>Rewrites the numbers in place.</summary>
     /// <param name="file">The table.</param>
@@ -28,10 +27,9 @@ internal static class DecimalMarks
     public static void UsePoints(GraphText file, string[][] rows, char separator, bool hasNames, List<string> notes)
     {
         GraphReading reading = file.Reading;
-        bool isStrict = reading.Decimal is not null || reading.Follows(Editions.ClearSeparators);
         IEnumerable<int> all = Enumerable.Range(0, rows[0].Length);
         // A point in any other column may be part of a node's name.
-        int[] measured = [.. all.Where(k => isStrict && (hasNames ? LinkColumn.OfTable(rows[0][k], reading) is not null : k > 1))];
+        int[] measured = [.. all.Where(k => hasNames ? LinkColumn.OfTable(rows[0][k], reading) is not null : k > 1)];
         int[] columns = [.. all.Where(k => rows.Any(row => row[k].Contains(',') && TableShape.IsNumber(row[k]))).Union(measured)];
         string[] numbers = [.. rows.SelectMany(row => columns.Select(k => CsvLines.Quote(row[k])))];
         bool? given = reading.Decimal is null ? null : reading.Decimal == "comma";

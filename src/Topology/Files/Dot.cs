@@ -39,7 +39,7 @@ internal sealed partial class Dot : GraphFormat
                 case "[": k = Attributes(k + 1, Take); break;
                 case "subgraph" when next != "{": k++; break;
                 case "subgraph": break;
-                case "edge" when next == "[" && to.Follows(Editions.DotDefaults): k = Attributes(k + 2, TakeUsual); break;
+                case "edge" when next == "[": k = Attributes(k + 2, TakeUsual); break;
                 case "node" or "edge" or "graph" when next == "[": k = Array.IndexOf(tokens, "]", k) is >= 0 and var end ? end : tokens.Length; break;
                 case var _ when next == "=": k += 2; break;
                 case var name: Side([to.Node(Plain(name))]); break;
@@ -73,7 +73,7 @@ internal sealed partial class Dot : GraphFormat
         void TakeUsual(string key, string value)
         {
             usual = [.. usual, (key, value)];
-            string note = $"the default '{key}' counts for the edges behind it; reading: {Editions.DotDefaults.Since - 1} {Editions.DotDefaults.Before}";
+            string note = $"the default '{key}' counts for the edges behind it";
             if (to.ColumnOf(key) is not null && !to.Notes.Contains(note)) to.Notes.Add(note);
         }
 
@@ -84,7 +84,7 @@ internal sealed partial class Dot : GraphFormat
             {
                 foreach (int node in left) OfNode(to, node, key, value);
             }
-            else if (to.Follows(Editions.DotDefaults) || LinkNumbers.Meaning(key) is not null)
+            else
             {
                 for (int link = first; link < to.Links.Count; link++) to.OfLink(link, key, value);
             }

@@ -14,16 +14,15 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
     public GraphFile Apply()
     {
         LinkMeasurements measured = new(draft, reading, Note);
-        if (reading.Weight == LinkWeight.Ignore && reading.Follows(Editions.FailedLinks)) measured.FindSilentLinks();
+        if (reading.Weight == LinkWeight.Ignore) measured.FindSilentLinks();
         if (draft.Numbers.Settle(reading.Weight, draft.Unnamed) is { } settled) Note(settled);
         bool isMistaken = reading.Weight is LinkWeight.Time or LinkWeight.Latency or LinkWeight.Length && draft.HasBandwidthUnit && draft.Numbers.Of(LinkWeight.Bandwidth, draft.Links.Count) is null;
-        if (isMistaken && reading.Follows(Editions.CellsWithUnits)) throw InputException.At(draft.Name, "bandwidths", "the numbers that 'weight' names, or 'weight: bandwidth'");
-        if (reading.Follows(Editions.CellsWithUnits)) CellUnits.Convert(draft);
+        if (isMistaken) throw InputException.At(draft.Name, "bandwidths", "the numbers that 'weight' names, or 'weight: bandwidth'");
+        CellUnits.Convert(draft);
         draft.Notes.ForEach(Note);
         if (SameText.FindCaseTwins(draft.Names.Where(name => name.Length > 1)) is { } twins) Note($"the nodes {twins} differ only by letter case, and are kept apart");
         int[] position = Numbered();
-        if (reading.Follows(Editions.BothDirections)) measured.Apply();
-        else measured.WarnOfEarlierRules();
+        measured.Apply();
         measured.RequireNumbers();
         LinkBundles links = new(draft.Links, position, measured);
         if (links.Count == 0 && !draft.Places.Any(place => place.IsKnown)) throw InputException.At(draft.Name, "no edges", "lines of i j [rate] [cost], or a graph file of another program");
@@ -36,7 +35,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         else if (hasParallels && !Has(LinkWeight.Rate) && (Has(LinkWeight.Time) || Has(LinkWeight.Latency)))
             Note($"parallel links count as one edge ({links.Parallel} fewer), with the shortest of their times");
         else if (hasParallels) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
-        if (reading.Follows(Editions.ZeroTimes)) RaiseZeroTimes();
+        RaiseZeroTimes();
         double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);
         foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
             if (!measured.KeepsBlanks(weight) && draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
@@ -103,15 +102,15 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         int[]? byLabels = ByOwn(position.Select(node => draft.Labels.GetValueOrDefault(node, "")));
         int[]? byNames = areNames ? byIds : byIds is null || byLabels is not null ? ByOwn(draft.Names) : null;
         int[] order = byNames ?? byLabels ?? byIds ?? [.. position];
-        if (reading.Edition is null && !order.SequenceEqual(byIds ?? position))
-            Note($"data are assigned to the nodes in ascending order of their labels{Editions.NumberedLabels.Contrast(reading.Edition)}");
+        if (!order.SequenceEqual(byIds ?? position))
+            Note("data are assigned to the nodes in ascending order of their labels");
         else if (byNames is [var first, .., var last] && NumberOf(draft.Names[last]) != order.Length - 1)
             Note($"the nodes are numbered {NumberOf(draft.Names[first])} to {NumberOf(draft.Names[last])}; data are assigned to them in ascending order");
         for (int k = 0; k < order.Length; k++) position[order[k]] = k;
         return position;
 
         // labels that repeat are classes, not the numbers of nodes
-        int[]? ByOwn(IEnumerable<string> texts) => reading.Follows(Editions.NumberedLabels) && texts.Distinct().Count() == position.Length ? Ascending(texts) : null;
+        int[]? ByOwn(IEnumerable<string> texts) => texts.Distinct().Count() == position.Length ? Ascending(texts) : null;
     }
 
     /// <summary>The nodes in ascending order of their texts; null unless all are whole numbers from 0 on.</summary>

@@ -26,7 +26,7 @@ internal sealed partial class EdgeList : GraphFormat
         to.HasAssumedTimes = file.Start.Contains(GraphFile.AssumedTimes, StringComparison.Ordinal);
         if (to.HasAssumedTimes) to.Notes.Add("its times were assumed by gossip design, and not measured");
         int? count = NodeCount(file);
-        bool? areNumbered = !to.Follows(Editions.LinkTables) ? true : null;
+        bool? areNumbered = null;
         foreach ((int line, string text) in Rows(file).Skip(count is not null || BeginsWithCounts(file) ? 1 : 0))
         {
             to.Line = line;
@@ -39,13 +39,13 @@ internal sealed partial class EdgeList : GraphFormat
                 bool hasAttributes = brace >= 0 && file.Reading.Columns is not null;
                 if (!hasAttributes && (head = LinkHeader.Of(file, to, cells)) is not null)
                 {
-                    (from, end, to.HasHeader, lost) = (head.From, head.To, true, new(to, cells, head));
+                    (from, end, to.HasHeader, lost) = (head.From, head.To, true, new(cells, head));
                     continue;
                 }
                 if (columns is < 2 or > 4) throw file.Wrong(line, $"{columns} columns", "i j [rate] [cost]");
             }
             if (cells.Length != columns) throw file.Wrong(line, $"{cells.Length} columns", $"{columns} as in the lines before");
-            if (to.Follows(Editions.LinkTables) && (cells[from] == "" || cells[end] == ""))
+            if (cells[from] == "" || cells[end] == "")
                 throw file.Wrong(line, "a link without a node", "a name or a number for both ends, or a matrix with one list of names");
             to.Link(to.Node(Name(cells[from])), to.Node(Name(cells[end])));
             isOwn &= head is null && brace < 0;
@@ -132,7 +132,7 @@ internal sealed partial class EdgeList : GraphFormat
     }
 
     /// <summary>Which columns of a header have the ends of a link; null where a line is no header.</summary>
-    internal static (int From, int To)? Head(GraphText file, string[] cells, bool isLegacy = false)
+    internal static (int From, int To)? Head(GraphText file, string[] cells)
     {
         if (Ends(cells) is var (from, to))
         {
@@ -140,7 +140,7 @@ internal sealed partial class EdgeList : GraphFormat
             bool areNodes = cells[from].Count(char.IsLetterOrDigit) == 1 && Rows(file).Skip(1).Any(row => LineCells.Of(row.Text).Intersect([cells[from], cells[to]]).Any());
             return areNodes ? null : (from, to);
         }
-        return cells.Skip(2).Any(cell => LinkNumbers.Meaning(cell) is not null || !isLegacy && LinkColumn.Of(cell) is not null) ? (0, 1) : null;
+        return cells.Skip(2).Any(cell => LinkNumbers.Meaning(cell) is not null || LinkColumn.Of(cell) is not null) ? (0, 1) : null;
     }
 
     /// <summary>The columns whose names are those of the two ends of a link; null where there are none.</summary>

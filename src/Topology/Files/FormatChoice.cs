@@ -9,10 +9,8 @@ internal static class FormatChoice
     public static GraphDraft Read(GraphText file, GraphReading reading)
     {
         GraphFormat guessed = GraphFormat.Of(file);
-        if (!reading.Follows(Editions.LinkTables))
-            return Draft(file, guessed, reading);
         bool mayBeLinks = guessed is EdgeList && OfEnding(file.Name) is null or EdgeList;
-        if (mayBeLinks && reading.Follows(Editions.SpacedNames) && SpacedLinks.WithTabs(file, reading) is { } tabbed)
+        if (mayBeLinks && SpacedLinks.WithTabs(file, reading) is { } tabbed)
             return Draft(tabbed, guessed, reading);
         if (OfEnding(file.Name) is { } named && IsBareText(guessed) && guessed.GetType() != named.GetType())
         {

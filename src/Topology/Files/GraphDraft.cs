@@ -76,13 +76,10 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>Whether the name of the column of bandwidths, or its cells, state a unit.</summary>
     internal bool HasBandwidthUnit { get; set; }
 
-    /// <inheritdoc cref="GraphReading.Follows"/>
-    internal bool Follows(EditionRule rule) => Reading.Follows(rule);
-
     /// <summary>The node of an id; a new one where it was not there before.</summary>
     public int Node(ReadOnlySpan<char> id)
     {
-        if (Follows(Editions.UnifiedTexts)) id = SameText.Normalise(id);
+        id = SameText.Normalise(id);
         if (_ids.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(id, out int known)) return known;
         Capacity.Require(Ids.Count, GraphFile.NumbersEach, Name);
         string text = id.ToString();
@@ -109,13 +106,16 @@ public sealed class GraphDraft(GraphText file)
         if (key == "label") Labels[node] = value;
         switch (key.ToLowerInvariant())
         {
-            case "label" or "name" when string.Concat(WebUtility.HtmlDecode(value).ReplaceLineEndings(" ").Where(c => !char.IsControl(c))).Trim() is { Length: > 0 } name: Names[node] = Follows(Editions.UnifiedTexts) ? SameText.Normalise(name) : name; break;
+            case "label" or "name" when PlainText(value) is { Length: > 0 } name: Names[node] = SameText.Normalise(name); break;
             case "longitude" or "lon" or "lng" or "long": Places[node] = new(number, place.IsOnEarth ? place.Y : double.NaN, true); break;
             case "latitude" or "lat": Places[node] = new(place.IsOnEarth ? place.X : double.NaN, number, true); break;
             case "x" when !place.IsOnEarth: Places[node] = place with { X = number }; break;
             case "y" when !place.IsOnEarth: Places[node] = place with { Y = number }; break;
         }
     }
+
+    private static string PlainText(string html) =>
+        string.Concat(WebUtility.HtmlDecode(html).ReplaceLineEndings(" ").Where(c => !char.IsControl(c))).Trim();
 
     /// <summary>Takes where a node is in a drawing, whose y grows downwards.</summary>
     public void Drawn(int node, string? x, string? y) => Places[node] = Places[node].IsOnEarth ? Places[node] : new(GraphText.Number(x), -GraphText.Number(y), false);
@@ -164,7 +164,8 @@ public sealed class GraphDraft(GraphText file)
     internal LinkColumn? ColumnOf(string key)
     {
         if (!_columns.TryGetValue(key, out LinkColumn? column))
-            _columns[key] = column = Reading.Columns is not null ? LinkColumn.OfTable(key, Reading) : LinkColumn.OfWord(key) ?? (Follows(Editions.LinkTables) ? LinkColumn.Of(key) : null);
+            _columns[key] = column =
+                Reading.Columns is not null ? LinkColumn.OfTable(key, Reading) : LinkColumn.OfWord(key) ?? LinkColumn.Of(key);
         return column;
     }
 

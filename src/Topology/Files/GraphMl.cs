@@ -28,7 +28,7 @@ internal sealed class GraphMl : GraphFormat
             int number = to.Node(Attribute(file, node, "id"));
             foreach (XElement data in Named(node, "data")) to.OfNode(number, Name(data), data.Value);
             if (Named(node, "NodeLabel").FirstOrDefault() is { } label) to.OfNode(number, "label", label.Value);
-            if (to.Follows(Editions.UnifiedTexts)) to.Names[number] = XmlNames.Unescape(to.Names[number]);
+            to.Names[number] = XmlNames.Unescape(to.Names[number]);
             if (Named(node, "Geometry").FirstOrDefault() is { } drawn) to.Drawn(number, (string?)drawn.Attribute("x"), (string?)drawn.Attribute("y"));
         }
         foreach (XElement edge in Named(root, "edge"))

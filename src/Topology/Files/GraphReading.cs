@@ -31,17 +31,8 @@ public sealed record GraphReading(
     /// <summary>Whether the user has named columns.</summary>
     internal bool NamesColumns => Ends is not null || Columns is not null;
 
-    /// <summary>Whether a table's columns are found by their names, as they are in every edition once a key names some.</summary>
-    internal bool GoesByNames => NamesColumns || Follows(Editions.NamedColumns);
-
-    /// <summary>The key <c>reading</c> of a run; null where it is not given, which means the latest.</summary>
-    internal int? Edition { get; init; }
-
     /// <summary>Whether a time under an unknown name is a round trip whatever its words, as in the table of <c>links</c>.</summary>
     internal bool HasOnlyRoundTrips { get; init; }
-
-    /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>
-    internal bool Follows(EditionRule rule) => rule.HoldsIn(Edition);
 
     /// <summary>What holds where nobody says anything.</summary>
     public static readonly GraphReading Usual = new();

@@ -72,10 +72,9 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
     /// <summary>Reads an unknown name that the user has chosen, such as p50_rtt_ms.</summary>
     private static LinkColumn? OfChosen(string name, string[] words, GraphReading reading)
     {
-        bool takesHints = reading.Follows(Editions.UnreadNumbers);
-        if ((takesHints ? MeaningOfChosen(name, reading) : reading.Weight) is not { } weight)
+        if (MeaningOfChosen(name, reading) is not { } weight)
             return null;
-        return FactorAtEnd(weight, takesHints ? WithoutStatistic(words) : words) is { } factor
+        return FactorAtEnd(weight, WithoutStatistic(words)) is { } factor
             ? new(weight, factor * BitsIn(weight, name)) { HasUnit = true }
             : new(weight, 1);
     }

@@ -80,14 +80,14 @@ internal static class LinkEnds
 
     /// <summary>
     /// Refuses ends that share no node although another pair of columns does, of which only one has addresses, or that are the names in a
-    /// log of pings. Each machine would become two nodes. Returns the warning of an earlier edition instead; null for none.
+    /// log of pings. Each machine would become two nodes.
     /// </summary>
-    public static string? RequireSameNodes(GraphText file, int line, string[] names, LinkHeader header, IEnumerable<string[]> rows)
+    public static void RequireSameNodes(GraphText file, int line, string[] names, LinkHeader header, IEnumerable<string[]> rows)
     {
         HashSet<string> from = ValuesOf(header.From, rows);
         HashSet<string> to = ValuesOf(header.To, rows);
         if (file.Reading.Ends is not null || from.Overlaps(to))
-            return null;
+            return;
         (int From, int To)[] others = OtherEnds(names, header, rows);
         // One machine that pings others is a star.
         bool isStar = from.Count <= 1 || to.Count <= 1;
@@ -95,10 +95,8 @@ internal static class LinkEnds
         bool hasPings = RepeatedPings.ArePings(weight => header.Columns.Any(column => column?.Weight == weight));
         bool areUnlike = from.All(IsAddress) != to.All(IsAddress) || (hasPings && !areNumbered);
         if (others.Length == 0 && (isStar || !areUnlike))
-            return null;
+            return;
         string found = $"no node that stands both in {names[header.From]} and in {names[header.To]}";
-        if (!file.Reading.Follows(Editions.SameEnds))
-            return $"the table has {found}{Editions.SameEnds.Warning(file.Reading.Edition)}";
         string cure = others is [var other, ..]
             ? $"{Option(names, other.From, other.To)} takes columns that share their nodes"
             : "call each machine by one name in both";

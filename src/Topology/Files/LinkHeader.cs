@@ -16,28 +16,23 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
     /// <exception cref="InputException">The ends are not clear, or two columns have one meaning.</exception>
     public static LinkHeader? Of(GraphText file, GraphDraft draft, string[] names)
     {
-        LinkHeader? earlier = ByPosition(file, draft, names);
-        LinkHeader? header = file.Reading.GoesByNames ? ByNames(file, draft.Line, names, earlier is not null) : earlier;
-        string[] ignored = header is null ? [] : [.. names.Where((name, k) => name != "" && !header.Uses(k))];
+        if (ByNames(file, draft.Line, names) is not { } header)
+            return null;
+        string[] ignored = [.. names.Where((name, k) => name != "" && !header.Uses(k))];
         if (ignored.Length > 0 && file.Reading.Columns is null)
             draft.Notes.Add(
                 $"these columns are ignored: {WordList.Of(ignored)}; one each of rate, cost, price, time or rtt (round trip), "
                     + "latency (one way), bandwidth and length counts, also with a unit as in rtt_ms"
             );
-        if (file.Reading.Weight is null && header?.Columns.ToList().FindIndex(column => column?.IsBare == true) is >= 0 and var bare)
+        if (file.Reading.Weight is null && Array.FindIndex(header.Columns, column => column?.IsBare == true) is >= 0 and var bare)
             draft.Notes.Add($"the column {names[bare]} is read as round trips; set 'weight' to confirm or change that");
-        if (NoteOnEdition(file, draft.Line, names, earlier, header) is { } note)
-            draft.Notes.Add(note);
-        if (header is null)
-            return null;
         IEnumerable<string[]> rows = EdgeList.CellsBelow(file, draft.Line).Where(row => row.Length == names.Length);
-        if (LinkEnds.RequireSameNodes(file, draft.Line, names, header, rows) is { } warning)
-            draft.Notes.Add(warning);
+        LinkEnds.RequireSameNodes(file, draft.Line, names, header, rows);
         draft.Unread = UnreadNumbers.InTable(file, names, header, rows);
         return header;
     }
 
-    /// <summary>Whether a line with these fields is a header by <see cref="Editions.NamedColumns"/>.</summary>
+    /// <summary>Whether a line with these fields names the ends of links or a measurement, as a header does.</summary>
     public static bool IsNamed(string[] fields, GraphReading reading) =>
         LinkEnds.AreNamedIn(fields, reading)
         || fields.Length > 2
@@ -59,13 +54,13 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
         || column == To
         || (Columns[column] is { } own && !Columns.Skip(column + 1).Any(later => later?.Weight == own.Weight));
 
-    private static LinkHeader? ByNames(GraphText file, int line, string[] names, bool isHeader)
+    private static LinkHeader? ByNames(GraphText file, int line, string[] names)
     {
         GraphReading reading = file.Reading;
         IEnumerable<string[]> rows = EdgeList.CellsBelow(file, line).Where(row => row.Length == names.Length);
         // Nodes may have any names, but those come again in further links.
         if (
-            !isHeader
+            EdgeList.Head(file, names) is null
             && !reading.NamesColumns
             && (!IsNamed(names, reading) || rows.Any(row => row.Take(2).Intersect(names.Take(2)).Any(name => name != "")))
         )
@@ -143,33 +138,6 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
             && filled.All(cell =>
                 GraphText.Number(cell) * milliseconds is >= LeastStamp and < double.PositiveInfinity || Stamp().IsMatch(cell)
             );
-    }
-
-    /// <summary>The rule of earlier editions: unknown ends are the first two columns, and the last column of a meaning counts.</summary>
-    private static LinkHeader? ByPosition(GraphText file, GraphDraft draft, string[] names) =>
-        EdgeList.Head(file, names, !draft.Follows(Editions.LinkTables)) is var (from, to)
-            ? new(from, to, [.. names.Select(draft.ColumnOf)])
-            : null;
-
-    private static string? NoteOnEdition(GraphText file, int line, string[] names, LinkHeader? earlier, LinkHeader? header)
-    {
-        (EditionRule rule, int? edition) = (Editions.NamedColumns, file.Reading.Edition);
-        if (earlier is null || file.Reading.NamesColumns || edition >= rule.Since)
-            return null;
-        try
-        {
-            LinkHeader named = edition is null ? header! : ByNames(file, line, names, isHeader: true)!;
-            string[] used = [.. names.Where((_, k) => named.Uses(k))];
-            // The first edition knows no units, and says so of the columns that it ignores.
-            bool isSame =
-                names.Where((_, k) => earlier.Uses(k)).SequenceEqual(used)
-                || (edition == 1 && (named.From, named.To) == (earlier.From, earlier.To));
-            return isSame ? null : $"the header names the columns {WordList.Of(used)}{rule.Contrast(edition)}{rule.Warning(edition)}";
-        }
-        catch (InputException)
-        {
-            return $"the header does not say which columns count{rule.Warning(edition)}";
-        }
     }
 
     /// <summary>The beginning of a date, or of a time of day.</summary>

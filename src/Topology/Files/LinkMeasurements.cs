@@ -69,11 +69,8 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
         int[] unused = [.. Enumerable.Range(0, draft.Links.Count).Where(link => IsDown(link) || IsLoop(link))];
         foreach (LinkWeight weight in Enum.GetValues<LinkWeight>().Where(weight => unused.Length > 0 && Of(weight) is not null))
             Array.ForEach(unused, link => draft.Numbers.Add(link, weight, 1));
-        if (reading.Follows(Editions.BlankCells))
-        {
-            _blanks = new(draft, [.. Counting()], note);
-            _blanks.Fill();
-        }
+        _blanks = new(draft, [.. Counting()], note);
+        _blanks.Fill();
         if (Of(LinkWeight.Bandwidth) is { } speeds && Array.FindIndex(speeds, double.IsNaN) is >= 0 and var lacking)
             note($"the link {draft.NameOf(lacking)} has no bandwidth, so the costs of exchanges do not use that column");
     }
@@ -87,34 +84,8 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
             if (Of(weight)?.Where((_, link) => !IsDown(link) && !IsLoop(link)).Any(double.IsFinite) != true)
                 continue;
             foreach ((int Link, int Line, string Text) cell in draft.Numbers.Odd(weight).Where(cell => ValueOf(cell.Text) is null).Take(1))
-            {
-                if (reading.Follows(Editions.UnreadableCells))
-                    throw draft.Numbers.Wrong(weight, cell, draft.NameOf, ", a blank for no measurement, or -1 for a link that is down");
-                note($"the link {draft.NameOf(cell.Link)} has '{cell.Text}'{Editions.UnreadableCells.Warning(reading.Edition)}");
-            }
+                throw draft.Numbers.Wrong(weight, cell, draft.NameOf, ", a blank for no measurement, or -1 for a link that is down");
         }
-    }
-
-    /// <summary>Names a failed measurement and a pair of unlike directions, which an earlier edition reads wrongly. Changes no number.</summary>
-    public void WarnOfEarlierRules()
-    {
-        LinkWeight[] measured = [.. s_measured.Where(weight => Of(weight) is not null)];
-        IEnumerable<int> failed =
-            from weight in measured
-            from cell in draft.Numbers.Odd(weight)
-            where ValueOf(cell.Text) is { } value && IsFailure(weight, value)
-            select cell.Link;
-        foreach (int link in failed.Concat(WithoutBandwidth()).Where(link => !IsLoop(link)).Take(1))
-            note($"the link {draft.NameOf(link)} has a failed measurement{Editions.FailedLinks.Warning(reading.Edition)}");
-        (int[] Forth, int[] Back)[] pairs = Of(LinkWeight.Price) is null ? BothWays() : [];
-        IEnumerable<int> unlike =
-            from numbers in measured.Select(weight => Of(weight)!)
-            from pair in pairs
-            where Math.Abs(Math.Log(numbers[pair.Forth[0]] / numbers[pair.Back[0]])) >= Math.Log(Unlike)
-            select pair.Forth[0];
-        foreach (int link in draft.IsDirected || AreMost(pairs.Length) ? unlike.Take(1) : [])
-            note($"the two directions of {draft.NameOf(link)} differ{Editions.BothDirections.Warning(reading.Edition)}");
-        RepeatedPings.Settle(draft, Counting(), hasDirections: true, note);
     }
 
     private double[]? Of(LinkWeight weight) => draft.Numbers.Of(weight, draft.Links.Count);

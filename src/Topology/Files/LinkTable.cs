@@ -93,7 +93,7 @@ internal static class LinkTable
             return null;
         List<string> notes = [.. table.Notes];
         rows = WithoutEmptyColumns(rows);
-        bool isNamed = file.Reading.GoesByNames && LinkHeader.IsNamed(rows[0], file.Reading);
+        bool isNamed = LinkHeader.IsNamed(rows[0], file.Reading);
         if (hasHeader && !isKnown && !isNamed && AreNumberedLinks(rows))
             (rows[0][0], rows[0][1]) = ("source", "target");
         DecimalMarks.UsePoints(file, rows, separator, hasNames: isKnown || isNamed, notes);
@@ -105,7 +105,7 @@ internal static class LinkTable
         separator == ',' ? line.AsSpan().ContainsAny("\n;\t") || line.Contains('"') : line.AsSpan().ContainsAny('\n', ',');
 
     private static bool NamesEnds(GraphText file, string[] fields) =>
-        EdgeList.Ends(fields) is not null || (file.Reading.GoesByNames && LinkEnds.AreNamedIn(fields, file.Reading));
+        EdgeList.Ends(fields) is not null || LinkEnds.AreNamedIn(fields, file.Reading);
 
     /// <summary>A comment such as "# i j rate time" describes the usual columns, which need no header.</summary>
     private static bool AddsMeaning(string[] names) =>

@@ -1,28 +1,19 @@
-using Gossip.Core;
-
 namespace Gossip.Topology.Files;
 
 /// <summary>Tools write a time of 0, or none, where no ping was answered. Only another column tells that from a very fast link.</summary>
-/// <param name="draft">The network that is read.</param>
 /// <param name="names">The names of the table's columns.</param>
 /// <param name="header">What these columns are.</param>
-internal sealed class LostPings(GraphDraft draft, string[] names, LinkHeader header)
+internal sealed class LostPings(string[] names, LinkHeader header)
 {
     private const string Failed = "-1";
 
-    private bool _hasWarned;
-
-    /// <summary>Marks the time in the cells of the draft's last link as failed, where they say that all its pings were lost.</summary>
+    /// <summary>Marks the time in the cells of a link as failed, where they say that all its pings were lost.</summary>
     public void Mark(string[] cells)
     {
         for (int k = 0; k < cells.Length; k++)
         {
-            if (header.Columns[k]?.Weight is not (LinkWeight.Time or LinkWeight.Latency) || !IsNoTime(cells[k]) || !AreAllLost(cells))
-                continue;
-            if (draft.Follows(Editions.LostPings))
+            if (header.Columns[k]?.Weight is LinkWeight.Time or LinkWeight.Latency && IsNoTime(cells[k]) && AreAllLost(cells))
                 cells[k] = Failed;
-            else
-                Warn();
         }
     }
 
@@ -52,12 +43,4 @@ internal sealed class LostPings(GraphDraft draft, string[] names, LinkHeader hea
 
     private bool AreAllLost(string[] cells) =>
         Enumerable.Range(0, cells.Length).Any(k => k != header.From && k != header.To && TellsLoss(names[k], cells[k]));
-
-    private void Warn()
-    {
-        string link = draft.NameOf(draft.Links.Count - 1);
-        if (!_hasWarned)
-            draft.Notes.Add($"the link {link} has lost all pings{Editions.LostPings.Warning(draft.Reading.Edition)}");
-        _hasWarned = true;
-    }
 }

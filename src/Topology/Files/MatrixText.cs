@@ -7,12 +7,11 @@ namespace Gossip.Topology.Files;
 internal sealed class MatrixText : GraphFormat
 {
     public override bool Knows(GraphText file) =>
-        Square(file) is not null || LabelledMatrix.Of(file) is not null
-        || (file.Reading.Follows(Editions.WholeMatrices) && Half(file) is not null);
+        Square(file) is not null || LabelledMatrix.Of(file) is not null || Half(file) is not null;
 
     public override void Read(GraphText file, GraphDraft to)
     {
-        (string[]? names, double[][] rows) = Half(file) is { } half && to.Follows(Editions.WholeMatrices) ? half : Whole(file, to);
+        (string[]? names, double[][] rows) = Half(file) ?? Whole(file, to);
         to.Nodes(rows.Length, from: 0);
         if (names is not null)
             for (int node = 0; node < names.Length; node++) to.OfNode(node, "name", to.Labels[node] = names[node]);
@@ -37,7 +36,7 @@ internal sealed class MatrixText : GraphFormat
     /// <summary>Whether a file is a matrix without names that has cells such as nan, which a reader of tables would take for a header.</summary>
     internal static bool IsBareWithGaps(GraphText file) =>
         Square(file) is (null, _, var rows) && !rows.All(row => row.All(double.IsFinite))
-        || file.Reading.Follows(Editions.WholeMatrices) && HalfMatrix.Bare(file) is not null;
+        || HalfMatrix.Bare(file) is not null;
 
     private static (string[]? Names, double[][] Rows)? Half(GraphText file) =>
         HalfMatrix.Bare(file) is { } rows ? (null, rows) : HalfMatrix.Atlas(file);
@@ -46,18 +45,11 @@ internal sealed class MatrixText : GraphFormat
     {
         LabelledMatrix? labelled = LabelledMatrix.Of(file);
         Block? square = Square(file);
-        bool goesByName = square is null || (labelled is { HasSameNames: true } && to.Follows(Editions.NamedMatrices));
+        bool goesByName = square is null || labelled is { HasSameNames: true };
         (string[]? names, double[][] rows) = goesByName ? labelled!.Read(to.Reading.Weight) : (square!.Above, square.Rows);
         to.HasBandwidthUnit = to.Reading.Weight == LinkWeight.Bandwidth && goesByName && labelled!.HasUnits;
         (string, string)? doubt = goesByName ? labelled!.Doubt : square!.Doubt;
-        if (Half(file) is { } half && half.Rows.Length != rows.Length)
-            doubt ??= ($"a matrix of {half.Rows.Length} nodes, whose blank cells hide one", "0 on the diagonal");
-        if (doubt is not var (found, expected))
-            return (names, rows);
-        if (to.Follows(Editions.WholeMatrices))
-            throw InputException.At(file.Name, found, expected);
-        to.Notes.Add($"the file has {found}{Editions.WholeMatrices.Warning(to.Reading.Edition)}");
-        return (names, rows);
+        return doubt is var (found, expected) ? throw InputException.At(file.Name, found, expected) : (names, rows);
     }
 
     private static Block? Square(GraphText file)
@@ -75,7 +67,7 @@ internal sealed class MatrixText : GraphFormat
                 if (cells.Length < 3) return null;
                 bool isHead = cells[0].Length == 0 || cells.All(cell => double.IsNaN(GraphText.Number(cell)));
                 columns = cells.Length;
-                if (isHead && (EdgeList.Head(file, cells) is not null || file.Reading.GoesByNames && LinkEnds.AreNamedIn(cells, file.Reading))) return null;
+                if (isHead && (EdgeList.Head(file, cells) is not null || LinkEnds.AreNamedIn(cells, file.Reading))) return null;
                 if (isHead) names = cells[0].Length == 0 ? cells[1..] : cells;
                 if (isHead) continue;
             }

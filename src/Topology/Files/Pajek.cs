@@ -17,7 +17,7 @@ internal sealed partial class Pajek : GraphFormat
         foreach ((int line, string text) in file.Lines())
         {
             to.Line = line;
-            string[] cells = Cells(text, to.Reading);
+            string[] cells = Cells(text);
             if (cells.Length == 0 || text.TrimStart().StartsWith('%')) continue;
             if (cells[0].StartsWith('*'))
             {
@@ -49,25 +49,21 @@ internal sealed partial class Pajek : GraphFormat
 
             int Node(string cell) => file.NodeIndex(line, cell, to.Ids.Count);
 
-            IEnumerable<string[]> Attributes(int from) => to.Follows(Editions.SpacedNames) ? cells.Skip(from).Chunk(2).Where(pair => pair.Length == 2) : [];
+            IEnumerable<string[]> Attributes(int from) => cells.Skip(from).Chunk(2).Where(pair => pair.Length == 2);
         }
         // NetworkX puts all nodes without a place at the origin
-        if (to.Follows(Editions.SpacedNames) && to.Places.TrueForAll(place => place is { X: 0, Y: 0 })) CollectionsMarshal.AsSpan(to.Places).Fill(Place.Unknown);
+        if (to.Places.TrueForAll(place => place is { X: 0, Y: 0 })) CollectionsMarshal.AsSpan(to.Places).Fill(Place.Unknown);
     }
 
-    private static string[] Cells(string line, GraphReading reading) => reading.Follows(Editions.SpacedNames)
-        ? [.. EscapedCell().Matches(line).Select(cell => cell.Value is ['"', .. var text, '"'] ? Escape().Replace(text, "$1") : cell.Value)]
-        : [.. Cell().Matches(line).Select(cell => cell.Value.Trim('"'))];
+    private static string[] Cells(string line) =>
+        [.. Cell().Matches(line).Select(cell => cell.Value is ['"', .. var text, '"'] ? Escape().Replace(text, "$1") : cell.Value)];
 
     [GeneratedRegex(@"""(?:\\.|[^""\\])*""|""[^""]*""|[^\s""]+")]
-    private static partial Regex EscapedCell();
+    private static partial Regex Cell();
 
     [GeneratedRegex(@"\\([""\\])")]
     private static partial Regex Escape();
 
     [GeneratedRegex(@"\A(\s*%[^\n]*\n|\s*\*network[^\n]*\n)*\s*\*vertices", RegexOptions.IgnoreCase)]
     private static partial Regex Beginning();
-
-    [GeneratedRegex("\"[^\"]*\"|[^\\s\"]+")]
-    private static partial Regex Cell();
 }

@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Topology.Files;
 
 /// <summary>
@@ -14,7 +12,7 @@ internal static class RepeatedPings
     public static bool ArePings(Func<LinkWeight, bool> has) =>
         (has(LinkWeight.Time) || has(LinkWeight.Latency)) && !has(LinkWeight.Rate) && !has(LinkWeight.Price);
 
-    /// <summary>Replaces the numbers of repeated rows, or warns an earlier edition that keeps the best of them.</summary>
+    /// <summary>Replaces the numbers of repeated rows by their median.</summary>
     /// <param name="draft">The network.</param>
     /// <param name="working">Its links that are not down.</param>
     /// <param name="hasDirections">Whether the two directions of a link are measured apart.</param>
@@ -24,8 +22,6 @@ internal static class RepeatedPings
     {
         if (!draft.IsTable || !ArePings(Has) || draft.Reading.Parallel is not null)
             return false;
-        EditionRule rule = Editions.RepeatedPings;
-        bool holds = draft.Follows(rule);
         int[][] repeats = [.. working.GroupBy(WayOf).Select(same => same.ToArray()).Where(same => same.Length > 1)];
         int? unlike = null;
         foreach (LinkWeight weight in s_measured.Where(Has))
@@ -44,19 +40,13 @@ internal static class RepeatedPings
                 double median = (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
                 if (median != (weight == LinkWeight.Bandwidth ? sorted[^1] : sorted[0]))
                     unlike ??= same[0];
-                foreach (int link in same.Where(link => holds && !texts.Contains(link)))
+                foreach (int link in same.Where(link => !texts.Contains(link)))
                     draft.Numbers.Add(link, weight, median);
             }
         }
-        int? edition = draft.Reading.Edition;
-        if (holds && repeats is [var first, ..])
-        {
-            string contrast = unlike is null ? "" : rule.Contrast(edition);
-            note($"repeated measurements, as of {draft.NameOf(unlike ?? first[0])}, count by their median{contrast}");
-        }
-        else if (unlike is { } link)
-            note($"the link {draft.NameOf(link)} has repeated measurements{rule.Warning(edition)}");
-        return holds;
+        if (repeats is [var first, ..])
+            note($"repeated measurements, as of {draft.NameOf(unlike ?? first[0])}, count by their median");
+        return true;
 
         bool Has(LinkWeight weight) => draft.Numbers.Of(weight, draft.Links.Count) is not null;
 

@@ -14,7 +14,8 @@ internal sealed class RoundDraft
     /// <summary>The union with its rounds, from the lowest number to the highest. A round that is not mentioned has no messages.</summary>
     public GraphFile Apply(GraphDraft draft, GraphReading reading)
     {
-        if (reading with { Edition = null } != GraphReading.Usual) throw InputException.At(draft.Name, "weights of rounds", "a plain graph, as parallel, part, weight and files of rates need");
+        if (reading != GraphReading.Usual)
+            throw InputException.At(draft.Name, "weights of rounds", "a plain graph, as parallel, part, weight and files of rates need");
         foreach (Edge edge in _shares.Where(each => each.Share.From != each.Share.To && each.Share.Weight != 0).Select(each => Edge.Between(each.Share.From, each.Share.To)).Distinct()) draft.Link(edge.I, edge.J);
         GraphFile file = new DraftRules(draft, reading).Apply();
         Connectivity.Require(file.Graph, draft.Name, "rounds that connect all nodes");

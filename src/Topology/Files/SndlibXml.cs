@@ -22,7 +22,8 @@ internal sealed class SndlibXml : GraphFormat
         foreach (XElement link in GraphMl.Named(root, "link"))
         {
             to.Link(to.Node(End(link, "source")), to.Node(End(link, "target")));
-            to.OfLink("capacity", GraphMl.Named(link, "preInstalledModule").Select(module => Inner(module, "capacity")).FirstOrDefault(capacity => !to.Follows(Editions.FailedLinks) || GraphText.Number(capacity) != 0) ?? "");
+            IEnumerable<string?> capacities = GraphMl.Named(link, "preInstalledModule").Select(module => Inner(module, "capacity"));
+            to.OfLink("capacity", capacities.FirstOrDefault(capacity => GraphText.Number(capacity) != 0) ?? "");
         }
 
         string End(XElement link, string which) => Inner(link, which) ?? throw InputException.At(file.Name, $"a link without a {which}", $"<{which}>NODE</{which}>");

@@ -20,8 +20,7 @@ internal enum ReadingKeys
 /// <param name="Source">The file.</param>
 /// <param name="Found">What the numbers are, in words.</param>
 /// <param name="Choices">The keys that would settle them.</param>
-/// <param name="Edition">The edition by which the file is read.</param>
-internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.Choice[] Choices, int? Edition)
+internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.Choice[] Choices)
 {
     /// <summary>A refusal offers at most so many columns for the times.</summary>
     private const int MostTimes = 3;
@@ -30,11 +29,6 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
 
     /// <summary>Whether they have no name, so that only <c>weight</c> can tell what they are.</summary>
     public bool AreUnnamed { get; private init; }
-
-    /// <summary>Whether they end a command that needs times. Earlier editions go on, with the <see cref="Warning"/>.</summary>
-    public bool AreRefused => Editions.UnreadNumbers.HoldsIn(Edition);
-
-    public string Warning => $"{Path.GetFileName(Source)} has {Found}{Editions.UnreadNumbers.Warning(Edition)}";
 
     /// <summary>The columns of numbers that a header does not explain; null for none, and where the user has chosen the columns.</summary>
     public static UnreadNumbers? InTable(GraphText file, string[] names, LinkHeader header, IEnumerable<string[]> rows)
@@ -51,7 +45,7 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
             where column is not null && !column.IsBookkeeping(known.Contains(LinkWeight.Time))
             select column,
         ];
-        return Of(file.Name, unread, [.. used.Select(k => names[k])], known, file.Reading);
+        return Of(file.Name, unread, [.. used.Select(k => names[k])], known);
     }
 
     /// <summary>
@@ -72,7 +66,7 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
             select column,
         ];
         string[] kept = draft.KnownAttributes;
-        return Of(draft.Name, unread, kept, [.. kept.Select(name => KindOf(draft.ColumnOf(name)!.Value.Weight))], draft.Reading);
+        return Of(draft.Name, unread, kept, [.. kept.Select(name => KindOf(draft.ColumnOf(name)!.Value.Weight))]);
     }
 
     /// <summary>Numbers without a name, or too few round trips, in a file that gives no other times; else null.</summary>
@@ -81,7 +75,7 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
         if (read.Weight is not null || (read.Times ?? read.Latencies ?? read.Lengths) is not null || !read.Graph.Places.IsEmpty)
             return null;
         if (HasNumbers(LinkWeight.Time))
-            return new(draft.Name, "round trips for at most half of the links", [s_ignoring], draft.Reading.Edition);
+            return new(draft.Name, "round trips for at most half of the links", [s_ignoring]);
         Choice[] choices =
         [
             new([], LinkWeight.Time, "reads them as round trips in ms"),
@@ -89,7 +83,7 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
             s_ignoring,
         ];
         return HasNumbers(LinkWeight.Ignore)
-            ? new(draft.Name, "numbers of unknown meaning at the links", choices, draft.Reading.Edition) { AreUnnamed = true }
+            ? new(draft.Name, "numbers of unknown meaning at the links", choices) { AreUnnamed = true }
             : null;
 
         bool HasNumbers(LinkWeight weight) =>
@@ -112,13 +106,13 @@ internal sealed record UnreadNumbers(string Source, string Found, UnreadNumbers.
     private static LinkWeight KindOf(LinkWeight weight) => weight == LinkWeight.Latency ? LinkWeight.Time : weight;
 
     /// <summary>Null where no column is unread. The columns <paramref name="kept"/> have the <paramref name="known"/> meanings.</summary>
-    private static UnreadNumbers? Of(string source, Column[] unread, string[] kept, HashSet<LinkWeight> known, GraphReading reading)
+    private static UnreadNumbers? Of(string source, Column[] unread, string[] kept, HashSet<LinkWeight> known)
     {
         if (unread.Length == 0)
             return null;
         Choice leaving = kept.Length == 0 ? s_ignoring : new(kept, null, $"leaves {(unread.Length == 1 ? "it" : "them")} out");
         string found = $"numbers of unknown meaning in {WordList.Of([.. unread.Select(column => column.Name)])}";
-        return new(source, found, [.. Reading(unread, kept, known), leaving], reading.Edition);
+        return new(source, found, [.. Reading(unread, kept, known), leaving]);
     }
 
     /// <summary>The choices that add the measurements which the table lacks: one for each column that may have its times.</summary>

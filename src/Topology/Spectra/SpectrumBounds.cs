@@ -28,31 +28,29 @@ internal static class SpectrumBounds
         FirstSteps = 200;
 
     /// <summary>The bounds; null where the exact values are cheap, or where no useful bound is found.</summary>
-    /// <param name="rated">The graph.</param>
-    /// <param name="isLegacy">Whether to choose and bound as editions up to 6 do, which allow more work and have looser bounds.</param>
-    public static Spectrum? Of(RatedGraph rated, bool isLegacy)
+    public static Spectrum? Of(RatedGraph rated)
     {
         if (rated.Graph.Nodes <= Small || rated.Components().Length > 1 || Translations.Of(rated) is not null)
             return null;
-        return Of(rated, new Laplacian(rated), isLegacy: isLegacy);
+        return Of(rated, new Laplacian(rated));
     }
 
     /// <summary>
     /// The same for a connected graph of any size. Without <paramref name="prefersExact"/>, the exact values are not considered.
     /// </summary>
-    internal static Spectrum? Of(RatedGraph rated, Laplacian laplacian, bool prefersExact = true, bool isLegacy = false)
+    internal static Spectrum? Of(RatedGraph rated, Laplacian laplacian, bool prefersExact = true)
     {
         Lambda2Interval lambda2 = new(laplacian);
         double mostSteps = Math.Max(FirstSteps, Lambda2Work / StepWork(laplacian));
         Narrow(FirstSteps, share: 0.97);
-        if (prefersExact && FactorisesCheaply(rated, laplacian, lambda2, isLegacy))
+        if (prefersExact && FactorisesCheaply(rated, laplacian, lambda2))
             return null;
         Narrow(mostSteps, share: 0.9);
         // The exact values would take longer still, so a bound that is too loose gets more steps.
         Narrow(10 * mostSteps, share: 0.5);
         if (!(lambda2.Lower > lambda2.Upper / 4))
             return null;
-        double chi2 = LargestResistance(rated, laplacian, lambda2.Lower, isLegacy) / 2;
+        double chi2 = LargestResistance(rated, laplacian, lambda2.Lower) / 2;
         return new(lambda2.Lower, lambda2.Upper / lambda2.Lower - 1, default, chi2, Chi2IsExact: false);
 
         void Narrow(double steps, double share)
@@ -66,7 +64,7 @@ internal static class SpectrumBounds
     /// Whether the exact values take little longer than the bounds, as in trees and flat meshes. Where the choice turns, both thus cost
     /// about the same, and no graph starts much later than a larger one of its family.
     /// </summary>
-    private static bool FactorisesCheaply(RatedGraph rated, Laplacian laplacian, Lambda2Interval lambda2, bool isLegacy)
+    private static bool FactorisesCheaply(RatedGraph rated, Laplacian laplacian, Lambda2Interval lambda2)
     {
         // Lanczos' method needs some √(λ_max/λ₂) steps, and λ_max is at most twice the largest degree.
         double largestDegree = Enumerable.Range(0, laplacian.Nodes).Max(i => laplacian.Degrees[i]);
@@ -75,12 +73,12 @@ internal static class SpectrumBounds
         // Even to try would take longer than the bounds, if a graph has a huge hub or a tenth of its nodes end in one dense block.
         bool hasHub = Enumerable.Range(0, laplacian.Nodes).Sum(i => Math.Pow(laplacian.Columns(i).Length, 2)) > FactorWork;
         bool mixesWell = lambda2.Lower > 0.01 * rated.TotalRate / laplacian.Nodes && rated.Graph.Edges.Length >= 1.4 * laplacian.Nodes;
-        if (hasHub || (mixesWell && DenseWork(laplacian.Nodes / 10.0) > (isLegacy ? 0 : mostWork)))
+        if (hasHub || (mixesWell && DenseWork(laplacian.Nodes / 10.0) > mostWork))
             return false;
-        if (Elimination.Of(laplacian, mostFill: 50_000_000, isLegacy ? FactorWork : mostWork) is not { } shape)
+        if (Elimination.Of(laplacian, mostFill: 50_000_000, mostWork) is not { } shape)
             return false;
         double sparseWork = Enumerable.Range(0, shape.Tail).Sum(k => Math.Pow(shape.First[k + 1] - shape.First[k], 2));
-        return isLegacy || SparseCost * sparseWork + DenseWork(laplacian.Nodes - shape.Tail) <= mostWork;
+        return SparseCost * sparseWork + DenseWork(laplacian.Nodes - shape.Tail) <= mostWork;
     }
 
     /// <summary>The multiplications that factorise a dense block of so many nodes.</summary>
@@ -93,19 +91,18 @@ internal static class SpectrumBounds
     /// R_e is at most 1/λ_e, which is the edge alone, at most 2/λ₂, and at most what the edge's neighbourhood shows. An edge gets ever
     /// more costly bounds, until one shows that it does not have the largest resistance.
     /// </summary>
-    private static double LargestResistance(RatedGraph rated, Laplacian laplacian, double lambda2, bool isLegacy)
+    private static double LargestResistance(RatedGraph rated, Laplacian laplacian, double lambda2)
     {
         LocalBound local = new(laplacian, lambda2, AffordableHops(laplacian));
         ParallelPaths paths = new(laplacian, PathWork);
         double[] ofEnd = [.. Enumerable.Range(0, laplacian.Nodes).Select(i => ResistanceOfEnd(laplacian, i, lambda2))];
         // No edge of a node has less resistance than all of them side by side.
-        double largest = isLegacy ? 0 : 1 / Enumerable.Range(0, laplacian.Nodes).Min(i => laplacian.Degrees[i]);
+        double largest = 1 / Enumerable.Range(0, laplacian.Nodes).Min(i => laplacian.Degrees[i]);
         foreach ((int e, Edge edge) in rated.Graph.Edges.Index())
         {
             double bound = rated.Rates[e] > 0 ? Math.Min(1 / rated.Rates[e], 2 / lambda2) : 0;
-            if (!isLegacy)
-                bound = Math.Min(bound, ofEnd[edge.I] + ofEnd[edge.J]);
-            if (!isLegacy && bound > largest)
+            bound = Math.Min(bound, ofEnd[edge.I] + ofEnd[edge.J]);
+            if (bound > largest)
                 bound = Math.Min(bound, paths.Resistance(edge, rated.Rates[e], enough: largest));
             if (bound > largest)
                 largest = Math.Max(largest, Math.Min(bound, local.Of(edge)));
