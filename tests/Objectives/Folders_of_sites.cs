@@ -19,14 +19,6 @@ public sealed class Folders_of_sites : IDisposable
         DataSource.Find(_folder.Path).Sites.ShouldBe(["site-2", "site-10"]);
     }
 
-    [Fact]
-    public void The_first_rules_keep_the_ordinal_order()
-    {
-        _folder.Write("site-10.csv", "a,y\n1,2\n");
-        _folder.Write("site-2.csv", "a,y\n1,2\n");
-        DataSource.Find(_folder.Path, new() { Edition = 1 }).Sites.ShouldBe(["site-10", "site-2"]);
-    }
-
     [Theory]
     [InlineData("sites")]
     [InlineData("sites/*")]

@@ -73,10 +73,6 @@ public sealed class Lines_that_are_no_samples : IDisposable
         }
     }
 
-    [Fact]
-    public void The_first_rules_keep_a_total_as_a_sample() =>
-        TableSet.Read(_folder.Write("t.csv", "a,b,y\n" + Rows + "23,130,25\n"), new() { Edition = 1 }).Tables[0].Rows.ShouldBe(6);
-
     private static void ShouldBeClean(Table table)
     {
         table.Columns.ShouldBe(["a", "b"]);

@@ -175,8 +175,8 @@ public sealed class Models_in_the_units_of_their_files : IDisposable
 
     [Fact]
     public void From_later_versions_are_refused_instead_of_misread() =>
-        Should.Throw<InputException>(() => ModelFile.Read(_folder.Write("model.json", """{ "format": 7, "loss": "huber" }""")))
-            .Message.ShouldContain("found format 7, expected format 6 or earlier");
+        Should.Throw<InputException>(() => ModelFile.Read(_folder.Write("model.json", """{ "format": 8, "loss": "huber" }""")))
+            .Message.ShouldContain("found format 8, expected format 7 or earlier");
 
     private static JsonNode Expected(string loss) => s_expected["models"]!.AsArray().Single(model => (string)model!["loss"]! == loss)!;
 

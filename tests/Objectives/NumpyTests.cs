@@ -49,18 +49,6 @@ public sealed class NumpyTests : IDisposable
     }
 
     [Fact]
-    public void Labels_beside_embeddings_stay_unread_in_earlier_editions()
-    {
-        string path = _folder.Write("embeddings.npy", Npy("<f8", 8, "(2, 2)", [1, 2, 3, 4]));
-        DataFile.ReadRaw(path, new()).Notes.ShouldBeEmpty();
-        _folder.Write("labels.npy", Npy("<i8", 8, "(2,)", [7, 8]));
-        DataFile.ReadRaw(path, new()).Notes.ShouldBeEmpty();
-        DataFile.ReadRaw(path, new() { IsEditionOpen = true }).Notes.ShouldHaveSingleItem().ShouldContain("reading: 6 takes the last");
-        TableSet.Read(path, new() { Edition = 6 }).Tables[0].Targets.ShouldBe([2, 4]);
-        DataFile.ReadRaw(path, new() { Edition = 6 }).Notes.ShouldHaveSingleItem().ShouldContain("which gives wrong results");
-    }
-
-    [Fact]
     public void A_capital_X_inside_a_word_names_no_labels()
     {
         _folder.Write("maX.npy", Npy("<f8", 8, "(2, 2)", [1, 2, 3, 4]));
@@ -99,7 +87,7 @@ public sealed class NumpyTests : IDisposable
     private void Refused(byte[] file, string message) =>
         Should.Throw<InputException>(() => DataFile.Read(_folder.Write("t.npy", file))).Message.ShouldStartWith(_folder.Of("t.npy") + message);
 
-    private static byte[] Npy(string type, int size, string shape, double[] values, byte version = 1, bool fortran = false)
+    internal static byte[] Npy(string type, int size, string shape, double[] values, byte version = 1, bool fortran = false)
     {
         string header = $"{{'descr': '{type}', 'fortran_order': {(fortran ? "True" : "False")}, 'shape': {shape}, }}";
         int prefix = version == 1 ? 10 : 12, padded = (prefix + header.Length + 1 + 63) / 64 * 64 - prefix;

@@ -101,11 +101,7 @@ public sealed class Sparse_rows : IDisposable
     }
 
     [Fact]
-    public void Stay_dense_in_stored_runs_and_where_they_are_narrow()
-    {
-        (Standardised(s_rows) with { Table = new() { Edition = 1 } }).Build().Objectives.ShouldAllBe(f => f is Logistic);
-        DataFile.Read(_folder.Write("narrow.svm", "1 300:1\n0 2:1\n")).Sparse.ShouldBeNull();
-    }
+    public void Stay_dense_where_they_are_narrow() => DataFile.Read(_folder.Write("narrow.svm", "1 300:1\n0 2:1\n")).Sparse.ShouldBeNull();
 
     [Fact]
     public void Are_scored_as_they_were_trained_also_with_further_columns()
@@ -144,7 +140,9 @@ public sealed class Sparse_rows : IDisposable
             Table = new() { Categories = "500", Missing = missing },
         };
         PreparedTables sparse = options.ReadTables();
-        PreparedTables dense = (options with { Table = options.Table with { Edition = 1 } }).ReadTables();
+        // A network fills its rows before they are standardised.
+        PreparedTables dense = PreparedTables.Of(options, options.Find(), loss: null, own: null, reading: null)!;
+        dense.Nodes[0].Sparse.ShouldBeNull();
         sparse.Nodes[0].Sparse!.Values.Length.ShouldBeLessThan(4 * 1200);
         sparse.Features.Columns.ShouldBe(dense.Features.Columns);
         sparse.Features.Factors.ShouldBe(dense.Features.Factors, 1e-9);

@@ -180,24 +180,6 @@ public sealed class Texts_in_tables : IDisposable
     }
 
     [Fact]
-    public void The_second_edition_reads_as_it_did_and_says_what_that_merges()
-    {
-        TableSet read = Read(
-            "code,pain,y\n038,Mild,1\n38,None,2\nV45,Bad,3\n",
-            new()
-            {
-                Categories = "10",
-                Missing = MissingValues.Indicator,
-                Edition = 2,
-            }
-        );
-
-        read.Categories["code"].ShouldBe(["38", "V45"]);
-        read.Categories["pain"].ShouldBe(["Bad", "Mild", Models.FeatureMap.Gap]);
-        read.Notes.ShouldContain(note => note.Contains("reading: 3 keeps them apart"));
-    }
-
-    [Fact]
     public void New_rows_with_many_categories_stay_sparse()
     {
         const int Rows = 2000;

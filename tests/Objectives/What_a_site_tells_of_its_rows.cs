@@ -101,7 +101,7 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
     public void Fits_a_stored_study_that_lacks_the_sums_of_the_target()
     {
         ProblemOptions options = Options(["1,east,0", "2,west,1"], new());
-        (SiteRows then, SiteRows now) = (Describe(options), Describe(options with { SuitsMeanStart = true }));
+        (SiteRows then, SiteRows now) = (Describe(options), Describe(options with { StartsAtMean = true }));
 
         now.Targets.ShouldNotBeNull();
         now.AreDescribedBy(then).ShouldBeTrue();

@@ -25,13 +25,12 @@ internal static class SheetRows
         foreach (XElement row in Elements(xml))
         {
             number = (int?)row.Attribute("r") ?? number + 1;
-            List<string> fields = Fields(row, cells, hints.IsBare ? null : typed);
+            List<string> fields = Fields(row, cells, typed);
             if (fields.TrueForAll(string.IsNullOrWhiteSpace))
                 continue;
-            // The first line of a bare table fixes the width, even with empty cells at its end.
-            while (fields[^1].Length == 0 && !(hints.IsBare && width == 0))
+            while (fields[^1].Length == 0)
                 fields.RemoveAt(fields.Count - 1);
-            width = hints.IsBare && width > 0 ? width : Math.Max(width, fields.Count);
+            width = Math.Max(width, fields.Count);
             Capacity.Require(rows.Count + 1, width, path);
             rows.Add((number, string.Join('\t', fields), fields.Count));
         }
@@ -51,7 +50,7 @@ internal static class SheetRows
         }
     }
 
-    private static List<string> Fields(XElement row, SheetCells cells, List<string>? typed)
+    private static List<string> Fields(XElement row, SheetCells cells, List<string> typed)
     {
         List<string> fields = [];
         foreach (XElement cell in row.Elements())
@@ -61,9 +60,8 @@ internal static class SheetRows
             while (fields.Count < column)
                 fields.Add("");
             string text = cells.TextOf(cell);
-            bool isTyped =
-                typed is not null && SheetCells.IsText(cell) && text.AsSpan().ContainsAny('.', ',') && TableShape.IsNumber(text.Trim());
-            if (isTyped && typed!.Count < MostSampled)
+            bool isTyped = SheetCells.IsText(cell) && text.AsSpan().ContainsAny('.', ',') && TableShape.IsNumber(text.Trim());
+            if (isTyped && typed.Count < MostSampled)
                 typed.Add(text.Trim());
             fields.Add(isTyped ? $"{Typed}{text.Trim()}" : text);
         }

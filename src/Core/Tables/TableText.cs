@@ -104,15 +104,6 @@ internal sealed class TableText : IDisposable
         return last[..rows];
     }
 
-    /// <summary>The first line of a bare table that would otherwise be skipped as a title or as units; null for none.</summary>
-    public int? FindTitle()
-    {
-        string[] lines = [.. _ahead.Select(line => line.Text)];
-        return lines.Length < 2
-            ? null
-            : TableTop.Of(lines, new(lines, Dialect.Separator), _hints).Skipped.Select(k => (int?)_ahead[k].Number).FirstOrDefault();
-    }
-
     /// <summary>Notes that a line is no row, and why.</summary>
     public void Skip((int Number, string Text) line, string reason)
     {

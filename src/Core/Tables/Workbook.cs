@@ -28,7 +28,7 @@ internal sealed record Workbook(string Sheet, IReadOnlyList<string> Others, IRea
             using ZipArchive archive = new(file);
             XElement book = Part("xl/workbook.xml") ?? throw new InvalidDataException();
             XElement[] sheets = [.. book.Descendants(book.Name.Namespace + "sheet")];
-            XElement[] visible = [.. sheets.Where(each => hints.IsBare || (string?)each.Attribute("state") is null or "visible")];
+            XElement[] visible = [.. sheets.Where(each => (string?)each.Attribute("state") is null or "visible")];
             XElement chosen = sheet is null ? visible[0] : Find(sheets, visible, sheet, path);
             XElement link = Part("xl/_rels/workbook.xml.rels")!
                 .Elements()

@@ -81,9 +81,6 @@ internal sealed record ModelFormula
     /// <summary>Whether a term has the site. As a stratum it needs no column, since risk sets stay within a site anyway.</summary>
     public bool NamesSite => Named.Variables.Concat(Named.Offsets).SelectMany(each => each.Names()).Any(name => name.Head == Site);
 
-    /// <summary>Whether <see cref="Core.Editions.FactorsOfR"/> holds, with the rules of its edition.</summary>
-    public bool FollowsR { get; init; } = true;
-
     /// <summary>Whether a baseline hazard takes the place of the intercept.</summary>
     public bool HasBaseline { get; init; }
 
@@ -94,7 +91,7 @@ internal sealed record ModelFormula
     public IReadOnlyList<string> Codes { get; init; } = [];
 
     /// <summary>The factors whose numbers are compared by value, so that 1.0 is the level 1.</summary>
-    public IEnumerable<string> FactorsByValue => FollowsR ? Factors.Except(Codes).Except(Truths) : [];
+    public IEnumerable<string> FactorsByValue => Factors.Except(Codes).Except(Truths);
 
     /// <summary>The levels, as <c>column=level</c>, that others are compared with instead of the first.</summary>
     public IReadOnlyList<string> References { get; init; } = [];

@@ -111,7 +111,7 @@ internal static class ModelFeatures
     )
     {
         double[] values = data.Values;
-        Dictionary<double, int> known = Known(data, column, texts, !map.Reading.Follows(Editions.UnifiedTexts));
+        Dictionary<double, int> known = Known(data, column, texts, map.Reading.TakesTextsAsWritten);
         string[] amongNumbers = data.Mixed.GetValueOrDefault(column) ?? [];
         int[] levels = Array.ConvertAll(amongNumbers, text => Array.IndexOf(texts, text));
         int ofGaps = Array.IndexOf(texts, FeatureMap.Gap);

@@ -6,6 +6,7 @@ using System.Text.Json.Serialization.Metadata;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Formulas;
+using Gossip.Objectives.Stored;
 
 namespace Gossip.Objectives.Models;
 
@@ -17,14 +18,8 @@ public static class ModelFile
 {
     private const string Expected = "model.json of a run";
 
-    /// <summary>The key by which a Cox model records <see cref="Editions.NearTimes"/>, with or without a formula. Its <c>reading</c> is about codes.</summary>
-    private const string TiesNearTimes = "ties_near_times";
-
-    /// <summary>
-    /// Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, the hash of
-    /// the fourth, the ranges of the fifth, or the composed accents of the sixth.
-    /// </summary>
-    private const int Plain = 1, Gated = 2, WithFormula = 3, Hashed = 4, WithRanges = 5, WithAccents = 6;
+    /// <summary>The format that is written. <see cref="StoredModel"/> turns the others into it.</summary>
+    private const int Format = 7;
 
     private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
 
@@ -43,7 +38,7 @@ public static class ModelFile
     {
         FeatureMap features = model.Features;
         string[] names = Unique(features.Columns);
-        JsonObject json = new() { ["format"] = Plain, ["loss"] = model.Loss.Name };
+        JsonObject json = new() { ["format"] = Format, ["loss"] = model.Loss.Name };
         Entry loss = Catalogue.Of<RowsLoss>().Single(entry => entry.Name == model.Loss.Name);
         JsonObject keys = [];
         foreach (Key key in loss.Keys)
@@ -53,18 +48,16 @@ public static class ModelFile
         if (model.Loss is CoxLoss { Time: { } time }) json["time"] = time;
         if (features.Classes.Count > 0) json["classes"] = Texts(features.Classes);
         AddLabels(json, features);
-        if (features.HashBits is { } bits) (json["format"], json["hash_bits"]) = (Hashed, bits);
-        if (features.Ranges is not null) json["format"] = WithRanges;
-        if (features.ComposesAccents) (json["format"], json["composes_accents"]) = (WithAccents, true);
+        if (features.HashBits is { } bits) json["hash_bits"] = bits;
+        if (features.ComposesAccents) json["composes_accents"] = true;
         json["outputs"] = Outputs(model.Terms);
-        if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
-        if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
-        if (features is { Ranges: not null, Matrix: not null }) json["format"] = WithRanges;
+        if (model.Units.Count > 0) json["units"] = new JsonArray([.. model.Units.Select(Unit)]);
+        if (features.Matrix?.For(features.Columns) is { } matrix) json["formula"] = FormulaOf(matrix, isOfCox: model.Loss is CoxLoss);
         json["preparation"] = PreparationOf(features, names);
-        if (model.Loss is CoxLoss && features.Reading.Follows(Editions.NearTimes)) json["preparation"]![TiesNearTimes] = true;
         return json;
 
         JsonArray Outputs(IEnumerable<LinearOutput> terms) => new([.. terms.Select(Output)]);
+        JsonObject Unit(GatedUnit unit) => new() { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) };
         JsonObject Output(LinearOutput term) => new() { ["name"] = term.Name, ["intercept"] = term.Intercept, ["coefficients"] = ByName(names, term.Coefficients) };
     }
 
@@ -74,7 +67,7 @@ public static class ModelFile
     internal static JsonObject TreeOf(FeatureMap features, string parameters)
     {
         string[] names = Unique(features.Columns);
-        JsonObject json = new() { ["format"] = Plain, ["loss"] = ProblemOptions.Network, ["parameters"] = parameters };
+        JsonObject json = new() { ["format"] = Format, ["loss"] = ProblemOptions.Network, ["parameters"] = parameters };
         if (features.Targets.Count > 0) json["targets"] = Texts(features.Targets);
         (json["classes"], json["features"], json["preparation"]) = (Texts(features.Classes), Texts(names), PreparationOf(features, names));
         AddLabels(json, features);
@@ -118,7 +111,8 @@ public static class ModelFile
         try
         {
             JsonObject json = JsonNode.Parse(text)!.AsObject();
-            FileFormat.Require(path, (int?)json["format"], WithAccents);
+            FileFormat.Require(path, (int?)json["format"], Format);
+            StoredModel.Upgrade(json);
             return read(json);
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or NullReferenceException or FormatException or ArgumentException)
@@ -150,9 +144,8 @@ public static class ModelFile
                 AdmitsProportions = (bool?)preparation?["admits_proportions"] == true,
                 FirstIndex = (int?)preparation?["first_index"],
                 Encoding = (string?)preparation?["encoding"],
-                Edition = preparation is null ? Editions.Latest
-                    : (bool?)preparation[TiesNearTimes] == true ? Editions.NearTimes.Since
-                    : (int?)preparation["reading"] ?? 1,
+                TakesTextsAsWritten = (bool?)preparation?["texts_as_written"] == true,
+                TakesCodesByValue = (bool?)preparation?["codes_by_value"] == true,
             },
         };
 
@@ -192,12 +185,12 @@ public static class ModelFile
         json["then_multiplied_by"] = ByName(names, features.Factors, except: 1);
         json["intercept"] = features.HasBias;
         if (reading.Encoding is { } encoding) json["encoding"] = encoding;
-        // only codes are read otherwise by the later editions, so other models keep their files; a formula names its own edition
-        json["reading"] = Math.Min(reading.Edition, features.HasCodes ? Editions.SpeltCodes.Since : Editions.SpeltCodes.Since - 1);
+        if (reading.TakesTextsAsWritten) json["texts_as_written"] = true;
+        if (reading.TakesCodesByValue && features.HasCodes) json["codes_by_value"] = true;
         return json;
     }
 
-    private static JsonObject FormulaOf(ModelMatrix matrix)
+    private static JsonObject FormulaOf(ModelMatrix matrix, bool isOfCox)
     {
         JsonObject json = new()
         {
@@ -207,10 +200,10 @@ public static class ModelFile
             ["levels"] = new JsonObject(matrix.Levels.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, Texts(column.Value)))),
             ["gaps_become"] = ByName([.. matrix.Fills.Keys], [.. matrix.Fills.Values]),
         };
-        if (matrix.Formula.FollowsR) json["reading"] = Editions.FactorsOfR.Since;
+        if (isOfCox && !matrix.Formula.HasBaseline) json["has_baseline"] = false;
         if (matrix.Formula.Truths.Count > 0) json["truths"] = Texts(matrix.Formula.Truths);
         if (matrix.TrueFirst.Count > 0) json["true_first"] = Texts(matrix.TrueFirst);
-        if (matrix.Formula is { FollowsR: true, Codes: [_, ..] codes }) json["codes"] = Texts(codes);
+        if (matrix.Formula.Codes is [_, ..] codes) json["codes"] = Texts(codes);
         return json;
     }
 
@@ -220,8 +213,7 @@ public static class ModelFile
             Carried = TextsOf(json["unchanged"]),
             Truths = TextsOf(json["truths"]),
             Codes = TextsOf(json["codes"]),
-            FollowsR = (int?)json["reading"] >= Editions.FactorsOfR.Since,
-            HasBaseline = hasBaseline,
+            HasBaseline = (bool?)json["has_baseline"] ?? hasBaseline,
         },
         TextsOf(json["columns"]),
         json["levels"]!.AsObject().ToDictionary(column => column.Key, column => TextsOf(column.Value)))

@@ -30,6 +30,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     public static ModelRows Read(string path, IPredictor model, ColumnOptions? columns = null, ReadOptions? reading = null)
     {
         ColumnOptions given = (columns ?? model.Features.Reading) with { KeepsEmptyRows = true };
+        if (!model.Features.HasCodes) given = given with { TakesCodesByValue = true };
         IEnumerable<ModelRows> parts = FilesOf(path, given)
             .Select(file => Of(file, options => DataFile.ReadRaw(file, options, reading), model, given));
         return Joined([.. parts], model);
@@ -166,11 +167,13 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     {
         FeatureMap map = model.Features;
         options = options with { Needed = [.. map.Sources, .. map.Targets] };
-        // A model's file names its edition only for codes. One without a column of targets may have had labels beside embeddings.
-        bool hasOwnLabels = map.Targets.Count == 0 && FileKind.OfName(path) is (FileKind.Numpy or FileKind.Zipped);
-        RawData data = read(hasOwnLabels ? options with { Edition = Editions.Latest } : options);
+        RawData data = read(options);
+        // Rows that hold the model's target as a further column need no labels from the file beside them.
+        bool holdsTarget = map.Targets.Count > 0 && data.Labels is not null && data.Width > map.Sources.Count;
+        if (holdsTarget && FileKind.OfName(path) is (FileKind.Numpy or FileKind.Zipped) && LabelFileLocator.Of(path) is not null)
+            data = data with { Labels = null };
         bool hasCodedClasses = Codes.AreSpelt(map.Classes);
-        if (!map.Reading.Follows(Editions.SpeltCodes) || !map.HasCodes)
+        if (map.Reading.TakesCodesByValue || !map.HasCodes)
             return data;
         // the site of a formula may be no column yet
         ModelColumns found = map.Matrix is null || data.Names is null ? ModelColumns.Of(data, model) : new([.. map.Sources.Select(data.Find)], [.. map.Targets.Select(data.Find).Where(k => k >= 0)], null);
@@ -268,8 +271,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     private static (double[], string?[]) Survivals(RawData data, int[] columns, IPredictor model)
     {
         (double[] events, string?[] unknown) = Classes(data, columns[0], model);
-        double[] times = Numbers(data, [columns[1]]);
-        if (model.Features.Reading.Follows(Editions.NearTimes)) times = NearTimes.Tied(times);
+        double[] times = NearTimes.Tied(Numbers(data, [columns[1]]));
         return ([.. events.Zip(times).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])], unknown);
     }
 

@@ -17,7 +17,7 @@ internal sealed class NumberColumn
 
     /// <param name="data">The new rows.</param>
     /// <param name="column">The place of the column.</param>
-    /// <param name="kind">Its kind; null in a model of a release that stored no kinds, where the texts must tell.</param>
+    /// <param name="kind">Its kind; null in a model without kinds, where the texts must tell.</param>
     /// <param name="notes">Gets what was assumed.</param>
     /// <exception cref="InputException">No row has a cell of that kind, or a gap.</exception>
     public NumberColumn(RawData data, int column, CellKind? kind, List<string> notes)

@@ -52,7 +52,7 @@ internal sealed record ColumnTally(string Name)
     /// </summary>
     public static bool AreGapsMarked(string column, bool isBinary, ColumnOptions options) =>
         options.Missing == MissingValues.Indicator
-        || (isBinary && !column.Contains('=') && options is { Missing: MissingValues.Mean, Formula.FollowsR: true });
+        || (isBinary && !column.Contains('=') && options is { Missing: MissingValues.Mean, Formula: not null });
 
     private static ColumnTally OfNumbers(string name, Spread spread) =>
         new(name)

@@ -60,7 +60,7 @@ internal sealed class Newton
         int steps = 0;
         for (double before = _residual; steps < MaxSteps && _residual > 0; steps++)
         {
-            bool isStale = !_problem.IsLegacy && _problem.Dimension <= Small && IsFar && Near * _residual > before;
+            bool isStale = _problem.Dimension <= Small && IsFar && Near * _residual > before;
             before = _residual;
             double[]? step = !_isDense ? ConjugateGradients(r => [.. r], 2 * _problem.Dimension, _isQuadratic ? 1e-12 : 1e-3)
                 : inverse is null || _isQuadratic || isStale ? null

@@ -39,8 +39,7 @@ internal static class OwnRows
             && (source.PerNode || options.Nodes is not null)
             && options is { Loss: not null, LossOfRow: LogisticLoss or SoftmaxLoss or SquareLoss }
             && options is { Batch: null, Gates: null, Perturbation: null, IsPrivate: false, Unfitted: [] }
-            && columns is { Formula: null, Cluster: null, ClientColumn: null, All: null, Missing: not MissingValues.Median }
-            && columns.Follows(Editions.RowsInFile);
+            && columns is { Formula: null, Cluster: null, ClientColumn: null, All: null, Missing: not MissingValues.Median };
         TableSet? read = mayStay ? EmbeddingFiles.TryRead(source, test, columns, reading) : null;
         // A fit describes each column of a narrow table, by classes.
         return columns.IsOfFit && read?.Tables[0].Width <= FirstTable.MostColumns ? null : read;

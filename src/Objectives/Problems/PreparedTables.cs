@@ -76,11 +76,9 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (!isOneFile && isAll) options.CheckNodes(tables.Count, source.PerNode ? "files" : "clients", CureOfCount(source));
         List<string> notes = [.. read.Notes];
         if (source.TestFiles.Count > 0)
-            notes.Add($"{NamesOf(source.TestFiles)} is for the test, and not trained on{columns.Contrast(Editions.UnseenTestRows)}");
+            notes.Add($"{NamesOf(source.TestFiles)} is for the test, and not trained on");
         if (source.PerNode && isAll && options.NodeNames is { } named && named.Count == source.Files.Count && source.Sites[0] != named[0] && !Path.GetFileName(source.Files[0]).StartsWith($"{named[0]}.", StringComparison.Ordinal))
             notes.Add($"data files are not named like the nodes of the graph, so nodes get them in their order: {Path.GetRelativePath(source.Folder, source.Files[0])} goes to {named[0]}");
-        if (isAll && columns.IsEditionOpen && SiteOrder.Moved(options, source, tables) is { } moved)
-            notes.Add($"the nodes are {WordList.Of(moved, 3)}, in natural order{columns.Contrast(Editions.SiteOrder)}");
         if (columns.ClientColumn is not null && options.NodeNames is { } nodes) tables = AtNodes(tables, nodes);
         if (options.TestShare is { } share) (tables, test) = HeldOut.Of(tables, share, options.Seed, own);
         // Rows that are held out before one file is split belong to no node.
@@ -88,7 +86,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         // All advice would read rows.
         advises &= tables[0].InFile is null;
         if (isAll && !isOneFile && options.HasLabels) notes.AddRange(CompareClasses(tables, source, options));
-        if (tables[0].Keys.Clusters is not null && columns.ClientColumn is not null) notes.AddRange(RequireWholeClusters(tables, columns, loss));
+        if (tables[0].Keys.Clusters is not null && columns.ClientColumn is not null) RequireWholeClusters(tables, columns, loss);
         NodeShare<FirstTable>[] described = isAll && columns.IsOfFit ? Describe(tables, source, read, options) : [];
         bool compares = advises && tables.Count is > 1 and <= MostCompared && !options.IsPrivate && !hasCoordinates;
         ProblemOptions asFit = options with { Table = columns with { IsOfFit = true } };
@@ -123,7 +121,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         Dictionary<string, double> spare = options.IsPrivate || !isAll && sums is null ? [] : SpareFills.Of(filled, read, fills, columns);
         foreach (string unfitted in options.Unfitted) spare.Remove(unfitted);
         if (advises) notes.AddRange(ColumnDoubts.Note(tables, names.Count > 0, options.Standardise, options.Unfitted));
-        bool maySpareL = isAll && !options.Needs.HasFlag(RowNeeds.L) && tables[0].Sparse is null && columns.Follows(Editions.RowsInFile);
+        bool maySpareL = isAll && !options.Needs.HasFlag(RowNeeds.L) && tables[0].Sparse is null;
         uint? hash = maySpareL && tables[0].Width > 0 ? RowsHash.Of(tables) : null;
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
@@ -132,17 +130,22 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (isAll) features = features.With(read.Spelling) with { Kinds = read.Kinds };
         if (matrix is not null && sums is not null && options is { Standardise: true, Given: null }) sums = SiteProblem.SumsOfTerms(options, tables, own!);
         Standardisation? standard = options.Given is { } given ? Preparation.Standardise(all, given.For(tables[0].Columns))
-            : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test, columns.Edition, options.Unfitted) : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale, columns.Edition), tables[0]));
-        notes.AddRange(standard?.Notes.Select(note => note == SparseScaling.Note ? note + columns.Contrast(Editions.SparseRows) : note) ?? []);
+            : !options.Standardise ? null
+            : sums is null ? Preparation.Standardise(tables, test, options.Unfitted)
+            : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale), tables[0]));
+        notes.AddRange(standard?.Notes ?? []);
         if (standard is not null) features = features.With(standard, options.Scale);
-        if (options is { Bias: true, FreeIntercept: false } && isAll && loss is { FollowsShifts: true }) notes.AddRange(Intercept.OfFarTargets(tables, options.Standardise && loss.IsCurved ? options.L2 ?? 0 : 0, isStartFar: advises && options is { SuitsMeanStart: false, IsPrivate: false } && !columns.IsOfFit));
+        if (options is { Bias: true, FreeIntercept: false } && isAll && loss is { FollowsShifts: true })
+        {
+            bool isStartFar = advises && options is { StartsAtMean: false, IsPrivate: false } && !columns.IsOfFit;
+            notes.AddRange(Intercept.OfFarTargets(tables, options.Standardise && loss.IsCurved ? options.L2 ?? 0 : 0, isStartFar));
+        }
         if (options.Gates is { } gates)
         {
             Capacity.Require(all.Sum(table => (long)table.Rows), (gates + 1L) * features.Width, "problem.features.gates");
             features = features with { Gates = options.GateDirections is { } directions ? Gates.Read(Path.Combine(options.Folder, directions), gates, features.Width) : Gates.Draw(gates, features.Width, options.Seed) };
             if (standard is null) notes.Add("gates divide the rows near 0: problem.standardise: true puts 0 in the middle of the rows");
         }
-        if (options.SuitsMeanStart && !columns.IsOfFit) notes.AddRange(Intercept.OfMeanStart(tables, columns));
         if (options.FreeIntercept) features = features with { TargetShifts = TargetSums.Means(targets) };
         (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
         if (!options.Bias && loss is not (null or NonlinearLoss or CoxLoss) && advises) notes.AddRange(Intercept.Note(tables, labels, classes));
@@ -215,15 +218,15 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         return SiteClasses.Misfits(sites, column, options).FirstOrDefault().Why is { } why ? throw new InputException(why) : SiteClasses.Differences(sites, column, options);
     }
 
-    /// <summary>Refuses a cluster with rows of several clients, since a node sums the scores of a cluster. A stored run gets a note.</summary>
-    private static IEnumerable<string> RequireWholeClusters(IReadOnlyList<Table> clients, ColumnOptions columns, RowsLoss? loss)
+    /// <summary>Refuses a cluster with rows of several clients, since a node sums the scores of a cluster.</summary>
+    private static void RequireWholeClusters(IReadOnlyList<Table> clients, ColumnOptions columns, RowsLoss? loss)
     {
         int cut = clients.SelectMany(table => table.Keys.Clusters!.Where((_, row) => table.Keys.Lacking?[row] is null).Distinct()).CountBy(key => key).Count(cluster => cluster.Value > 1);
-        if (cut == 0) return [];
+        if (cut == 0) return;
         string found = $"{cut} clusters of '{columns.Cluster}' with rows in several values of the client column '{columns.ClientColumn}'";
         string instead = loss is CoxLoss ? $"write strata({columns.ClientColumn}) in problem.formula instead of problem.client-column" : "leave problem.client-column out";
-        return !columns.Follows(Editions.WholeClusters) ? [$"the table has {found}, and each part counts as a cluster, so errors may be too small; {instead}{Editions.WholeClusters.Warning(columns.Edition)}"]
-            : throw InputException.At(clients[0].Source, found, $"whole clusters; {instead}, or give the clusters of each client their own ids");
+        string expected = $"whole clusters; {instead}, or give the clusters of each client their own ids";
+        throw InputException.At(clients[0].Source, found, expected);
     }
 
     /// <summary>Deals whole clusters to the nodes in turn, since a node sums the scores of a cluster.</summary>

@@ -96,9 +96,6 @@ public sealed class Problem
     /// <summary>Whether all objectives are twice differentiable, so that there is an <see cref="Optimum"/>.</summary>
     public bool IsSmooth { get; }
 
-    /// <summary>Whether the optimum is searched with the steps of the first releases, so that their stored runs replay to the last digit.</summary>
-    internal bool IsLegacy { get; init; }
-
     /// <summary>Whether every node counts alike.</summary>
     public bool IsUniform => _weights is null;
 
@@ -214,7 +211,7 @@ public sealed class Problem
     private Problem Copy(IReadOnlyList<double>? weights, IProximal? term, Curvature? curvature = null) =>
         new(Objectives, Mu, L, weights, curvature ?? Curvature)
         {
-            Earlier = Earlier, IsLegacy = IsLegacy, Term = term, Start = Start, Notes = Notes, Owners = Owners, TestSet = TestSet,
+            Earlier = Earlier, Term = term, Start = Start, Notes = Notes, Owners = Owners, TestSet = TestSet,
             Features = Features, OfRows = OfRows, Measures = Measures, Lost = Lost,
         };
 

@@ -137,11 +137,8 @@ public sealed record ProblemOptions
     /// <summary>Whether l2 leaves the intercepts out, and numeric targets are centred for the training.</summary>
     internal bool FreeIntercept { get; init; }
 
-    /// <summary>Whether a regression should start from the best model that has only an intercept.</summary>
-    internal bool SuitsMeanStart { get; init; }
-
-    /// <summary>Whether its edition lets it start there.</summary>
-    internal bool StartsAtMean => SuitsMeanStart && Table.Follows(Editions.StartAtMean);
+    /// <summary>Whether a regression starts from the best model that has only an intercept.</summary>
+    internal bool StartsAtMean { get; init; }
 
     /// <summary>Whether the intercept needs the <see cref="TargetSums"/> of all nodes. A private run must do without them, and a fit finds its intercept at once.</summary>
     internal bool SumsTargets => !IsPrivate && !Table.IsOfFit && (StartsAtMean || FreeIntercept && (LossOfRow is { FollowsShifts: true } || HasLabels && L2 > 0));
@@ -200,7 +197,6 @@ public sealed record ProblemOptions
         {
             Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
             Notes = notes,
-            IsLegacy = !Table.Follows(Editions.FreshHessians),
             Owners = ClientColumn is null ? null : tables?.Nodes.Select(table => table.Owner).ToArray(),
             TestSet = test,
             Features = FeaturesOf(tables, loss),
@@ -307,7 +303,7 @@ public sealed record ProblemOptions
     /// <summary>Whether L is unused and costly. It is still computed for rows that are all 0 or overflow, since it refuses them.</summary>
     private bool SparesL(PreparedTables? tables, IObjective[] objectives)
     {
-        if (Needs.HasFlag(RowNeeds.L) || tables is not { Nodes: [{ Sparse: null }, ..] } || !Table.Follows(Editions.RowsInFile))
+        if (Needs.HasFlag(RowNeeds.L) || tables is not { Nodes: [{ Sparse: null }, ..] })
             return false;
         if (tables.PooledGram is not null) return true;
         long numbers = tables.Nodes.Sum(table => (long)table.Rows * table.Width);
@@ -336,8 +332,8 @@ public sealed record ProblemOptions
     private DataSource FindFiles()
     {
         string? test = Test is null ? null : UserPath.Combine(Folder, Test);
-        DataSource found = DataSource.Find(UserPath.Combine(Folder, Data), Table).Without(test, Table);
-        return NodeNames is { } names ? found.For(names, Table) : found;
+        DataSource found = DataSource.Find(UserPath.Combine(Folder, Data), Table).Without(test);
+        return NodeNames is { } names ? found.For(names) : found;
     }
 
     /// <summary>

@@ -18,7 +18,7 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
 
     private static readonly JsonSerializerOptions s_json = new() { WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
 
-    /// <summary>The <see cref="TargetSums"/>; null where no intercept needs them, and in files of earlier releases.</summary>
+    /// <summary>The <see cref="TargetSums"/>; null where no intercept needs them, and in stored sums that lack them.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyDictionary<string, ColumnSums>? Targets { get; init; }
 
@@ -107,7 +107,7 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
                 throw InputException.At(Path.Combine(folder, $"node-{node}{Ending}"), "sums without the target", "those that free-intercept needs; let that node write them again with 'gossip data --sums', and copy them here");
     }
 
-    /// <summary>Whether these are the stored sums. Those of earlier releases lack the targets, which only a free intercept cannot do without.</summary>
+    /// <summary>Whether these are the stored sums. They may lack the targets, which only a free intercept cannot do without.</summary>
     internal bool Match(RowSums stored, bool needsTargets)
     {
         bool comparesTargets = Targets is not null && (needsTargets || stored.Targets is not null);

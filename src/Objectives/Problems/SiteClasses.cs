@@ -74,24 +74,6 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
         ProblemOptions options
     )
     {
-        // A stored run goes on as it began, with the note of Differences.
-        if (
-            !options.Table.Follows(Editions.OneCoding) && options.Table is { Positive: not null } or { Formula.Response.IsComparison: true }
-        )
-            return [];
-        return KeepsCodes(options) ? [] : Conflicts(sites, column, options);
-    }
-
-    /// <summary>Whether an earlier edition lets this method take different codes for further classes.</summary>
-    private static bool KeepsCodes(ProblemOptions options) =>
-        options is { Targets: not Objectives.Labels.Signs, Table.IsOfFit: false } && !options.Table.Follows(Editions.OneCodingOfClasses);
-
-    private static IEnumerable<(string Site, string Why)> Conflicts(
-        IReadOnlyList<NodeShare<SiteClasses>> sites,
-        string column,
-        ProblemOptions options
-    )
-    {
         string otherwise = options.Targets == Objectives.Labels.Signs ? "" : ", or set problem.classes if all these are classes";
         NodeShare<Coding>[] told = Told(sites);
         if (!MayConflict([.. told.Select(site => site.Value)], options))
@@ -117,11 +99,6 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
     public static string[] Differences(IReadOnlyList<NodeShare<SiteClasses>> sites, string column, ProblemOptions options)
     {
         NodeShare<Coding>[] told = Told(sites);
-        if (KeepsCodes(options) && Conflicts(sites, column, options).Any())
-            return
-            [
-                $"sites have other codes in column '{column}' ({Listed(told)}){Editions.OneCodingOfClasses.Warning(options.Table.Edition)}",
-            ];
         int classes = told.SelectMany(site => site.Value.Values).Distinct().Count();
         // Two sets of classes that share none may be shards, or one outcome in two languages.
         if (
@@ -140,10 +117,8 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
         // Many numbers differ in their rare values by chance.
         if (classes > FirstTable.MostClasses && !told.Any(site => told.Any(other => site.Value.Exceeds(other.Value))))
             return [];
-        bool conflicts = told.Any(site => told.Any(other => Conflict(site.Value, other.Value, options)));
-        string warning = conflicts ? Editions.OneCoding.Warning(options.Table.Edition) : "";
         return options.Table is { Positive: not null } or { Formula.Response.IsComparison: true }
-            ? [$"sites have different values in column '{column}' ({Listed(told)}); check that each means the same everywhere{warning}"]
+            ? [$"sites have different values in column '{column}' ({Listed(told)}); check that each means the same everywhere"]
             : throw InputException.At(
                 "problem.data",
                 $"{classes} classes in column '{column}' ({Listed(told)})",

@@ -47,7 +47,7 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
         return new([.. roles.Features.Select(file.FeatureOf)], [.. roles.Targets.Select(file.FeatureOf)])
         {
             Truths = ModelFrame.WithTruths(options.Formula, [file])?.Truths is [_, ..] truths ? truths : null,
-            Spelt = ModelFrame.WithTruths(options.Formula, [file]) is { FollowsR: true, Codes: [_, ..] codes } ? codes : null,
+            Spelt = ModelFrame.WithTruths(options.Formula, [file])?.Codes is [_, ..] codes ? codes : null,
         };
     }
 
@@ -55,20 +55,20 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
     public static SiteColumns WithTypes(RawData file, ProblemOptions options)
     {
         SiteColumns columns = Of(file, options.Table);
-        if (!TellsTypes(options) || columns.Shape is not null)
+        if (options.IsPrivate || columns.Shape is not null)
             return columns;
         ColumnRoles[] roles = [ColumnRoles.Of(file, options.Table, [])];
         LabelSpelling labels = LabelSpelling.Of([file], roles, options.Table) with { Written = LabelSpelling.None.Written };
         return columns with
         {
-            Kinds = CellKinds.Of([file], roles, options.Table) is { Count: > 0 } kinds ? kinds : null,
+            Kinds = CellKinds.Of([file], roles) is { Count: > 0 } kinds ? kinds : null,
             Labels = options.HasLabels && labels != LabelSpelling.None ? labels : null,
         };
     }
 
     /// <summary>The features with the types that all sites have told, so that each site writes the same model.</summary>
     public static FeatureMap WithTypes(FeatureMap features, IReadOnlyList<SiteColumns> sites, ProblemOptions options) =>
-        !TellsTypes(options)
+        options.IsPrivate
             ? features
             : features.With(sites[0].Labels ?? LabelSpelling.None) with
             {
@@ -102,8 +102,6 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
                         + $"rename, add or remove columns at {share.Site}, and start it again"
                 );
     }
-
-    private static bool TellsTypes(ProblemOptions options) => !options.IsPrivate && options.Table.Follows(Editions.StoredKinds);
 
     private string Kind() =>
         Shape is null ? "a table"

@@ -171,7 +171,7 @@ internal static class SiteProblem
             ? SiteDifferences.Notes(open, (open.First(site => own.Contains(site.Node)) with { Value = mine }, total.Value))
             : SiteDifferences.Notes(told);
 
-    /// <summary>The totals of all rows, and then what each node has told beside its sums. Earlier releases stored each node's sums.</summary>
+    /// <summary>The totals of all rows, and then what each node has told beside its sums. A store may hold each node's sums.</summary>
     private static IReadOnlyList<NodeShare<SiteRows>> GatherRows(
         string topic,
         ProblemOptions options,

@@ -10,7 +10,7 @@ namespace Gossip.Objectives.Shares;
 /// <param name="Rows">The number of training rows.</param>
 /// <param name="Columns">Counts, means and squares of the feature columns, or the counts of their categories.</param>
 /// <param name="Labels">The classes that occur; empty for a regression.</param>
-/// <param name="Gaps">The columns with a missing value in any row. Only stored studies of earlier releases have some.</param>
+/// <param name="Gaps">The columns with a missing value in any row. Only a stored study may have some.</param>
 internal sealed record SiteRows(
     long Rows,
     IReadOnlyDictionary<string, ColumnSums> Columns,
@@ -24,7 +24,7 @@ internal sealed record SiteRows(
     /// <summary>The topic of the set-up in which sites tell this.</summary>
     public const string Topic = "rows";
 
-    /// <summary>A hash of the table and its sums, which binds the totals to the table; null in stored studies of earlier releases.</summary>
+    /// <summary>A hash of the table and its sums, which binds the totals to the table; a stored study may lack it.</summary>
     public string? Digest { get; init; }
 
     /// <inheritdoc cref="SiteClasses.Codes"/>
@@ -35,7 +35,7 @@ internal sealed record SiteRows(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Notes { get; init; }
 
-    /// <summary>The sums of the <see cref="FirstTable"/>; null in stored studies of earlier releases.</summary>
+    /// <summary>The sums of the <see cref="FirstTable"/>; a stored study may lack them.</summary>
     public IReadOnlyDictionary<string, ColumnSums>? Described { get; init; }
 
     /// <inheritdoc cref="RowSums.Targets"/>
@@ -106,7 +106,7 @@ internal sealed record SiteRows(
     public static NodeShare<SiteClasses>[] ClassesOf(IEnumerable<NodeShare<SiteRows>> shares) =>
         [.. shares.Select(share => new NodeShare<SiteClasses>(share.Site, share.Node, new(share.Value.Labels, share.Value.Codes)))];
 
-    /// <summary>Whether a share that a study has stored describes these rows. Earlier releases also told categories without rows.</summary>
+    /// <summary>Whether a share that a study has stored describes these rows. It may also name categories without rows.</summary>
     public bool AreDescribedBy(SiteRows stored) =>
         stored.Digest is not null
             ? Digest == stored.Digest

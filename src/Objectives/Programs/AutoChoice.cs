@@ -6,7 +6,7 @@ internal sealed class AutoChoice
     /// <summary>The word for the choice.</summary>
     public const string Word = "auto";
 
-    /// <summary>Whether GPUs are taken without a trial, as in the stored runs of earlier releases.</summary>
+    /// <summary>Whether GPUs are taken without a trial.</summary>
     public bool PrefersGpus { get; init; }
 
     /// <summary>Called when the choice is made.</summary>

@@ -68,7 +68,7 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
     public Action<string> Notice { get; set; } = _ => { };
 
     /// <summary>
-    /// Whether accents are hashed as they are written, and not composed. Models of releases before 0.5.0 have their weights there.
+    /// Whether accents are hashed as they are written, and not composed. A model without <c>composes_accents</c> needs that.
     /// </summary>
     public bool KeepsSpelling { get; set; }
 

@@ -30,7 +30,7 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
         Formulas.ModelMatrix? matrix = read.Formula is { } formula ? Formulas.ModelMatrix.Of(formula, tables, read.Categories, areAgreed: false) : null;
         Table table = matrix?.Apply(tables[0]) ?? tables[0];
         if (scale != 1) Preparation.Divide([table], scale);
-        Standardisation? standard = standardise ? Preparation.Standardise([table], null, columns.Edition) : null;
+        Standardisation? standard = standardise ? Preparation.Standardise([table], test: null) : null;
         notes.AddRange(standard?.Notes ?? []);
         (int classes, IReadOnlyList<string> names) = Preparation.Classes([table], loss.Labels, notes, positive: columns.Positive);
         FeatureMap features = FeatureMap.Of(table, scale, standard, bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };

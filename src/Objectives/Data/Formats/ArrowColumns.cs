@@ -149,7 +149,7 @@ internal static class ArrowColumns
                 to[k] = all.IsNull(row + k) ? double.NaN : value(row + k);
         };
 
-    /// <summary>Stored runs were fitted to the rounding of <see cref="decimal"/>, so it is kept where it has enough digits.</summary>
+    /// <summary>Rounds as <see cref="decimal"/> does, where that has enough digits.</summary>
     private static double Real(string digits) =>
         digits.Length <= 29
             ? (double)decimal.Parse(digits, CultureInfo.InvariantCulture)

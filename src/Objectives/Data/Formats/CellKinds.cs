@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
@@ -22,12 +21,8 @@ internal enum CellKind
 /// <summary>Finds the kinds of the columns that a model is trained on.</summary>
 internal static class CellKinds
 {
-    /// <summary>The kinds by column, without those of plain numbers. Earlier editions have them only beside dates.</summary>
-    public static SortedDictionary<string, CellKind>? Of(
-        IReadOnlyList<RawData> files,
-        IReadOnlyList<ColumnRoles> roles,
-        ColumnOptions options
-    )
+    /// <summary>The kinds by column, without those of plain numbers.</summary>
+    public static SortedDictionary<string, CellKind> Of(IReadOnlyList<RawData> files, IReadOnlyList<ColumnRoles> roles)
     {
         IEnumerable<(RawData File, int Column)> features =
             from each in files.Zip(roles)
@@ -39,12 +34,11 @@ internal static class CellKinds
         [
             .. files.SelectMany(file => file.Types.Keys.Union(file.Truths).Union(file.Words.Keys).Select(file.FeatureOf)),
         ];
-        SortedDictionary<string, CellKind> kinds = Together(
+        return Together(
             from each in features
             where others.Count > 0 && others.Contains(each.File.FeatureOf(each.Column))
             select (each.File.FeatureOf(each.Column), KindOf(each.File, each.Column))
         );
-        return options.Follows(Editions.StoredKinds) || kinds.Values.Any(kind => kind >= CellKind.Date) ? kinds : null;
     }
 
     /// <summary>The same from the kind that each column has in each file.</summary>

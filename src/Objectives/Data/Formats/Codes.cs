@@ -7,32 +7,20 @@ namespace Gossip.Objectives.Data.Formats;
 /// <summary>Keeps codes apart that are one number, such as 038 and 38. A number has lost its spelling, so their file is read again.</summary>
 internal static class Codes
 {
-    /// <summary>A text file with its categories as they are spelt. Earlier editions keep their numbers, and note what that merges.</summary>
+    /// <summary>A text file with its categories as they are spelt.</summary>
     public static RawData InCategories(RawData data, ColumnOptions options, ReadOptions? reading)
     {
-        if (options.TextLimit is not > 0)
+        if (options.TextLimit is not > 0 || options.TakesCodesByValue)
             return data;
         int[] columns = [.. data.Words.Keys.Except([data.Client, .. options.Codes]).Where(k => data.Words[k].Any(IsNumber))];
-        if (columns.Length == 0)
-            return data;
-        RawData spelt = DataFile.ReadRaw(data.Source, options with { Codes = [.. options.Codes, .. columns] }, reading);
-        if (options.Follows(Editions.SpeltCodes))
-            return spelt;
-        IEnumerable<string> notes = columns
-            .Where(k => HasTwins(spelt.Words[k]))
-            .Select(k =>
-                $"column {data.NameOf(k)} has codes that are one number, like 038 and 38{Editions.SpeltCodes.Warning(options.Edition)}"
-            );
-        return data with { Notes = [.. data.Notes, .. notes] };
+        return columns.Length == 0 ? data : DataFile.ReadRaw(data.Source, options with { Codes = [.. options.Codes, .. columns] }, reading);
     }
 
     /// <summary>Files that belong together, with the codes spelt that one file alone shows as plain numbers.</summary>
     public static RawData[] InGroup(RawData[] files, ColumnOptions options, Func<RawData, ColumnOptions, RawData> readAgain)
     {
-        if (!options.Follows(Editions.SpeltCodes))
-            return files;
         IEnumerable<string> ofTexts = options.TextLimit is > 0 ? files.SelectMany(file => file.Words.Keys.Select(file.FeatureOf)) : [];
-        string[] declared = options.Follows(Editions.DeclaredCategories) ? DeclaredCategories.FeaturesOf(files, options) : [];
+        string[] declared = DeclaredCategories.FeaturesOf(files, options);
         string[] categories = [.. ofTexts, .. declared, .. options.Factors, .. options.Cluster is { } cluster ? [cluster] : (string[])[]];
         RawData[] spelt = [.. files.Select(file => Spelt(file, categories, options, readAgain))];
         if (!options.HasClasses || spelt.Select(file => DoubtfulLabels(file, options)).OfType<string>().FirstOrDefault() is not { } target)
@@ -51,9 +39,7 @@ internal static class Codes
 
     /// <summary>A file in which the columns of <c>problem.codes</c> have levels.</summary>
     public static RawData WithLevels(RawData data, ColumnOptions options) =>
-        options.CodeNames is [var first, ..] && !options.Follows(Editions.SpeltCodes)
-            ? throw InputException.At("problem.codes", $"'{first}'", $"none, or reading: {Editions.SpeltCodes.Since}")
-            : options.CodeNames.Select(name => ColumnOf(data, name)).Aggregate(data, AsLevels);
+        options.CodeNames.Select(name => ColumnOf(data, name)).Aggregate(data, AsLevels);
 
     /// <summary>The cells of a column as levels, in place. Whole numbers that are all written as 1.0 lose the fraction.</summary>
     public static RawData AsLevels(RawData data, int column)

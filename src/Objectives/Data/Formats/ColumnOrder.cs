@@ -21,14 +21,7 @@ internal static class ColumnOrder
             if (file.Names is null)
                 continue;
             if (order is not null)
-            {
-                roles[k] = Arrange(
-                    file,
-                    options.Follows(Editions.MatchedFiles) ? WithTargets(file, roles[k], own, order, targets) : roles[k],
-                    order,
-                    origin
-                );
-            }
+                roles[k] = Arrange(file, WithTargets(file, roles[k], own, order, targets), order, origin);
             else if (k == 0)
             {
                 order = [.. roles[k].Features.Select(file.FeatureOf)];

@@ -38,7 +38,7 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         // a separator at the end of each line makes a column of nothing
         if (data.HasGaps && data.Width > 1 && data.Names?[^1] is null or "" && IsEmpty(data, data.Width - 1)) dropped.Add(data.Width - 1);
         // a sheet whose table begins in column B has one in front
-        if (data.HasGaps && options.Follows(Editions.ExportedTables))
+        if (data.HasGaps)
             foreach (int k in Enumerable.Range(0, data.Width).Where(k => data.Names?[k] is null or "" && !dropped.Contains(k) && IsEmpty(data, k)))
             {
                 notes.Add($"column {k + 1} is empty and has no name, so it is skipped");
@@ -58,9 +58,9 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         int[] features = [.. Enumerable.Range(0, data.Width).Where(k => k != client && !targets.Contains(k) && !dropped.Contains(k) && chosen?.Contains(k) != false)];
         int[] removed = [];
         if (options.Formula is { } formula) (features, removed) = (ModelFrame.Used(data, features, formula, cluster), ModelFrame.Removed(data, features, formula));
-        if (options is { IsEditionOpen: true, Missing: MissingValues.Drop } && data.HasGaps)
+        if (options.Missing == MissingValues.Drop && data.HasGaps)
             foreach (int k in removed.Where(k => !features.Contains(k) && data.CellsOf(k).Any(cell => double.IsNaN(cell) && Cells.TextOf(cell) is null)))
-                notes.Add($"rows without {data.NameOf(k)} are left out, as in R, although the formula removes it{options.Contrast(Editions.RemovedColumns)}");
+                notes.Add($"rows without {data.NameOf(k)} are left out, as in R, although the formula removes it");
         int[] others = [client, cluster, .. strata, .. targets];
         data.RequireReadable(k => others.Contains(k) || features.Contains(k), features);
         return features.Length > 0 || options.AdmitsNoFeatures ? new(features, targets, client) { Cluster = cluster, Strata = strata, Removed = removed } : throw InputException.At(data.Source, data.Width == 1 ? "one column" : "no column left", "features and a target");

@@ -21,8 +21,7 @@ internal static class CsvFile
         List<(int Number, string Text)> comments = [];
         LineBlocks blocks = new(reader);
         EmptyRows? empty = options.KeepsEmptyRows ? new() : null;
-        bool admitsRowNames = options.Follows(Editions.ExportedTables) && options.Header != false;
-        TableHints hints = HintsOf(options) with { Comments = comments, AdmitsRowNames = admitsRowNames };
+        TableHints hints = HintsOf(options) with { Comments = comments, AdmitsRowNames = options.Header != false };
         return Read(path, CsvLines.Read(empty?.Watch(blocks.Lines()) ?? blocks.Lines(), path, comments), options, hints, blocks, empty);
     }
 
@@ -32,7 +31,6 @@ internal static class CsvFile
         HasHeader = options.Header,
         HasComma = options.Decimal == DecimalMark.Auto ? null : options.Decimal == DecimalMark.Comma,
         IsHeader = options.Target?.Names[0] is { } target && !TableShape.IsNumber(target) ? fields => fields.Contains(target) : null,
-        IsBare = !options.Follows(Editions.SkippedLines),
         KeepsEmptyRows = options.KeepsEmptyRows,
     };
 
@@ -47,8 +45,6 @@ internal static class CsvFile
     {
         using TableText text = new(path, lines, hints);
         CsvDialect dialect = text.Dialect;
-        bool warns = !options.Follows(Editions.SkippedLines);
-        int? noSample = warns ? text.FindTitle() : null;
         List<Range> fields = [];
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
         Cells cells = new(path, options.ClientColumn is null ? new NumberedNames(fields.Count) : Names(), options);
@@ -66,21 +62,20 @@ internal static class CsvFile
         List<(int Number, string Text)> last = text.WithoutRemarks([.. waiting]);
         foreach ((int k, (int Number, string Text) line) in last.Index())
         {
-            bool isSummary = (!hints.IsBare || warns) && k >= last.Count - SummaryRow.Most && SummaryRow.Is(CsvLines.Fields(line.Text, dialect.Separator, fields), cells, dialect);
-            if (isSummary && warns) noSample ??= line.Number;
-            if (isSummary && !warns) text.Skip(line, "a row of totals or means");
+            bool mayBeSummary = !hints.IsBare && k >= last.Count - SummaryRow.Most;
+            bool isSummary = mayBeSummary && SummaryRow.Is(CsvLines.Fields(line.Text, dialect.Separator, fields), cells, dialect);
+            if (isSummary) text.Skip(line, "a row of totals or means");
             else Add(line, fields, path, dialect, cells, options);
         }
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
         (bool isHeader, string? doubt) = CsvHeader.Of(text.First.Text, fields, cells, dialect, text.HasHeader || text.HasRowNames ? true : options.Header);
-        if (text.IsHeaderInComment && options.IsEditionOpen) doubt = $"the comment in line {text.First.Number} names the columns{options.Contrast(Editions.HeaderInComment)}";
-        string? warning = noSample is null ? null : $"line {noSample} looks like a title, units or totals{Editions.SkippedLines.Warning(options.Edition)}";
+        if (text.IsHeaderInComment) doubt = $"the comment in line {text.First.Number} names the columns";
         if (!isHeader) Add(text.First, fields, path, dialect, cells, options);
         RawData data = cells.Done(isHeader ? Names() : null, lastIsFirst: !isHeader) with
         {
             HasComma = dialect.HasComma,
             HasRowNames = text.HasRowNames,
-            Notes = [.. text.Notes.Append(doubt).Append(warning).OfType<string>()],
+            Notes = [.. text.Notes.Append(doubt).OfType<string>()],
         };
         int lastRow = data.Lines!.LastOrDefault();
         IEnumerable<int> blanks = hasBlankRows ? empty!.Blanks.Where(line => line > text.First.Number && line < lastRow) : [];

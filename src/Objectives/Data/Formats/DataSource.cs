@@ -38,16 +38,15 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
     internal static DataSource Find(string path, ColumnOptions options)
     {
         DataSource found = Find(path);
-        if (!options.Follows(Editions.SiteOrder)) return found with { Files = InOrderOfNumbers([.. found.Files.Order(StringComparer.Ordinal)]) };
         bool isOneTable = options.ClientColumn is not null && Directory.Exists(path) && TableParts.AreParts(found.Folder, SiteFiles.Below(found.Folder));
         return isOneTable ? new([found.Folder], false, found.Folder) : found;
     }
 
     /// <summary>The same without the files of a path of test rows, as long as others are left.</summary>
-    internal DataSource Without(string? test, ColumnOptions options)
+    internal DataSource Without(string? test)
     {
         // A site may have no test file, and a wrong path is refused where it is read.
-        if (test is null || !PerNode || !options.Follows(Editions.UnseenTestRows) || !(Path.Exists(test) || SiteFiles.HasWildcard(test)))
+        if (test is null || !PerNode || !(Path.Exists(test) || SiteFiles.HasWildcard(test)))
             return this;
         HashSet<string> tests = [.. Find(test).Files.Select(Path.GetFullPath)];
         string[] others = [.. Files.Where(file => !tests.Contains(Path.GetFullPath(file)))];
@@ -68,10 +67,6 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
     /// <summary>The files in the order of nodes that are named like them; as they are where they have other names.</summary>
     public DataSource For(IReadOnlyList<string> nodes) =>
         !PerNode || Files.Count != nodes.Count ? this : Arranged(nodes, Files.Select(file => Path.GetFileName(file).Split('.')[0])) ?? Arranged(nodes, Sites) ?? this;
-
-    /// <summary>The same as <see cref="For(IReadOnlyList{string})"/>, by the rules of some options.</summary>
-    internal DataSource For(IReadOnlyList<string> nodes, ColumnOptions options) =>
-        !options.Follows(Editions.SiteOrder) && Arranged(nodes, Files.Select(file => Path.GetFileName(file).Split('.')[0])) is null ? this : For(nodes);
 
     /// <summary>The files of some nodes alone, told by the number in a file's name.</summary>
     public DataSource Of(IReadOnlyList<int> nodes)

@@ -7,24 +7,14 @@ namespace Gossip.Objectives.Data.Formats;
 /// <summary>The columns that Parquet or Arrow declare to be categories. Their cells are levels, whatever they look like.</summary>
 internal static class DeclaredCategories
 {
-    /// <summary>Whether a column's cells must stay levels.</summary>
-    public static bool Has(RawData file, int column, ColumnOptions options) =>
-        file.Is(column, ColumnType.Category) && options.Follows(Editions.DeclaredCategories);
-
     /// <summary>The names of the features that some file declares. The numbers of a target are left to the loss.</summary>
     public static string[] FeaturesOf(RawData[] files, ColumnOptions options) =>
         [.. files.SelectMany(file => FeaturesOf(file, options)).Except(options.Drop?.Names ?? [])];
 
-    /// <summary>Makes levels of the cells of all declared categories, in place. Notes name the columns whose levels are numbers.</summary>
-    public static void Settle(RawData[] files, ColumnOptions options, List<string> notes)
+    /// <summary>Makes levels of the cells of all declared categories, in place.</summary>
+    public static void Settle(RawData[] files, ColumnOptions options)
     {
         string[] names = FeaturesOf(files, options);
-        string[] ofNumbers = [.. names.Except(options.Factors).Where(name => files.Any(file => HasNumbers(file, name)))];
-        string ending = Editions.DeclaredCategories.Warning(options.Edition) + options.Contrast(Editions.DeclaredCategories);
-        if (ofNumbers.Length > 0 && ending != "")
-            notes.Add($"the levels of a category are numbers in {WordList.Of(ofNumbers)}{ending}");
-        if (!options.Follows(Editions.DeclaredCategories))
-            return;
         for (int k = 0; k < files.Length; k++)
         {
             foreach (int column in names.Select(name => Array.IndexOf(files[k].Names ?? [], name)).Where(column => column >= 0))
@@ -50,7 +40,4 @@ internal static class DeclaredCategories
 
     private static int[] ColumnsOf(RawData file) =>
         [.. file.Types.Keys.Where(column => file.Is(column, ColumnType.Category) && column != file.Client).Order()];
-
-    private static bool HasNumbers(RawData file, string name) =>
-        ColumnsOf(file).Any(column => file.FeatureOf(column) == name && !file.Words.ContainsKey(column));
 }

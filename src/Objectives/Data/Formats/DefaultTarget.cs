@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Core.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
@@ -12,8 +11,6 @@ internal static class DefaultTarget
         if (data.Names is not { } names)
             return last;
         int y = data.Find("y") is >= 0 and var found && isLeft(found) ? found : -1;
-        if (!options.Follows(Editions.NamedTarget))
-            return y >= 0 ? y : last;
         int[] named = [.. Enumerable.Range(0, data.Width).Where(k => isLeft(k) && TargetNames.Contains(names[k]))];
         // Beside X, a column Y is a coordinate, and a column that the user lists as a feature is one.
         int[] likely =
@@ -25,9 +22,8 @@ internal static class DefaultTarget
             : likely.Length > 0 ? likely[^1]
             : last;
         int rival = named.FirstOrDefault(k => k != target, target == y ? target : last);
-        string earlier = y < 0 && target != last ? options.Contrast(Editions.NamedTarget) : "";
         if (rival != target && !data.Lists.Any(list => list.Columns.Contains(rival)))
-            notes.Add($"the target is column {data.NameOf(target)}, not {data.NameOf(rival)}; problem.target selects another{earlier}");
+            notes.Add($"the target is column {data.NameOf(target)}, not {data.NameOf(rival)}; problem.target selects another");
         return target;
     }
 }

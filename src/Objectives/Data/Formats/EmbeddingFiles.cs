@@ -57,7 +57,7 @@ internal static class EmbeddingFiles
         // The usual reading has warned of a test file that is a training file.
         return training.Any(table => Path.GetFullPath(table.Source) == Path.GetFullPath(test.Source))
             ? []
-            : SeenRows.Warnings([.. training.Select(Marked)], [Marked(test)], options);
+            : SeenRows.Warnings([.. training.Select(Marked)], [Marked(test)]);
 
         bool Pass(RowVisitor? visit)
         {

@@ -19,10 +19,10 @@ internal static class FileGroup
     {
         RefuseUnusedKeys(paths, options);
         reading?.Admit?.Invoke(paths);
-        ColumnOptions ofTests = options with { IsOfTest = options.Follows(Editions.UnseenTestRows) };
+        ColumnOptions ofTests = options with { IsOfTest = true };
         RawData[] files = [.. paths.Select((path, k) => Parse(path, k < paths.Count - tests ? options : ofTests, reading))];
         foreach (RawData file in files[..^tests])
-            notes.AddRange(LabelFileLocator.RefuseUnread(file, options, isAlone: paths.Count - tests == 1));
+            LabelFileLocator.RefuseUnread(file, options, isAlone: paths.Count - tests == 1);
         int? firstIndex = files.Min(file => file.FirstIndex);
         bool hasComma = options.Decimal == DecimalMark.Auto && files.Any(file => file.HasComma);
         for (int k = 0; k < files.Length; k++)
@@ -32,9 +32,7 @@ internal static class FileGroup
             if (hasComma && !files[k].HasComma && FileKind.Of(paths[k]) == FileKind.Csv)
                 files[k] = ReadWithCommas(files[k], options, reading);
         }
-        notes.AddRange(GapWords.Warnings(files, options));
-        if (options.Follows(Editions.MatchedFiles))
-            files = Matched(files, options, reading, notes);
+        files = Matched(files, options, reading, notes);
         files = Array.ConvertAll(files, file => Codes.WithLevels(file, options));
         if (ModelFrame.WithTruths(options.Formula, files) is not { } formula)
             return files;
@@ -50,7 +48,7 @@ internal static class FileGroup
         List<string> found = [];
         if (options.HasAmounts)
             files = Array.ConvertAll(files, file => WithAmounts(file, options));
-        DeclaredCategories.Settle(files, options, found);
+        DeclaredCategories.Settle(files, options);
         GapWords.Settle(files, options, found);
         MatchLetterCase(files, options, found);
         MatchTruthValues(files);
@@ -71,7 +69,7 @@ internal static class FileGroup
         reading?.Cache is { } cache
             ? Copy(
                 cache.Get(
-                    $"{path}\n{options with { Formula = null }} {options.Edition} {options.FirstIndex} {string.Join(' ', options.Codes)}"
+                    $"{path}\n{options with { Formula = null }} {options.FirstIndex} {string.Join(' ', options.Codes)}"
                         + (options.IsOfTest ? " test" : ""),
                     () => DataFile.ReadRaw(path, options, reading)
                 )
@@ -99,7 +97,7 @@ internal static class FileGroup
     private static RawData ReadWithCommas(RawData file, ColumnOptions options, ReadOptions? reading)
     {
         RawData again = Parse(file.Source, options with { Decimal = DecimalMark.Comma }, reading);
-        return options.Follows(Editions.MatchedFiles) && again.Found.Count > file.Found.Count ? file : again;
+        return again.Found.Count > file.Found.Count ? file : again;
     }
 
     /// <summary>Refuses a sheet or an encoding that applies to none of the files.</summary>

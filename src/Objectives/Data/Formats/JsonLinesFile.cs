@@ -28,7 +28,7 @@ internal static class JsonLinesFile
             Cells? cells = null;
             JsonElement[] values = [];
             Dictionary<string, ListColumn> lists = [];
-            foreach ((int number, Row row) in Rows(reader, path, !options.Follows(Editions.ExportedTables)))
+            foreach ((int number, Row row) in Rows(reader, path))
             {
                 string place = $"{path}, line {number}";
                 List<(string Name, JsonElement Value)> found = [.. Flat(row)];
@@ -79,7 +79,7 @@ internal static class JsonLinesFile
     }
 
     /// <summary>The rows with their lines, or with their numbers where the file is one value.</summary>
-    private static IEnumerable<(int Number, Row Row)> Rows(StreamReader reader, string path, bool isLegacy)
+    private static IEnumerable<(int Number, Row Row)> Rows(StreamReader reader, string path)
     {
         using IEnumerator<(int Number, string Text)> lines = Lines(reader).GetEnumerator();
         if (!lines.MoveNext()) yield break;
@@ -89,7 +89,7 @@ internal static class JsonLinesFile
         {
             using JsonDocument? indented = line is null ? Parsed($"{text}\n{reader.ReadToEnd()}", text.StartsWith('[') ? path : $"{path}, line {first}") : null;
             JsonElement root = (line ?? indented)!.RootElement;
-            IEnumerable<Row>? rows = isLegacy && root.ValueKind == JsonValueKind.Object ? null : JsonTables.Rows(root, path);
+            IEnumerable<Row>? rows = JsonTables.Rows(root, path);
             foreach ((int k, Row row) in (rows ?? [JsonTables.Fields(root, $"{path}, line {first}")]).Index()) yield return (rows is null ? first : k + 1, row);
             yield break;
         }

@@ -11,51 +11,37 @@ namespace Gossip.Objectives;
 internal static class LabelFileLocator
 {
     private static readonly (string Samples, string Labels)[] Names =
-        [("images-idx3", "labels-idx1"), ("images", "labels"), ("features", "labels"), ("X", "y"), ("X", "labels")];
+    [
+        ("images-idx3", "labels-idx1"), ("images", "labels"), ("features", "labels"), ("X", "y"), ("X", "labels"), ("embeddings", "labels"),
+    ];
 
-    private static readonly (string Samples, string Labels)[] s_laterNames = [.. Names, ("embeddings", "labels")];
-
-    /// <summary>The file of labels beside a file of samples, by the rules of an edition; or null.</summary>
-    public static string? Of(string path, int edition = Editions.Latest) =>
-        Swapped(path, Editions.LabelsOfEmbeddings.HoldsIn(edition) ? s_laterNames : Names, toLabels: true).FirstOrDefault(File.Exists);
+    /// <summary>The file of labels beside a file of samples; or null.</summary>
+    public static string? Of(string path) => Swapped(path, toLabels: true).FirstOrDefault(File.Exists);
 
     /// <summary>Whether samples to which this file holds the labels stand beside it.</summary>
-    public static bool IsLabels(string path) =>
-        Swapped(path, s_laterNames, toLabels: false).Any(other => File.Exists(other) && Of(other) is not null);
+    public static bool IsLabels(string path) => Swapped(path, toLabels: false).Any(other => File.Exists(other) && Of(other) is not null);
 
-    /// <summary>The samples of a NumPy file with the labels beside it, and a note where these depend on the edition.</summary>
-    public static RawData AddTo(RawData samples, string path, ColumnOptions options, ReadOptions? reading)
-    {
-        if (options.Target is not null || Of(path) is not { } labels)
-            return samples;
-        EditionRule rule = Editions.LabelsOfEmbeddings;
-        bool isNew = Of(path, rule.Since - 1) is null;
-        string name = Path.GetFileName(labels);
-        if (isNew && !options.Follows(rule))
-            return samples with { Notes = [$"{name} is not read{rule.Warning(options.Edition)}"] };
-        RawData labelled = samples.With(NumpyFile.Read(labels, reading));
-        return isNew && options.IsEditionOpen ? labelled with { Notes = [$"the targets are in {name}{options.Contrast(rule)}"] } : labelled;
-    }
+    /// <summary>The samples of a NumPy file with the labels beside it.</summary>
+    public static RawData AddTo(RawData samples, string path, ColumnOptions options, ReadOptions? reading) =>
+        options.Target is null && Of(path) is { } labels ? samples.With(NumpyFile.Read(labels, reading)) : samples;
 
     /// <summary>
-    /// Refuses a file whose last feature would become the target, although a file beside it seems to have the labels. Earlier editions get
-    /// a note. Only a NumPy file that <paramref name="isAlone"/> may have labels of any name.
+    /// Refuses a file whose last feature would become the target, although a file beside it seems to have the labels.
+    /// Only a NumPy file that <paramref name="isAlone"/> may have labels of any name.
     /// </summary>
-    public static IEnumerable<string> RefuseUnread(RawData samples, ColumnOptions options, bool isAlone)
+    public static void RefuseUnread(RawData samples, ColumnOptions options, bool isAlone)
     {
         string path = samples.Source;
         if (options.Target is not null || samples is not { Labels: null, Width: > 1 } || !File.Exists(path))
-            return [];
+            return;
         bool isNumpy = FileKind.OfName(path) == FileKind.Numpy;
         string? labels =
             isNumpy && isAlone && samples.Notes is [] ? Beside(path).FirstOrDefault(other => SeemsLabels(other, samples.Rows))
             : isNumpy || samples.Names?.Any(TargetNames.Contains) == true ? null
             : Of(path);
         if (labels is null)
-            return [];
+            return;
         string name = Path.GetFileName(labels);
-        if (!options.Follows(Editions.LoneLabels))
-            return [$"{name} is not read{Editions.LoneLabels.Warning(options.Edition)}"];
         string cure = isNumpy ? "the features as X.npy and the labels as y.npy" : "the labels as a column y of this file";
         throw InputException.At(
             path,
@@ -86,10 +72,10 @@ internal static class LabelFileLocator
             NamedArrays.Targets.Contains(Path.GetFileName(path).Split('.')[0]) || (kind == FileKind.Numpy && NumpyFile.IsVector(path, rows))
         );
 
-    private static IEnumerable<string> Swapped(string path, (string Samples, string Labels)[] names, bool toLabels)
+    private static IEnumerable<string> Swapped(string path, bool toLabels)
     {
         string folder = Path.GetDirectoryName(path) ?? "", name = Path.GetFileName(path);
-        foreach ((string samples, string labels) in names)
+        foreach ((string samples, string labels) in Names)
         {
             (string from, string to) = toLabels ? (samples, labels) : (labels, samples);
             for (int at = name.IndexOf(from, StringComparison.Ordinal); at >= 0; at = name.IndexOf(from, at + 1, StringComparison.Ordinal))

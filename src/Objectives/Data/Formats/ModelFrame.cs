@@ -11,8 +11,8 @@ internal static class ModelFrame
     /// <summary>A formula that knows which of its variables are true and false in some file, and which factors have words.</summary>
     public static ModelFormula? WithTruths(ModelFormula? formula, IReadOnlyList<RawData> files)
     {
-        if (formula is not { FollowsR: true })
-            return formula;
+        if (formula is null)
+            return null;
         IEnumerable<string> ofTruths = files.SelectMany(file =>
             Enumerable.Range(0, file.Width).Where(file.HasTruths).Select(file.FeatureOf)
         );
@@ -106,7 +106,7 @@ internal static class ModelFrame
     {
         ModelTerms terms = formula.TermsOf(features.Select(data.FeatureOf));
         IEnumerable<Expression> names = terms.Variables.Except(terms.Used).SelectMany(variable => variable.Names());
-        return formula.FollowsR ? [.. Columns(data, names.Select(name => name.Head)).Intersect(features)] : [];
+        return [.. Columns(data, names.Select(name => name.Head)).Intersect(features)];
     }
 
     /// <summary>The columns of a formula's strata. The site needs no column where the rows of each site are a table of their own.</summary>
@@ -224,8 +224,7 @@ internal static class ModelFrame
             throw formula.Mistake(formula.Response, $"{formula.Target} alone: this column has text; problem.positive chooses a class");
         if (formula.HasTrials)
             return WithTrials(data, formula, column);
-        bool hasCodes = formula is { FollowsR: true, Response.IsComparison: true };
-        double[]? codes = hasCodes ? Evaluate(data, formula, formula.Response.Names()[0]) : null;
+        double[]? codes = formula.Response.IsComparison ? Evaluate(data, formula, formula.Response.Names()[0]) : null;
         return Replaced(data with { OutcomeCodes = codes }, column, Evaluate(data, formula, formula.Response));
     }
 

@@ -13,17 +13,16 @@ internal static class SeenRows
     public static bool IsWarning(string note) => note.StartsWith(Beginning, StringComparison.Ordinal);
 
     /// <summary>The warning on the test tables that are training tables, or copies of training rows; none where all rows are new.</summary>
-    public static IEnumerable<string> Warnings(IReadOnlyList<Table> training, IReadOnlyList<Table> tests, ColumnOptions options)
+    public static IEnumerable<string> Warnings(IReadOnlyList<Table> training, IReadOnlyList<Table> tests)
     {
         HashSet<string> sources = [.. training.Select(table => Path.GetFullPath(table.Source))];
         string[] seen = [.. tests.Select(test => test.Source).Where(source => sources.Contains(Path.GetFullPath(source)))];
-        string edition = seen.Length > 0 ? Editions.UnseenTestRows.Warning(options.Edition) : "";
         if (seen.Length == 0 && tests.Count > 1)
             seen = [.. tests.Where(test => AreCopies(training, [test])).Select(test => test.Source)];
         if (seen.Length == 0 && AreCopies(training, tests))
             seen = [.. tests.Select(test => test.Source)];
         string names = WordList.Of([.. seen.Select(source => Path.GetFileName(source)).Distinct()], 3);
-        return seen.Length == 0 ? [] : [$"{Beginning}{names}; give problem.test other rows, or a share such as 0.2{edition}"];
+        return seen.Length == 0 ? [] : [$"{Beginning}{names}; give problem.test other rows, or a share such as 0.2"];
     }
 
     /// <summary>Whether all sought rows occur in the training. Rows of a few codes do so by chance, but then many times.</summary>

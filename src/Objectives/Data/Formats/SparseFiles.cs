@@ -18,12 +18,12 @@ internal static class SparseFiles
 
     /// <summary>
     /// The files, of which the first <paramref name="count"/> are learnt from. They stay compressed if all of them are sparse, and together
-    /// <see cref="SparseRows.Suit"/> that storage. Stored runs with <c>reading: 1</c> keep dense rows, and so their bits.
+    /// <see cref="SparseRows.Suit"/> that storage.
     /// </summary>
     public static RawData[] Settle(RawData[] files, int count, ColumnOptions options, List<string> notes)
     {
         SparseShape[] shapes = [.. files.Select(SparseShape.Of).OfType<SparseShape>()];
-        if (shapes.Length < files.Length || !options.Follows(Editions.SparseRows))
+        if (shapes.Length < files.Length)
             return Array.ConvertAll(files, Dense);
         SparseShape all = options.Shape ?? SparseShape.Together(shapes[..count]);
         if (!all.StaysSparse())

@@ -30,7 +30,7 @@ internal sealed class TableMaker
         _roles = ColumnOrder.RolesOf(files, options, told, tests);
         UsesWords = files.Zip(_roles, (file, roles) => file.Words.Keys.Any(roles.Uses)).Contains(true);
         notes.AddRange(NotesOf(files).Concat(told).Distinct());
-        if (options.Follows(Editions.SpeltCodes)) notes.AddRange(Codes.NoteOnNumbers(files.Zip(_roles)));
+        notes.AddRange(Codes.NoteOnNumbers(files.Zip(_roles)));
         _isPlain = files.All(file => file is { Words.Count: 0, Mixed.Count: 0 }) && options.All?.HasTexts != true;
         _features = new TextColumn?[_isPlain ? 0 : _roles[0].Features.Length];
         if (_isPlain) return;
@@ -40,7 +40,7 @@ internal sealed class TableMaker
         {
             string name = files[0].FeatureOf(_roles[0].Features[p]);
             _features[p] = TextColumn.Of(files, [.. _roles.Select(role => role.Features[p])], options, options.All?.TextsOf(name), options.All?.HasGaps(name) == true);
-            bool wantsDays = options.Dates == DateColumns.Days && options.Follows(Editions.UnifiedTexts);
+            bool wantsDays = options.Dates == DateColumns.Days;
             if (wantsDays && _features[p] is { IsDeclared: false } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
                 throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column").In(name);
             if (_features[p] is not { IsFlag: false, IsLeft: false } texts || options.IsPart) continue;
@@ -61,7 +61,7 @@ internal sealed class TableMaker
         if (_roles[0].Targets is [_]) _target = TextColumn.Of(files, [.. _roles.Select(role => role.Targets[0])], options, options.All?.Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _)) == true ? options.All.Labels : null);
         foreach (TextColumn column in several.Where(texts => !texts.IsLeft).Concat([_client, _target]).OfType<TextColumn>())
             if (SameText.FindCaseTwins(column.Texts) is { } twins) notes.Add($"{twins} in column {column.Name} differ only by letter case, and are kept apart");
-        if (options.Follows(Editions.SpeltCodes)) notes.AddRange(several.Where(texts => !texts.IsLeft).SelectMany(Codes.NoteOnLevels));
+        notes.AddRange(several.Where(texts => !texts.IsLeft).SelectMany(Codes.NoteOnLevels));
         foreach ((int k, RawData file) in files.Index())
             if (_roles[k].Targets.Length > 1)
                 foreach (int column in _roles[k].Targets) file.RequireNumbers(column);
@@ -97,7 +97,7 @@ internal sealed class TableMaker
             targets, data.Lines, data.Labels?.Width ?? roles.Targets.Length)
         { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = data.HasGaps, Keys = keys };
         if (roles.Client < 0) return [table];
-        if (_options.Follows(Editions.UnifiedTexts)) ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
+        ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
         // names that were read as such stand in their order already
         string[]? names = data.Client == roles.Client ? data.Words[roles.Client] : null;
         int[]? places = names is null ? _client?.Places(data, roles.Client) : null;
@@ -123,7 +123,8 @@ internal sealed class TableMaker
         double[] values = data.Values;
         int[]?[] places = [.. _features.Select((texts, p) => texts?.Places(data, columns[p]))];
         int width = _isPlain ? columns.Length : _features.Sum(texts => texts?.Width ?? 1);
-        if (!_isPlain && _options.Follows(Editions.SparseRows) && SparseRows.Suit(1, width, _features.Count(texts => texts?.Width != 0))) return Indicators(data, columns, places, width);
+        if (!_isPlain && SparseRows.Suit(1, width, _features.Count(texts => texts?.Width != 0)))
+            return Indicators(data, columns, places, width);
         isInPlace &= width <= data.Width;
         if (!isInPlace) Capacity.Require(data.Rows, width + 1, data.Source);
         // a new array has room for the bias

@@ -48,8 +48,6 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
     {
         files = SparseFiles.Settle(files, count, options, notes);
         Formulas.ModelFormula? formula = ModelFrame.WithTruths(options.Formula, files);
-        if (formula is { Truths: [_, ..] truths } && options.IsEditionOpen)
-            notes.Add($"true and false are the levels of a factor in {WordList.Of(truths)}{options.Contrast(Editions.TruthsAsFactor)}");
         TableMaker maker = new(files, options, notes, tests: files.Length - count);
         IReadOnlyList<Table>[] made = [.. files.Select(maker.MakeInPlace)];
         int width = made.Take(count).Max(tables => tables[0].Width);
@@ -60,13 +58,13 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
             if (k > 0 && k < count && (made[k][0].Columns, made[0][0].Columns) is not (NumberedNames, NumberedNames) && !made[k][0].Columns.SequenceEqual(made[0][0].Columns)) throw InputException.At(files[k].Source, $"columns {string.Join(",", made[k][0].Columns)}", $"the columns of {Path.GetFileName(files[0].Source)}");
         }
         Table[] training = [.. made.Take(count).SelectMany(tables => tables)], tests = [.. made.Skip(count).SelectMany(tables => tables)];
-        if (tests.Length > 0) notes.AddRange(SeenRows.Warnings(training, tests, options));
+        if (tests.Length > 0) notes.AddRange(SeenRows.Warnings(training, tests));
         return new(training, tests.Length == 0 ? null : HeldOut.Joined(tests, made[0][0]), maker.Categories, notes)
         {
             Formula = formula,
             FirstIndex = files[0].FirstIndex,
             NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop),
-            Kinds = CellKinds.Of(files[..count], maker.Roles, options),
+            Kinds = CellKinds.Of(files[..count], maker.Roles),
             Spelling = LabelSpelling.Of(files, maker.Roles, options),
         };
     }

@@ -61,7 +61,8 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
             throw new InputException($"{files[other].Found[places[other]]} in column {files[other].NameOf(places[other])}, expected a number as in {Path.GetFileName(files[k].Source)}");
         }
         // one site writes True and another TRUE
-        if (options.Follows(Editions.UnifiedTexts) && texts.Where(text => SameText.Truth(text) is not null).ToArray() is var flags && flags.DistinctBy(text => SameText.Truth(text)).Count() < flags.Length)
+        string[] flags = [.. texts.Where(text => SameText.Truth(text) is not null)];
+        if (flags.DistinctBy(text => SameText.Truth(text)).Count() < flags.Length)
         {
             texts.ExceptWith(flags);
             texts.UnionWith(flags.Select(text => $"{SameText.Truth(text)}"));
@@ -70,7 +71,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
         return new(files[0].FeatureOf(places[0]), [.. texts], hasGaps && keepsGaps, options.TextLimit == 0)
         {
             KeepsGaps = keepsGaps,
-            IsDeclared = files.Zip(places).Any(each => DeclaredCategories.Has(each.First, each.Second, options)),
+            IsDeclared = files.Zip(places).Any(each => each.First.Is(each.Second, ColumnType.Category)),
             HasOtherMark = files[0].HasOtherMark(places[0]) && !options.Factors.Contains(files[0].FeatureOf(places[0])),
         };
     }

@@ -14,7 +14,7 @@ internal static class TextValues
         Dictionary<int, string[]> words = data.Words.ToDictionary(), mixed = data.Mixed.ToDictionary();
         double[] values = data.Values;
         Dictionary<int, ColumnType> types = data.Types.ToDictionary();
-        int[] levels = [.. data.Words.Keys.Where(column => DeclaredCategories.Has(data, column, options))];
+        int[] levels = [.. data.Words.Keys.Where(column => data.Is(column, ColumnType.Category))];
         if (options.Dates == DateColumns.Days)
         {
             foreach ((int column, string[] texts) in data.Words)
@@ -26,8 +26,9 @@ internal static class TextValues
                 types[column] = types.GetValueOrDefault(column) | ColumnType.Days | DateTexts.OrderOf(texts);
             }
         }
-        if (options.Follows(Editions.UnifiedTexts) && !data.HasComma && options.TextLimit is null)
-            ReadQuotedNumbers(data, words, mixed, [.. options.Codes, .. levels]);
+        // among new rows, the model and not the file says which columns are categories
+        if (!options.TakesTextsAsWritten && !data.HasComma && options.TextLimit is null)
+            ReadQuotedNumbers(data, words, mixed, options.Needed is null ? [.. options.Codes, .. levels] : options.Codes);
         // whoever says how many texts a column may have knows that some of them look like numbers
         if (options.TextLimit is > 0 and var limit)
         {

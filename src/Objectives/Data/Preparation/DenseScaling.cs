@@ -8,16 +8,16 @@ namespace Gossip.Objectives;
 internal static class DenseScaling
 {
     /// <summary>The mean of each feature, and the inverse of its standard deviation; 0 for a constant feature.</summary>
-    public static (double[] Means, double[] Factors) Of(IReadOnlyList<Table> tables, int edition)
+    public static (double[] Means, double[] Factors) Of(IReadOnlyList<Table> tables)
     {
         if (tables[0].InFile is { Sums: { } sums } inFile)
-            return Of(sums, inFile.Divisor, edition);
+            return Of(sums, inFile.Divisor);
         foreach (Table table in tables)
             table.Widen();
         int width = tables[0].Width;
         long rows = tables.Sum(table => (long)table.Rows);
         (double[] means, double[] factors) = (new double[width], new double[width]);
-        double rounding = Standardisation.Rounding(rows, edition);
+        double rounding = Standardisation.Rounding(rows);
         Cores.ForRanges(width, rows * width, (first, end) => Measure(tables, rows, rounding, first..end, means, factors));
         return (means, factors);
     }
@@ -35,9 +35,9 @@ internal static class DenseScaling
         });
     }
 
-    private static (double[] Means, double[] Factors) Of(ColumnSums[] sums, double divisor, int edition)
+    private static (double[] Means, double[] Factors) Of(ColumnSums[] sums, double divisor)
     {
-        double rounding = Standardisation.Rounding(sums[0].Count, edition);
+        double rounding = Standardisation.Rounding(sums[0].Count);
         return (Array.ConvertAll(sums, column => column.Mean / divisor), Array.ConvertAll(sums, FactorOf));
 
         double FactorOf(ColumnSums column) =>

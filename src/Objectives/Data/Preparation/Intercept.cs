@@ -1,4 +1,3 @@
-using Gossip.Core;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives;
@@ -65,12 +64,6 @@ internal static class Intercept
         else if (isStartFar && deviation > 0 && mean > FarMean * deviation)
             yield return FormattableString.Invariant($"the target's mean is {mean / deviation:N0} standard deviations from 0, so steps, domains and errors mostly concern the intercept; problem.free-intercept: true centres the target");
     }
-
-    /// <summary>Tells a file without an edition that its run no longer starts from 0, and an earlier edition where that start spoils its errors.</summary>
-    public static IEnumerable<string> OfMeanStart(IReadOnlyList<Table> tables, ColumnOptions columns) =>
-        columns.Contrast(Editions.StartAtMean) is [_, ..] contrast ? [$"the default start, to which errors refer, is the mean of the target{contrast}"]
-        : Editions.StartAtMean.Warning(columns.Edition) is [_, ..] warning ? OfFarTargets(tables, 0, isStartFar: true).Select(note => note + warning)
-        : [];
 
     private static IEnumerable<double[]> Every(long step, IReadOnlyList<Table> tables, Func<Table, int, double[]> row) =>
         tables.SelectMany(table => Enumerable.Range(0, table.Rows).Select(r => (table, r))).Where((_, k) => k % step == 0).Select(each => row(each.table, each.r));

@@ -174,7 +174,7 @@ internal sealed record ModelMatrix(
         List<Part> parts = [.. terms.Variables.Select((variable, v) => used.Contains(v) ? PartOf(variable, places) : new([], _ => []))];
         List<Feature> features = [];
         // Without an intercept, the first factor takes its place.
-        bool lacksIntercept = !terms.HasIntercept && Formula is not { HasBaseline: true, FollowsR: true };
+        bool lacksIntercept = !terms.HasIntercept && !Formula.HasBaseline;
         foreach ((int t, int[] term) in terms.Terms.Index())
         {
             List<Feature> products = [new("", [])];

@@ -10,11 +10,11 @@ internal static class Preparation
     /// Gives every feature mean 0 and standard deviation 1, in place; a constant feature becomes 0, which is
     /// noted. Rows of <paramref name="test"/> are shifted and scaled alike, but do not count.
     /// </summary>
-    public static Standardisation Standardise(IReadOnlyList<Table> tables, Table? test, int edition, IReadOnlyList<string>? unfitted = null)
+    public static Standardisation Standardise(IReadOnlyList<Table> tables, Table? test, IReadOnlyList<string>? unfitted = null)
     {
         IReadOnlyList<Table> all = test is null ? tables : [.. tables, test];
         if (tables[0].Sparse is not null) return Standardise(all, SparseScaling.Uncentred(SparseScaling.MomentsOf(tables), tables[0]));
-        (double[] means, double[] factors) = DenseScaling.Of(tables, edition);
+        (double[] means, double[] factors) = DenseScaling.Of(tables);
         // weights and offsets get their values back
         double[] noted = unfitted is [_, ..] ? [.. factors.Select((factor, k) => unfitted.Contains(tables[0].Columns[k]) ? 1 : factor)] : factors;
         return Standardise(all, new Standardisation(means, factors, ConstantsNote(tables[0].Columns, noted)));

@@ -5,7 +5,7 @@ namespace Gossip.Objectives;
 /// <summary>Standardises compressed rows. Subtracting a mean would fill a column, so only <see cref="SparseRows.FullColumns"/> are centred.</summary>
 internal static class SparseScaling
 {
-    public const string Note = "standardise scales sparse features to deviation 1 without centring them";
+    private const string Note = "standardise scales sparse features to deviation 1 without centring them";
 
     /// <summary>The means and factors of all these rows, as for dense ones.</summary>
     public static Standardisation MomentsOf(IReadOnlyList<Table> tables)

@@ -67,7 +67,7 @@ public sealed class AllSums
     public double MeanOf(string column) => _columns[column].Mean;
 
     /// <summary>What gives features mean 0 and deviation 1 after gaps are filled with means and all are divided by <paramref name="scale"/>.</summary>
-    internal Standardisation Standard(FeatureMap features, double scale, int edition)
+    internal Standardisation Standard(FeatureMap features, double scale)
     {
         (double Mean, double Deviation)[] moments = [.. features.Origins.Select(origin =>
         {
@@ -76,7 +76,9 @@ public sealed class AllSums
             double share = (double)(origin.Text == FeatureMap.Gap ? Rows - column.Count : column.Texts!.GetValueOrDefault(origin.Text)) / Rows;
             return (share, Math.Sqrt(share * (1 - share)));
         })];
-        return new([.. moments.Select(each => each.Mean / scale)], [.. moments.Select(each => each.Deviation > Standardisation.Rounding(Rows, edition) * Math.Abs(each.Mean) ? scale / each.Deviation : 0)], []);
+        double rounding = Standardisation.Rounding(Rows);
+        double[] factors = [.. moments.Select(each => each.Deviation > rounding * Math.Abs(each.Mean) ? scale / each.Deviation : 0)];
+        return new([.. moments.Select(each => each.Mean / scale)], factors, []);
     }
 
     private ColumnSums WithZeros(string column) =>

@@ -30,7 +30,8 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     private const int MostSpellings = 10_000;
 
     private readonly int _width = header.Count;
-    private readonly int _client = options.Follows(Editions.UnifiedTexts) ? ClientOf(header, options.ClientColumn) : -1;
+    private readonly int _client = ClientOf(header, options.ClientColumn);
+    private readonly bool _keepsSpelling = options.KeepsSpelling || options.TakesTextsAsWritten;
     private readonly List<string> _gapWords = [];
     private readonly List<int> _lines = [];
     private readonly Dictionary<int, Dictionary<string, int>> _texts = [];
@@ -206,7 +207,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         if (IsPadded(field.TrimStart(" \""))) _padded.Add(_column);
         if (!isName && !TextNumbers.IsGap(field) && TextNumbers.TryRead(field, hasComma, out double value) && double.IsFinite(value))
             AddWritten(value, field);
-        else if (!options.Follows(Editions.UnifiedTexts)) AddText(CsvLines.Plain(field));
+        else if (options.TakesTextsAsWritten) AddText(CsvLines.Plain(field));
         else if (!isName && TextNumbers.TryReadTypeset(field, hasComma, out value)) Add(value);
         // a code is the same at sites with decimal commas and with points
         else if (hasComma && !IsAtClient && isName && !field.Contains('.') && TextNumbers.TryRead(field, hasComma, out _)) AddText(CsvLines.Plain(field).ToString().Replace(',', '.'));
@@ -217,7 +218,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     public void AddText(ReadOnlySpan<char> text)
     {
         ReadOnlySpan<char> written = text;
-        if (options.Follows(Editions.UnifiedTexts)) text = Unified(text);
+        text = Unified(text);
         // NA is also North America
         if (TextNumbers.IsGap(text) && !(IsAtClient && text is "NA" or "None"))
         {
@@ -283,7 +284,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
                 if (TextOf(values[at]) is { } text) values[at] = hasNumbers ? BitConverter.Int64BitsToDouble(OfText + place[text] + 1) : place[text];
             (hasNumbers ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
-        string[]? names = given is null ? null : !options.Follows(Editions.UnifiedTexts) ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(Unified(name)).ToString())];
+        string[]? names = given?.Select(NameOf).ToArray();
         return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines)
         {
             Words = words,
@@ -357,13 +358,15 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         Put(index < _gapWords.Count ? GapWords.Gap(index) : double.NaN);
     }
 
-    private ReadOnlySpan<char> Unified(ReadOnlySpan<char> text) => options.KeepsSpelling ? text : SameText.Normalise(text);
+    private string NameOf(string field) => options.TakesTextsAsWritten ? field : FormulaGuard.Remove(Unified(field)).ToString();
+
+    private ReadOnlySpan<char> Unified(ReadOnlySpan<char> text) => _keepsSpelling ? text : SameText.Normalise(text);
 
     /// <summary>Finds another spelling of the same truth value among the texts of a column.</summary>
     private bool TryFindTruth(Dictionary<string, int> texts, ReadOnlySpan<char> text, out int number)
     {
         number = 0;
-        if (!options.Follows(Editions.UnifiedTexts) || options.KeepsSpelling || SameText.Truth(text) is not { } truth) return false;
+        if (_keepsSpelling || SameText.Truth(text) is not { } truth) return false;
         return texts.Keys.FirstOrDefault(known => SameText.Truth(known) == truth) is { } same && texts.TryGetValue(same, out number);
     }
 

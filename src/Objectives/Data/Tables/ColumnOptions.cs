@@ -49,12 +49,6 @@ public sealed record ColumnOptions
     /// <summary>Words such as None that are categories in text columns, and no missing values.</summary>
     public ColumnNames? NotMissing { get; init; }
 
-    /// <summary>The edition of the rules of reading, which is the key <c>reading</c>. Stored runs and models keep theirs.</summary>
-    internal int Edition { get; init; } = Editions.Latest;
-
-    /// <summary>Whether an experiment names no edition, so that it may have been written for an earlier one.</summary>
-    internal bool IsEditionOpen { get; init; }
-
     /// <summary>Whether the target's numbers are labels, whose spelling may matter.</summary>
     internal bool HasClasses { get; init; }
 
@@ -97,6 +91,12 @@ public sealed record ColumnOptions
     /// <summary>Whether texts and names stay as they are written, as a model needs that hashes them.</summary>
     internal bool KeepsSpelling { get; init; }
 
+    /// <summary>The same, and an apostrophe before = stays, and numbers in quotes or with a typeset minus are texts.</summary>
+    internal bool TakesTextsAsWritten { get; init; }
+
+    /// <summary>Whether numbers among the texts of a column are compared by value, so that 038 is the level 38.</summary>
+    internal bool TakesCodesByValue { get; init; }
+
     /// <summary>Whether new rows are only predicted, and not measured.</summary>
     internal bool IgnoresTargets { get; init; }
 
@@ -105,12 +105,6 @@ public sealed record ColumnOptions
 
     /// <summary>The column of lists or the array for which a file gets a stand-in; see <see cref="Data.Formats.EmbeddingFiles"/>.</summary>
     internal string? ListsInFile { get; init; }
-
-    /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>
-    internal bool Follows(EditionRule rule) => rule.HoldsIn(Edition);
-
-    /// <inheritdoc cref="EditionRule.Contrast"/>
-    internal string Contrast(EditionRule rule) => rule.Contrast(IsEditionOpen ? null : Edition);
 
     /// <summary>The columns whose fields are texts even where they look like numbers; see <see cref="Data.Formats.Codes"/>.</summary>
     internal int[] Codes { get; init; } = [];
@@ -135,7 +129,15 @@ public sealed record ColumnOptions
 
     /// <summary>What files of new rows are read by.</summary>
     internal ColumnOptions ForNewRows(int? firstIndex) =>
-        new() { Header = Header, Decimal = Decimal, Categories = Categories, Missing = Missing == MissingValues.Drop ? MissingValues.Drop : MissingValues.Refuse, FirstIndex = firstIndex, Encoding = Encoding, Edition = Edition };
+        new()
+        {
+            Header = Header,
+            Decimal = Decimal,
+            Categories = Categories,
+            Missing = Missing == MissingValues.Drop ? MissingValues.Drop : MissingValues.Refuse,
+            FirstIndex = firstIndex,
+            Encoding = Encoding,
+        };
 
     /// <summary>What is known of the rows of all nodes, where these files are those of some; null where it is all in them.</summary>
     internal AllSums? All { get; init; }

@@ -49,39 +49,12 @@ internal static class GapWords
                 string[] words = [.. WordsIn(files[k], column).Where(doubtful.Contains)];
                 if (words.Length == 0 || options.Drop?.Names.Contains(name) == true || !HasCategories(files, name, options))
                     continue;
-                string[] levels =
-                    areTexts ? words
-                    : options.Follows(Editions.NoneAmongTexts) ? [.. words.Intersect([Level])]
-                    : [];
+                string[] levels = areTexts ? words : [.. words.Intersect([Level])];
                 files[k] = AsTexts(files[k], column, levels);
                 if (options.NotMissing is null)
-                    notes.AddRange(
-                        words
-                            .DistinctBy(word => word == Level)
-                            .Select(word =>
-                                Note(word, name, levels.Contains(word))
-                                + (word == Level && !areTexts ? options.Contrast(Editions.NoneAmongTexts) : "")
-                            )
-                    );
+                    notes.AddRange(words.DistinctBy(word => word == Level).Select(word => Note(word, name, levels.Contains(word))));
             }
         }
-    }
-
-    /// <summary>Names the columns of texts in which an earlier edition takes None for a gap.</summary>
-    public static IEnumerable<string> Warnings(RawData[] files, ColumnOptions options)
-    {
-        bool isSettled = options.NotMissing is not null && options.Follows(Editions.MatchedFiles);
-        if (options.Follows(Editions.NoneAmongTexts) || options.Missing == MissingValues.Refuse || isSettled)
-            return [];
-        IEnumerable<string> names =
-            from file in files
-            where file.GapWords.Contains(Level)
-            from column in file.Words.Keys
-            where WordsIn(file, column).Contains(Level)
-            select file.FeatureOf(column);
-        return from name in names.Distinct()
-            where options.Drop?.Names.Contains(name) != true && HasCategories(files, name, options)
-            select $"'{Level}' in column {name} need not be a missing value{Editions.NoneAmongTexts.Warning(options.Edition)}";
     }
 
     /// <summary>The table with some words of a column as texts. A column with numbers stays as it is.</summary>

@@ -1,6 +1,5 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
-using Gossip.Core;
 
 namespace Gossip.Objectives;
 
@@ -9,10 +8,8 @@ internal sealed record Standardisation(double[] Means, double[] Factors, IReadOn
 {
     /// <summary>
     /// The deviation, as a share of a feature's size, up to which the feature is constant: each row may put the mean off by a rounding.
-    /// Runs that were stored under earlier editions go on with the features that they had.
     /// </summary>
-    public static double Rounding(long rows, int edition = Editions.Latest) =>
-        Math.Max(1e-13, Editions.ConstantColumns.HoldsIn(edition) ? 2e-16 * rows : 0);
+    public static double Rounding(long rows) => Math.Max(1e-13, 2e-16 * rows);
 
     /// <summary>Standardises a row in place.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
