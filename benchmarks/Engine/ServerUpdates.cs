@@ -21,11 +21,7 @@ internal static class ServerUpdates
 
     private static FederatedServer ServerOf(ServerState state)
     {
-        FederatedMethod method = FederatedMethod.AsyncFedAvg(new() { Rate = 0.1 }) with
-        {
-            Combine = CombineRule.LatestModels,
-            KeepsAllShares = false,
-        };
+        FederatedMethod method = FederatedMethod.AsyncFedAvg(new() { Rate = 0.1 }) with { Combine = CombineRule.LatestModels };
         double[] importance = [.. Enumerable.Repeat(1.0 / state.Clients, state.Clients)];
         return new(method, importance, importance, seed: 1, _ => false, state);
     }

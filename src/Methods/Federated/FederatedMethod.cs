@@ -46,24 +46,15 @@ public sealed record FederatedMethod
 
     internal bool KeepsLatestModels => Combine == CombineRule.LatestModels;
 
-    /// <summary>
-    /// Whether every client has an entry among the latest models, and its whole weight, however rarely it answers. With false, as in
-    /// experiments since <c>reading: 6</c>, a silent client loses its weight, and a small sample of clients keeps only its latest updates.
-    /// </summary>
-    public bool KeepsAllShares { get; init; } = true;
-
-    /// <summary>Whether slow clients count fully, and small samples are drawn by weight, as since <c>reading: 7</c>.</summary>
-    internal bool MakesUpForSlowness { get; init; }
-
     /// <summary>The entries of a table of latest models: one for each client, or for each place at work where these are few.</summary>
     internal int TablePlaces(int clients) =>
-        KeepsLatestModels && !KeepsAllShares && Trigger is BufferTrigger { Concurrency: { } places } && SampledClients.AreFew(places, clients) ? places : clients;
+        KeepsLatestModels && Trigger is BufferTrigger { Concurrency: { } places } && SampledClients.AreFew(places, clients)
+            ? places
+            : clients;
 
     /// <summary>The odds with which idle clients get a free place, of which the largest are 1.</summary>
     internal double[] OddsOfDraws(IReadOnlyList<double> importance) =>
-        MakesUpForSlowness && TablePlaces(importance.Count) < importance.Count
-            ? SampledClients.OddsByWeight(importance)
-            : [.. importance.Select(_ => 1.0)];
+        TablePlaces(importance.Count) < importance.Count ? SampledClients.OddsByWeight(importance) : [.. importance.Select(_ => 1.0)];
 
     /// <summary>What replaces the weighted mean of a round's updates; null for nothing. It needs one update of a client in a round at most.</summary>
     public Aggregator? Aggregator { get; init; }

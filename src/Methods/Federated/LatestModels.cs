@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -52,14 +51,13 @@ internal sealed class LatestModels : IDisposable
     private readonly double[] _p;
     private readonly int _length;
     private readonly int _rowsEach;
-    private SampledClients? _sample;
-    private bool _keepsAllShares;
-    private AlignedBuffer _rows;
-    private Place[] _places;
+    private readonly SampledClients? _sample;
+    private readonly AlignedBuffer _rows;
+    private readonly Place[] _places;
     private Totals _totals;
 
     /// <summary>λ of each entry, see <see cref="Stretch"/>.</summary>
-    private double[] _stretches;
+    private readonly double[] _stretches;
 
     /// <summary>The sum of the entries' weights times their λ, with which their differences count.</summary>
     private double _stretchedWeight;
@@ -67,12 +65,14 @@ internal sealed class LatestModels : IDisposable
     /// <summary>The table at the start of a run, where each entry is the padded first model.</summary>
     public LatestModels(FederatedMethod method, IReadOnlyList<double> importance, ReadOnlySpan<double> x)
     {
-        (_method, _p, _keepsAllShares) = (method, [.. importance], method.KeepsAllShares);
+        (_method, _p) = (method, [.. importance]);
         (_length, _rowsEach) = (x.Length, VectorsEach(method.Term is not null));
         Influences = new(_p.Length, (method.Trigger as BufferTrigger)?.Concurrency ?? _p.Length);
         int places = method.TablePlaces(_p.Length);
         _sample = places < _p.Length ? new(_p, method.OddsOfDraws(_p), places) : null;
-        Allocate(places);
+        _rows = new((places + 1L) * _rowsEach * _length);
+        _places = new Place[places];
+        _stretches = [.. Enumerable.Repeat(1.0, places)];
         FillWith(x);
     }
 
@@ -98,8 +98,6 @@ internal sealed class LatestModels : IDisposable
     private int HandedZ => _rowsEach - 1;
 
     private int Server => _places.Length;
-
-    private bool MakesUpForSlowness => _method.MakesUpForSlowness && !_keepsAllShares;
 
     private double ProximalStep => _totals.Weight > 0 ? _method.ServerRate * Math.Max(0, _totals.Stride) / _stretchedWeight : 0;
 
@@ -141,7 +139,7 @@ internal sealed class LatestModels : IDisposable
         Release(client);
         if (_sample is null && _places[client].IsAbsent)
             return;
-        double usualLength = MakesUpForSlowness ? Influences.MeanLength(client) : 0;
+        double usualLength = Influences.MeanLength(client);
         Influences.Answer(client, _totals.Updates);
         if (_sample is null)
             ReplaceOwn(client, δ, stride);
@@ -172,7 +170,7 @@ internal sealed class LatestModels : IDisposable
     /// <summary>Takes a client's influence until it answers. A refill no longer waits for it.</summary>
     public void Silence(int client)
     {
-        if (IsSampled || (_keepsAllShares && !IsRefilling))
+        if (IsSampled)
             return;
         Influences.Silence(client);
         Remove(client);
@@ -208,52 +206,34 @@ internal sealed class LatestModels : IDisposable
         _totals.IsRefilling = true;
     }
 
-    /// <summary>Writes the table. Release 0.4.0 began with the totals, so a NaN before them marks one whose weights may change.</summary>
+    /// <summary>Writes the table. A NaN in front tells it from a table without influences, which begins with the totals.</summary>
     public void Save(BinaryWriter to)
     {
-        if (!_keepsAllShares)
-        {
-            to.Write(double.NaN);
-            to.Write(Influences.Bytes);
-            _sample?.Save(to);
-        }
+        to.Write(double.NaN);
+        to.Write(Influences.Bytes);
+        _sample?.Save(to);
         to.Write(MemoryMarshal.AsBytes(new Span<Totals>(ref _totals)));
         to.Write(MemoryMarshal.AsBytes(_places.AsSpan()));
         for (long at = 0; at < Numbers; at += _length)
             to.Write(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
-        if (!MakesUpForSlowness)
-            return;
         to.Write(_stretchedWeight);
         to.WriteNumbers(_stretches, _sample?.Waits ?? []);
     }
 
-    /// <summary>Reads a table, which goes on under the rule that it was written with.</summary>
+    /// <summary>Reads a table, with or without influences.</summary>
     public void Load(BinaryReader from)
     {
-        Span<byte> totals = MemoryMarshal.AsBytes(new Span<Totals>(ref _totals));
-        _totals.Weight = from.ReadDouble();
-        _keepsAllShares = !double.IsNaN(_totals.Weight);
-        if (_keepsAllShares)
+        double first = from.ReadDouble();
+        if (!double.IsNaN(first))
         {
-            _sample = null;
-            _rows.Dispose();
-            Allocate(_p.Length);
+            LoadWithoutInfluences(from, weight: first);
+            return;
         }
-        else
-        {
-            from.BaseStream.ReadExactly(Influences.Bytes);
-            _sample?.Load(from);
-            _totals.Weight = from.ReadDouble();
-        }
-        from.BaseStream.ReadExactly(totals[sizeof(double)..]);
-        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_places.AsSpan()));
-        for (long at = 0; at < Numbers; at += _length)
-            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
-        _stretchedWeight = MakesUpForSlowness ? from.ReadDouble() : _totals.Weight;
-        if (MakesUpForSlowness)
-            from.ReadNumbers(_stretches, _sample?.Waits ?? []);
-        if (_keepsAllShares)
-            CompleteEarlierTable();
+        from.BaseStream.ReadExactly(Influences.Bytes);
+        _sample?.Load(from);
+        LoadEntries(from, weight: from.ReadDouble());
+        _stretchedWeight = from.ReadDouble();
+        from.ReadNumbers(_stretches, _sample?.Waits ?? []);
     }
 
     public void Dispose() => _rows.Dispose();
@@ -262,17 +242,32 @@ internal sealed class LatestModels : IDisposable
 
     private Span<double> Sum(int row) => Row(Server, row);
 
-    [MemberNotNull(nameof(_rows), nameof(_places), nameof(_stretches))]
-    private void Allocate(int places)
+    /// <summary>Reads the totals behind their first number, the places and the rows.</summary>
+    private void LoadEntries(BinaryReader from, double weight)
     {
-        _rows = new((places + 1L) * _rowsEach * _length);
-        _places = new Place[places];
-        _stretches = [.. Enumerable.Repeat(1.0, places)];
+        _totals.Weight = weight;
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(new Span<Totals>(ref _totals))[sizeof(double)..]);
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_places.AsSpan()));
+        for (long at = 0; at < Numbers; at += _length)
+            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
     }
 
-    /// <summary>A table of release 0.4.0 does not say who is at work, and with a penalty it lacks the server's x.</summary>
-    private void CompleteEarlierTable()
+    /// <summary>
+    /// Such a table has an entry for every client, so a sample begins anew from its model. It does not say who is at work, and with a
+    /// penalty it may lack the server's x.
+    /// </summary>
+    private void LoadWithoutInfluences(BinaryReader from, double weight)
     {
+        if (IsSampled)
+        {
+            using LatestModels whole = new(_method with { Trigger = new BufferTrigger(1) }, _p, Z);
+            whole.LoadWithoutInfluences(from, weight);
+            _totals.Updates = whole._totals.Updates;
+            FillWith(whole.Row(whole.Server, HandedX));
+            return;
+        }
+        LoadEntries(from, weight);
+        _stretchedWeight = weight;
         for (int i = 0; i < _p.Length; i++)
         {
             Influences.Begin(i, _places[i].HandedAt);
@@ -319,7 +314,7 @@ internal sealed class LatestModels : IDisposable
     {
         double λ = 1;
         // An entry without a difference is that of the start, or has been removed.
-        if (MakesUpForSlowness && Row(client, D).ContainsAnyExcept(0.0))
+        if (Row(client, D).ContainsAnyExcept(0.0))
         {
             λ = Stretch(client, δ);
             Influences[client] = 1;
@@ -327,7 +322,7 @@ internal sealed class LatestModels : IDisposable
         else if (Influences[client] < 1)
         {
             double distance = Math.Sqrt(Vectors.SquaredDistance(Z, Row(client, HandedZ)));
-            Influences.Restore(client, _method.ServerRate * Vectors.Norm(δ), _keepsAllShares ? 0 : distance);
+            Influences.Restore(client, _method.ServerRate * Vectors.Norm(δ), distance);
         }
         Reweigh(client, Influences[client] * _p[client] / λ);
         _stretchedWeight += _places[client].Weight * (λ - _stretches[client]);
@@ -405,7 +400,7 @@ internal sealed class LatestModels : IDisposable
 
     private void SilenceOverdue()
     {
-        if (IsRefilling || _keepsAllShares)
+        if (IsRefilling)
             return;
         for (int i = 0; i < _p.Length; i++)
         {

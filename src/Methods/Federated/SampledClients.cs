@@ -44,7 +44,7 @@ internal sealed class SampledClients
         Array.Fill(_owners, Nobody);
     }
 
-    /// <summary>The waits, which checkpoints hold where the odds may differ.</summary>
+    /// <summary>The waits, which checkpoints hold.</summary>
     public double[] Waits => _waits;
 
     /// <summary>Momentum amplifies the noise of sampling, so a small sample or a heavy client bears less of it.</summary>

@@ -25,10 +25,7 @@ internal sealed record Adaptation(Func<double, double, LinearMethod> MethodOf)
     public bool IsSingle { get; init; }
 
     /// <summary>The relative error of a gradient, with that of its sum over the rows.</summary>
-    public double Rounding => IsSingle ? 1e-6 : Math.Max(1e-13, TestsCoordinates ? Whitening?.GradientError ?? 0 : 0);
-
-    /// <summary>Whether <see cref="ExcessLoss"/> counts each coordinate of the gradient, and not only its length.</summary>
-    public bool TestsCoordinates { get; init; } = true;
+    public double Rounding => IsSingle ? 1e-6 : Math.Max(1e-13, Whitening?.GradientError ?? 0);
 
     /// <inheritdoc cref="Curvature.LeastScales"/>
     public double[]? LeastScales { get; init; }

@@ -26,20 +26,11 @@ internal static class ExcessLoss
     /// <summary>In float64, a coordinate passes at so many rounding errors. Those of float32 are too large for such a margin.</summary>
     private const double RoundingsInCoordinate = 10;
 
-    /// <summary>Where coordinates are not tested, a μ below this fraction of L counts as unknown.</summary>
-    private const double LeastKnownMu = 1e-14;
-
     /// <summary>The stage with its <see cref="AdaptiveStage.Excess"/> and its <see cref="AdaptiveStage.Lag"/>.</summary>
     public static AdaptiveStage Judge(AdaptiveStage stage, PooledPoint at)
     {
         CoordinateLag lag = CoordinateLag.Of(at.PlainGradient.Span, at.Scales.Span);
-        double byBoth = ByBoth(stage, at, lag.Fraction);
-        double excess = at.Adaptation.TestsCoordinates ? byBoth : ByLengthAlone(stage, at);
-        return stage with
-        {
-            Excess = excess,
-            Lag = lag with { Excess = byBoth <= 1 ? byBoth : 1, Dependent = at.Adaptation.Whitening?.Dependent },
-        };
+        return stage with { Excess = ByBoth(stage, at, lag.Fraction), Lag = lag with { Dependent = at.Adaptation.Whitening?.Dependent } };
     }
 
     /// <summary>A bound on F − F* as a fraction of the first excess loss, which counts only up to a multiple of the present loss.</summary>
@@ -76,13 +67,6 @@ internal static class ExcessLoss
         return Math.Max(byLength, Math.Min(1, κ * ρ * ρ));
     }
 
-    private static double ByLengthAlone(AdaptiveStage stage, PooledPoint at)
-    {
-        Adaptation known = at.Adaptation;
-        double μ = known.Whitening is null && known.Mu > LeastKnownMu * stage.L ? known.Mu : AssumedMu(stage, known);
-        return FractionOf(Unexplained(Bound(at.Gradient, μ), stage, known), stage);
-    }
-
     private static double AssumedMu(AdaptiveStage stage, Adaptation known) =>
         stage.L / (known.Whitening is { IsWhole: true } ? WhitenedCondition : HiddenCondition);
 
@@ -105,9 +89,6 @@ internal static class ExcessLoss
 /// <param name="RelativeScale">The nodes' gradients in the slowest coordinate over those in the steepest, from 0 to 1.</param>
 internal sealed record CoordinateLag(int Slowest, double Fraction, int Steepest, double RelativeScale)
 {
-    /// <summary>The estimate of <see cref="ExcessLoss"/> with the coordinates, also in editions that end without them.</summary>
-    public double Excess { get; init; }
-
     /// <inheritdoc cref="Objectives.Losses.Whitening.Dependent"/>
     public int? Dependent { get; init; }
 

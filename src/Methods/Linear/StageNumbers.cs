@@ -87,7 +87,8 @@ internal static class StageNumbers
             ["slowest-fraction"] = stage.Lag?.Fraction ?? 0,
             ["steepest-coordinate"] = stage.Lag?.Steepest ?? 0,
             ["relative-scale"] = stage.Lag?.RelativeScale ?? 0,
-            ["excess-with-coordinates"] = stage.Lag?.Excess ?? 0,
+            // Checkpoints hold a number in this place, which nothing reads.
+            ["excess-with-coordinates"] = 0,
             ["dependent-column"] = stage.Lag?.Dependent ?? -1,
         };
     }
@@ -119,7 +120,6 @@ internal static class StageNumbers
         CoordinateLag Lag() =>
             new(Whole("slowest-coordinate"), Number("slowest-fraction"), Whole("steepest-coordinate"), Number("relative-scale"))
             {
-                Excess = Number("excess-with-coordinates"),
                 Dependent = Number("dependent-column", -1) > -0.5 ? Whole("dependent-column") : null,
             };
 

@@ -10,7 +10,9 @@ namespace Gossip.Methods.Online;
 /// </summary>
 internal sealed class LiveRowLearner : IOnlineLearner
 {
-    /// <summary>Begins a state. That of a <see cref="GrowingLearner"/> begins with its rounds, and that of release 0.3.0 with their complement.</summary>
+    /// <summary>
+    /// Begins a state. That of a <see cref="GrowingLearner"/> begins with its rounds, and an unmarked sparse one with their complement.
+    /// </summary>
     private const long Mark = long.MinValue;
 
     private readonly LiveStream _stream;

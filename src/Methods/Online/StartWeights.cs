@@ -2,7 +2,7 @@ using Gossip.Core;
 
 namespace Gossip.Methods.Online;
 
-/// <summary>Makes a <see cref="LiveModel"/> of weights that were learned elsewhere: by another run, or by an earlier release.</summary>
+/// <summary>Makes a <see cref="LiveModel"/> of weights that were learned elsewhere: by another run or learner.</summary>
 /// <param name="model">The model, which has no states yet.</param>
 /// <param name="hasBias">Whether a vector of weights has the intercept after the slots of each output.</param>
 /// <param name="hasTexts">Whether features may be texts. A plain weight does not tell, so it then counts for a text and for a number.</param>
@@ -67,7 +67,7 @@ internal sealed class StartWeights(LiveModel model, bool hasBias, bool hasTexts)
             state.CountRows(node: 0, rounds, time: 0);
     }
 
-    /// <summary>Reads the learner of release 0.3.0, as that of a node. Returns the slots that have had another value than 1.</summary>
+    /// <summary>Reads an unmarked sparse learner, as that of a node. Returns the slots that have had another value than 1.</summary>
     public HashSet<int> ReadSparse(BinaryReader from, int node)
     {
         (double targetSize, _) = (from.ReadDouble(), from.ReadDouble());

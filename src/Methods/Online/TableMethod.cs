@@ -25,9 +25,6 @@ internal sealed record TableMethod : OnlineMethod
     /// <summary>Whether neighbours average the weights. All numbers must then have fixed units.</summary>
     public bool IsShared { get; init; }
 
-    /// <summary>Whether a single learner has a <see cref="ScoreTrust"/>.</summary>
-    public bool LearnsTrust { get; init; }
-
     /// <inheritdoc cref="SharedTableLearner.Fading"/>
     public double Fading { get; init; }
 
@@ -57,7 +54,7 @@ internal sealed record TableMethod : OnlineMethod
         };
         // A node's mean would miss the steps of its neighbours.
         sparse.Model.IsAveraged &= !IsShared;
-        sparse.LearnsTrust &= LearnsTrust && !IsShared;
+        sparse.LearnsTrust &= !IsShared;
         // A saved state has the same length in every round.
         if (sparse.LearnsTrust)
             sparse.Model.Change(sparse.Model.TrustKey);
