@@ -12,8 +12,6 @@ public sealed class Latest_models
     private static readonly FederatedMethod s_method = FederatedMethod.AsyncFedAvg(new() { Rate = 0.1 }) with
     {
         Combine = CombineRule.LatestModels,
-        KeepsAllShares = false,
-        MakesUpForSlowness = true,
     };
     private static readonly ClientDurations s_times = new([1, .9, .7, .5, .2], new FixedTime(), 0.1);
 
@@ -192,12 +190,12 @@ public sealed class Latest_models
     [Fact]
     public void Are_not_held_back_by_a_client_that_slows_down()
     {
-        ErrorAfter(rounds: 200, s_method).ShouldBeLessThan(0.01 * ErrorAfter(rounds: 200, s_method with { MakesUpForSlowness = false }));
+        ErrorAfter(rounds: 200).ShouldBeLessThan(1e-5);
 
-        static double ErrorAfter(int rounds, FederatedMethod method)
+        static double ErrorAfter(int rounds)
         {
             (double[] x, double[] δ) = (Padding.Copy([0]), Padding.Copy([0]));
-            using LatestModels table = new(method, [0.2, 0.2, 0.2, 0.2, 0.2], x);
+            using LatestModels table = new(s_method, [0.2, 0.2, 0.2, 0.2, 0.2], x);
             Array.ForEach([0, 1, 2, 3, 4], table.HandOut);
             for (int round = 0; round < rounds; round++)
             {
@@ -256,12 +254,11 @@ public sealed class Latest_models
             }
         });
 
-    [Theory]
-    [InlineData(false), InlineData(true)]
-    public void Go_on_from_a_saved_table_under_the_rule_that_wrote_it(bool keepsAllShares)
+    [Fact]
+    public void Go_on_from_a_saved_table()
     {
         FederatedMethod sampled = s_method with { Trigger = new BufferTrigger(1) { Concurrency = 1 } };
-        using SequentialFederation first = Toy.Run(Toy.Different.Federation(sampled with { KeepsAllShares = keepsAllShares }, s_times, 20));
+        using SequentialFederation first = Toy.Run(Toy.Different.Federation(sampled, s_times, 20));
         using SequentialFederation second = Toy.Run(Toy.Different.Federation(sampled, s_times, 20));
         using MemoryStream saved = new();
         first.Advance(10);
@@ -275,10 +272,10 @@ public sealed class Latest_models
         second.State.Digest().ShouldBe(first.State.Digest());
     }
 
-    /// <summary>That release wrote the table without shares, and left the server's row of x empty. This row is the last but one.</summary>
+    /// <summary>Such a table also lacks the stretches, and leaves the server's row of x empty. This row is the last but one.</summary>
     [Theory]
-    [InlineData(3), InlineData(2)]
-    public void Know_the_model_and_who_is_overdue_from_a_table_of_the_sixth_release(int atWork)
+    [InlineData(3), InlineData(2), InlineData(1)]
+    public void Know_the_model_and_who_is_overdue_from_a_table_without_influences(int atWork)
     {
         Coefficients one = new(["a"], ["a"], 1, "", _ => []);
         FederatedMethod method = s_method with
@@ -287,10 +284,10 @@ public sealed class Latest_models
             Term = new Lasso(1).On(one),
         };
         (double[] x, double[] δ) = (Padding.Copy([0]), Padding.Copy([0]));
-        using LatestModels earlier = new(method with { KeepsAllShares = true }, [0.5, 0.3, 0.2], x);
+        using LatestModels earlier = new(method with { Trigger = new BufferTrigger(1) }, [0.5, 0.3, 0.2], x);
         using LatestModels later = new(method, [0.5, 0.3, 0.2], x);
         // Clients 0 and 1 go half of the way to 1. Client 2 hangs if all are at work, and otherwise is not drawn.
-        Array.ForEach([.. Enumerable.Range(0, atWork)], earlier.HandOut);
+        Array.ForEach([.. Enumerable.Range(0, Math.Max(2, atWork))], earlier.HandOut);
         for (int update = 0; update < 20; update++)
         {
             δ[0] = (1 - earlier.HandedTo(update % 2)[0]) / 2;
@@ -300,14 +297,16 @@ public sealed class Latest_models
         }
         using MemoryStream saved = new();
         earlier.Save(new(saved));
-        byte[] table = saved.ToArray();
+        byte[] table = saved.ToArray()[(sizeof(double) + earlier.Influences.Bytes.Length)..^(4 * sizeof(double))];
         int row = x.Length * sizeof(double);
         table.AsSpan(^(2 * row)..^row).Clear();
 
         later.Load(new(new MemoryStream(table)));
 
         Enumerable.Range(0, 3).Where(later.IsOverdue).ShouldBe(atWork == 3 ? [2] : []);
-        later.Influences.Staleness(0, now: 20).ShouldBe(1);
+        later.IsSampled.ShouldBe(atWork == 1);
+        if (!later.IsSampled)
+            later.Influences.Staleness(0, now: 20).ShouldBe(1);
         later.HandOut(0);
         x[0].ShouldBePositive();
         later.HandedTo(0)[0].ShouldBe(x[0]);
@@ -346,13 +345,10 @@ public sealed class Latest_models
             };
 
     /// <summary>Clients answer in bursts, and each goes a share of the way to 0. The largest |x| of the last ten cycles, over that twenty cycles before.</summary>
-    private static double Growth(double[] p, double[] shares, (int Client, int Updates)[] cycle) =>
-        Math.Max(Growth(s_method, p, shares, cycle), Growth(s_method with { KeepsAllShares = true }, p, shares, cycle));
-
-    private static double Growth(FederatedMethod method, double[] p, double[] shares, (int Client, int Updates)[] cycle)
+    private static double Growth(double[] p, double[] shares, (int Client, int Updates)[] cycle)
     {
         (double[] x, double[] δ) = (Padding.Copy([1]), Padding.Copy([0]));
-        using LatestModels table = new(method, p, x);
+        using LatestModels table = new(s_method, p, x);
         Array.ForEach([.. Enumerable.Range(0, p.Length)], table.HandOut);
         double[] largest = new double[4];
         int[] order = [.. cycle.SelectMany(burst => Enumerable.Repeat(burst.Client, burst.Updates))];

@@ -31,7 +31,9 @@ public sealed class Runtimes_agree
         ["fedfix on a ring, fedspeed"] = (FederatedMethod.FedFix(Local with { Correction = LocalCorrection.FedSpeed(5, 0.1, 0.7) }, 0.3), ClientDurations.Spread(10, 60)),
         ["fedfix on a ring, estimated, lossy"] = (FederatedMethod.FedFix(Local, 0.4) with { Weights = new EstimatedWeights() }, new(ClientDurations.Spread(10, 80).Nominal, new ExponentialTime(), 0.2)),
         ["fedbuff, limited, lossy"] = (FederatedMethod.FedBuff(Local, 3) with { Trigger = new BufferTrigger(3) { MaxStaleness = 1, StalenessExponent = 0.5, Concurrency = 6 }, Weights = new EstimatedWeights() }, new(ClientDurations.Spread(10, 80).Nominal, new ExponentialTime(), 0.2)),
-        ["latest models, scaffold, lossy"] = (FederatedMethod.AsyncFedAvg(Local with { Correction = new Scaffold().With(0) }) with { Combine = CombineRule.LatestModels, KeepsAllShares = false }, new(ClientDurations.Spread(10, 80).Nominal, new LogNormalTime(0.7), 0.2)),
+        ["latest models, scaffold, lossy"] = (
+            FederatedMethod.AsyncFedAvg(Local with { Correction = new Scaffold().With(0) }) with { Combine = CombineRule.LatestModels },
+            new(ClientDurations.Spread(10, 80).Nominal, new LogNormalTime(0.7), 0.2)),
         ["poisson, normalised"] = (FederatedMethod.FedAvg(Local, new(SamplingKind.Poisson, 4)) with { Weights = new NormalisedWeights() }, ClientDurations.Spread(10, 80)),
         ["md"] = (FederatedMethod.FedAvg(Local, new(SamplingKind.Multinomial, 4)), ClientDurations.Spread(10, 80)),
         ["uniform, lossy"] = (FederatedMethod.FedAvg(Local, new(SamplingKind.Uniform, 4)), new(ClientDurations.Spread(10, 80).Nominal, new FixedTime(), 0.3)),
