@@ -23,16 +23,14 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
     /// <summary>
     /// A method that bears changing graphs takes one round for each gossip step, and its default step size is halved until it is stable, if it is linear.
     /// A method that needs one symmetric matrix takes the product of a cycle.
+    /// (I + W)/2 stands for a matrix W that would force short steps.
     /// </summary>
     /// <exception cref="InputException">the rounds reach no consensus</exception>
-    public static FittedRounds Of(RoundOptions options, IGossipFacts facts, MixingRounds rounds, string place) => Of(options, facts, rounds, place, lazyNote: "");
-
-    /// <summary>The same. (I + W)/2 stands for a matrix W that would force short steps, and <paramref name="lazyNote"/> ends the note on that. Null keeps W.</summary>
-    internal static FittedRounds Of(RoundOptions options, IGossipFacts facts, MixingRounds rounds, string place, string? lazyNote)
+    public static FittedRounds Of(RoundOptions options, IGossipFacts facts, MixingRounds rounds, string place)
     {
         MixingRounds cycle = CycleProduct.Contracting(rounds, place);
         bool needsOne = (options.Traits & (Traits.OneGraph | Traits.NeedsConnected | Traits.SendsDifferences)) != 0;
-        if (needsOne || cycle is { Count: 1, IsDirected: false }) return OnProduct(options, facts, cycle, lazyNote);
+        if (needsOne || cycle is { Count: 1, IsDirected: false }) return OnProduct(options, facts, cycle);
         Facts first = new(facts, new(1, 1), 1);
         RoundMethod method = options.Build(first).Checked();
         if (!first.HasChosenStep || !method.IsLinear || !method.Rounds[^1].Any(step => step.Kind == StepKind.Gossip)) return new(method, rounds, 1, null);
@@ -43,7 +41,7 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
         RoundMethod With(double factor) => options.Build(new Facts(facts, first.Range, factor));
     }
 
-    private static FittedRounds OnProduct(RoundOptions options, IGossipFacts facts, MixingRounds cycle, string? lazyNote)
+    private static FittedRounds OnProduct(RoundOptions options, IGossipFacts facts, MixingRounds cycle)
     {
         bool isSymmetric = CycleProduct.IsSymmetric(cycle);
         if (!isSymmetric) cycle = cycle.ThereAndBack();
@@ -51,11 +49,12 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
         double scale = options.Weights == GossipWeights.Rates ? 1 / range.Greatest : 1;
         Facts given = new(facts, new(scale * range.Least, scale * range.Greatest), 1);
         RoundMethod method = options.Build(given).Checked();
-        if (lazyNote is not null && given is { HasChosenStep: true, HasReadRange: true } && scale == 1 && cycle.Count == 1 && ForcesShortSteps(cycle, range))
+        if (given is { HasChosenStep: true, HasReadRange: true } && scale == 1 && cycle.Count == 1 && ForcesShortSteps(cycle, range))
         {
             RoundMethod lazy = options.Build(new Facts(facts, new(range.Least / 2, range.Greatest / 2), 1)).Checked();
-            return new(WholeCycles.Of(lazy, 1, 0.5), cycle, 1, FormattableString.Invariant(
-                $"these weights W have the eigenvalue {1 - range.Greatest:0.##}, which would force short steps, so {options.Name} takes the lazy matrix (I + W)/2; with a method.step-size, it takes W{lazyNote}"));
+            string note = FormattableString.Invariant($"these weights W have the eigenvalue {1 - range.Greatest:0.##}, ")
+                + $"which would force short steps, so {options.Name} takes the lazy matrix (I + W)/2; with a method.step-size, it takes W";
+            return new(WholeCycles.Of(lazy, 1, 0.5), cycle, 1, note);
         }
         return new(WholeCycles.Of(method, cycle.Count, scale), cycle, cycle.Count, cycle.Count == 1 ? null
             : $"{options.Name} needs one symmetric matrix, so each of its gossip steps takes {cycle.Count} rounds of messages: {(isSymmetric ? "a whole cycle" : "a cycle forwards and backwards")}");

@@ -32,13 +32,10 @@ internal sealed unsafe class FullWhitening : Whitening
     /// <param name="gram">The lower triangle of G, row after row.</param>
     /// <param name="curvature">c, a typical second derivative of a row's loss.</param>
     /// <param name="model">The shape and the penalty of the model.</param>
-    /// <param name="skipsEmpty">
-    /// Whether a column of zeros without a penalty is left alone, and no ridge swamps a column. Else all columns get the same ridge.
-    /// </param>
     /// <param name="seeksShortest">
     /// Whether all columns get the ridge of the largest, so that the run finds the shortest of the optima. That slows the small columns.
     /// </param>
-    public FullWhitening(double[] gram, double curvature, WhitenedModel model, bool skipsEmpty = true, bool seeksShortest = true)
+    public FullWhitening(double[] gram, double curvature, WhitenedModel model, bool seeksShortest = true)
         : base(model)
     {
         _s = new(Width, Width);
@@ -61,11 +58,8 @@ internal sealed unsafe class FullWhitening : Whitening
                 for (int j = 0; j < i; j++)
                     column[j] = curvature * gram[Gram.PlaceOf(i, j)];
                 // An empty column has no gradient, so any scale serves it.
-                double diagonal = skipsEmpty && DiagonalAt(i) == 0 ? 1 : DiagonalAt(i);
-                double ridge = Math.Min(
-                    fraction * (seeksShortest ? largest : diagonal),
-                    skipsEmpty ? MostRidge * diagonal : double.MaxValue
-                );
+                double diagonal = DiagonalAt(i) == 0 ? 1 : DiagonalAt(i);
+                double ridge = Math.Min(fraction * (seeksShortest ? largest : diagonal), MostRidge * diagonal);
                 double rest = AddRow(i, column, diagonal + ridge, ridge);
                 if (ridge == 0 && !(rest > Rounding * diagonal))
                     return i;
