@@ -40,10 +40,10 @@ device = os.environ.get("OBJECTIVE_DEVICE", "cpu")      # of this copy
 _wants_exact = os.environ.get("OBJECTIVE_EXACT") == "1"    # whether the method needs exact gradients
 
 PROTOCOL = 1                                            # docs/reference/objective-protocol.md
+_PICKLE_VERSION = 1                                     # of the state of a Model
 # A program that starts with these options hears no Ctrl-C of the terminal.
 _APART: Dict[str, Any] = {"creationflags": subprocess.CREATE_NEW_PROCESS_GROUP} if sys.platform == "win32" else {"start_new_session": True}
 _inputs = contextvars.ContextVar("inputs", default=os.path.join("runs", "inputs"))    # the folder for arrays and graphs
-_is_earlier = contextvars.ContextVar("is_earlier", default=False)    # whether the experiment is of an edition without typed frames
 _REQUEST, _ANSWER = struct.Struct("<IIqII"), struct.Struct("<IId")
 
 
@@ -975,7 +975,7 @@ def _with_named_graphs(sweep: Any) -> Any:
 
 def plan(graph, **options):
     """Optimal rates for a graph: a generator such as "ring:16", a file, a networkx graph or a matrix. `rates` has them by edge."""
-    return _rated("plan", graph, _plain(graph, "graph"), options)
+    return _rated("optimize-rates", graph, _plain(graph, "graph"), options)
 
 
 def design(places, **options):
@@ -1063,8 +1063,25 @@ class Model:
             self._order = np.argsort(self._labels)
             self.classes_ = self._labels[self._order]
 
+    def _set_labels(self, labels: Any) -> None:
+        """Gives the classes other values, in the order of the model's file. A file knows fewer types than Python does."""
+        self._labels = labels
+        with contextlib.suppress(TypeError):    # not all values have an order
+            self._order = np.argsort(labels)
+        self.classes_ = labels[self._order]
+
     def __getstate__(self) -> Dict[str, Any]:
-        return {**vars(self), "_predictors": {}}
+        labels = self._labels if hasattr(self, "classes_") else None
+        return {"version": _PICKLE_VERSION, "files": self._files, "plugins": self._plugins, "labels": labels}
+
+    def __setstate__(self, state: Dict[str, Any]) -> None:
+        if "version" not in state:    # release 0.8.0 has pickled its attributes
+            state = {"version": 1, "files": state["_files"], "plugins": state["_plugins"], "labels": state.get("_labels")}
+        if state["version"] not in range(1, _PICKLE_VERSION + 1):
+            raise Error(f"a pickled model: found version {state['version']!r}, expected at most {_PICKLE_VERSION}; upgrade Gossip")
+        Model.__init__(self, os.path.join("<pickle>", next(iter(state["files"]))), state["plugins"], files=state["files"])
+        if state["labels"] is not None:
+            self._set_labels(state["labels"])
 
     def __repr__(self) -> str:
         return f"<gossip.Model: {self._estimator_type}>"
@@ -1332,9 +1349,7 @@ def _with_head(matrix: Any, names: List[Any], texts: List[Any], lists: List[Any]
 
 
 def _said(command, experiment, set, out=None, resume=None, processes=None):
-    with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
-        edition = _edition(set) or _edition(experiment) or _edition(resume and os.path.join(resume, "experiment.yaml"))
-        stack.callback(_is_earlier.reset, _is_earlier.set(edition in range(1, 9)))
+    with tempfile.TemporaryDirectory() as folder:
         if isinstance(experiment, dict):
             name = experiment.get("name", command)
             experiment = {**experiment, "experiment": _here(experiment["experiment"])} if "experiment" in experiment else _here(experiment)
@@ -1347,17 +1362,6 @@ def _said(command, experiment, set, out=None, resume=None, processes=None):
         for option, value in (("--out", out), ("--resume", resume), ("--processes", processes)):
             words += [option, str(value)] if value else []
         return _call(command, *words, "--json")
-
-
-def _edition(keys: Any) -> Optional[int]:
-    """The key `reading` of an experiment or of a sweep's experiment, in a dict or in a file; None without it."""
-    if isinstance(keys, Mapping):
-        given = str(keys.get("reading", keys.get("experiment.reading")))
-        return int(given) if given.isdigit() else _edition(keys.get("experiment"))
-    with contextlib.suppress(OSError, TypeError), open(os.fspath(keys), encoding="utf-8", errors="replace") as file:
-        if found := re.search(r"""(?m)^(?:[^#\n]*[\s{,])?["']?reading["']?\s*:\s*(\d+)""", file.read()):
-            return int(found[1])
-    return None
 
 
 def _here(experiment):
@@ -1522,12 +1526,9 @@ def _has_words(pair: Tuple[Any, Any]) -> bool:
 
 
 def _file_of_samples(value: Any) -> str:
-    """Keeps a frame or a pair (X, y) with its types, or as the CSV file that editions before 9 expect."""
+    """Keeps a frame or a pair (X, y) with its types."""
     columns, is_pair = _samples(value), isinstance(value, tuple)
     if not is_pair or _has_words(value):
-        if _is_earlier.get():
-            features = _columns(value[0] if is_pair else value, "x")
-            return _csv(features + (_targets(features, value[1]) if is_pair else []))
         columns = [(name, _with_spelt_truths(column)) for name, column in columns]
     return _keep("arrow", b"".join(_arrow(columns)))
 

@@ -52,10 +52,7 @@ def fit(X: Any, y: Any, keys: Mapping[str, Any], out: str | os.PathLike[str] | N
     if out is None:
         model._path = "gossip.fit"
     if hasattr(model, "classes_"):
-        model._labels = as_given(model._labels, gossip._columns(y, "y")[0][1], notes)
-        with contextlib.suppress(TypeError):  # not all values have an order
-            model._order = np.argsort(model._labels)
-        model.classes_ = model._labels[model._order]
+        model._set_labels(as_given(model._labels, gossip._columns(y, "y")[0][1], notes))
     for warning in warnings_among(notes, summary):
         warnings.warn(in_python(warning, data), stacklevel=3)
     return model

@@ -193,6 +193,9 @@ def held():
     shutil.rmtree("runs")
     assert "load it again" in refusal(gossip.Model, *earlier)
     model = gossip.load(pickle.loads(pickle.dumps(first)))
+    state = model.__getstate__()
+    assert sorted(state) == ["files", "labels", "plugins", "version"], state
+    assert "found version 2, expected at most 1" in refusal(model.__setstate__, {**state, "version": 2})
     assert first._repr_svg_().startswith("<")
 
     def is_right():
@@ -262,17 +265,14 @@ def earlier():
     frame = pd.DataFrame({"a": random.normal(size=90), "k": random.integers(0, 3, 90).astype(str), "flag": random.random(90) < 0.5})
     truth = frame.a + random.normal(size=90) > 0
 
-    def model(data, keys=None, **problem):
+    def model(data, **problem):
         experiment = {"problem": {"loss": "logistic", "data": data, **problem}, "graph": "path:2", "method": "newton"}
-        return gossip.run(experiment, keys or {}).model
+        return gossip.run(experiment).model
 
-    typed, pinned = model((frame, truth), header=True, decimal="point", encoding="utf-8"), model((frame, truth), {"reading": 8})
-    assert typed.classes == pinned.classes == model(frame.assign(y=truth)).classes == ["False", "True"]
-    assert list(pinned.outputs[0].coefficients) == ["a", "k", "flag"], pinned
+    typed = model((frame, truth), header=True, decimal="point", encoding="utf-8")
+    assert typed.classes == model(frame.assign(y=truth)).classes == ["False", "True"]
     assert list(typed.outputs[0].coefficients) == ["a", "k=0", "k=1", "k=2", "flag"], typed
     assert model((frame[["a"]].to_numpy(), truth.to_numpy())).classes == ["0", "1"]
-    Path("old.yaml").write_text("reading: 8  # of 0.7.0\ngraph: path:2\nmethod: newton\nproblem: {loss: logistic}")
-    assert gossip.run("old.yaml", {"problem.data": (frame, truth)}).model.outputs == pinned.outputs
 
 
 def labels():
