@@ -4,7 +4,10 @@ using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Remote;
 using Akka.Remote.Transport.DotNetty;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Cluster.Tests;
@@ -25,20 +28,19 @@ public sealed class A_stranger_with_Akka : IDisposable
         PeerAddress address = PeerAddress.Parse(JsonNode.Parse(victim.Prints("^{"))!["address"]!.GetValue<string>(), "address");
         victim.Tells("8 of 8 nodes");
 
-        foreach (string? secret in (string?[])[null, "another"])
+        foreach (string? secret in (string?[])[null, "another", Secret])
         {
             using ActorSystem stranger = Start(secret);
             using Akka.Actor.Inbox inbox = Akka.Actor.Inbox.Create(stranger);
             stranger.EventStream.Subscribe(inbox.Receiver, typeof(AssociationErrorEvent));
-            At(stranger, "user/member").Tell("gossip-1 where");
+            At(stranger, "user/member").Tell(Question(stranger));
             (await inbox.ReceiveAsync(Effort.Patience(30))).ShouldBeOfType<AssociationErrorEvent>();
         }
 
-        using (ActorSystem member = Start(Secret))
+        using Switchboard first = new(new() { Identity = "first", Secret = Secret });
+        using (ActorSystem member = StartAt(first))
         {
             await ShouldAnswer(member);
-            // an earlier release reports an answer whose first word it does not know as another version
-            (await At(member, "user/member").Ask<string>("gossip-1 who is there", Effort.Patience(30), TestContext.Current.CancellationToken)).ShouldStartWith("gossip-2 ");
             IActorRef named = ((ExtendedActorSystem)member).Provider.ResolveActorRef($"{Victim(member)}/user/member");
             object[] messages = [new Trap(), PoisonPill.Instance, Kill.Instance, Order("Leave", member), Order("Down", member)];
             foreach (object message in messages)
@@ -51,7 +53,8 @@ public sealed class A_stranger_with_Akka : IDisposable
             await ShouldAnswer(member);
             member.ActorOf(Props.Create(() => new Watcher(named)));
         }
-        using (ActorSystem member = Start(Secret)) await ShouldAnswer(member);
+        using Switchboard second = new(new() { Identity = "second", Secret = Secret });
+        using (ActorSystem member = StartAt(second)) await ShouldAnswer(member);
         victim.HasEnded.ShouldBeFalse(victim.Said);
         victim.Error.ShouldNotContain(line => line.Contains("coming back", StringComparison.Ordinal), victim.Said);
         File.Exists(_lab["sprung"]).ShouldBeFalse(File.Exists(_lab["sprung"]) ? File.ReadAllText(_lab["sprung"]) : "");
@@ -68,13 +71,28 @@ public sealed class A_stranger_with_Akka : IDisposable
             while (answer is not { IsCompletedSuccessfully: true })
             {
                 patience.IsCancellationRequested.ShouldBeFalse("no answer");
-                answer = At(system, "user/member").Ask<string>("gossip-1 where", TimeSpan.FromSeconds(2));
+                answer = At(system, "user/member").Ask<string>(Question(system), TimeSpan.FromSeconds(2));
                 await Task.WhenAny(answer);
             }
-            (await answer).ShouldStartWith("gossip-1 here");
+            (await answer).ShouldStartWith("gossip-2 me ");
         }
 
         object Order(string name, ActorSystem system) => Activator.CreateInstance(Type.GetType($"Akka.Cluster.ClusterUserAction+{name}, Akka.Cluster", throwOnError: true)!, Victim(system))!;
+    }
+
+    /// <summary>Every process answers this line, also that of another experiment.</summary>
+    private static string Question(ActorSystem system) =>
+        $"{new JoinProbe(IsQuestion: true, "another", $"{((ExtendedActorSystem)system).Provider.DefaultAddress}", "", 0, MayBegin: false)}";
+
+    /// <summary>Akka with its usual serializers, on the connections of a process that has the secret.</summary>
+    private static ActorSystem StartAt(Switchboard board)
+    {
+        BootstrapSetup settings = BootstrapSetup.Create().WithConfig(ConfigurationFactory.ParseString("""
+            akka { stdout-loglevel = OFF, loglevel = OFF, actor.provider = cluster, coordinated-shutdown.exit-clr = off
+              remote.enabled-transports = ["akka.remote.switchboard"]
+              remote.switchboard.transport-class = "Gossip.Nodes.Cluster.Membership.SwitchboardTransport, Gossip.Nodes" }
+            """));
+        return ActorSystem.Create("stranger", settings.And(new SwitchboardTransport.Wiring(board)));
     }
 
     /// <summary>Akka as it comes, with the seal of a cluster's secret.</summary>

@@ -18,8 +18,8 @@ public class Only_known_messages_are_read
         using ActorSystem other = ActorSystem.Create("other", ConfigurationFactory.ParseString("akka { stdout-loglevel = OFF, loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }"));
         IInternalActorRef somebody = (IInternalActorRef)other.DeadLetters;
         Address address = Address.Parse("akka.tcp://gossip@127.0.0.1:4053");
-        ActorSelectionMessage selection = new("gossip-1 where", [new SelectChildName("user"), new SelectChildName("member")]);
-        object[] known = ["gossip-1 where", selection, Of("InternalClusterAction+InitJoinAck", address)];
+        ActorSelectionMessage selection = new("a line of text", [new SelectChildName("user"), new SelectChildName("member")]);
+        object[] known = ["a line of text", selection, Of("InternalClusterAction+InitJoinAck", address)];
         object[] unknown =
         [
             new Anything(), new byte[3], PoisonPill.Instance, Kill.Instance, new Identify(1), new Status.Failure(new InvalidOperationException()), new RemoteScope(address),

@@ -48,7 +48,8 @@ public class Roles_hold
             var cluster = (AkkaCluster)typeof(ClusterHost).GetField("_cluster", Private)!.GetValue(sender)!;
             Address to = bern.Address.Of("akka.ssl.tcp", cluster.System.Name);
             NodeLine.Send(cluster, to, pause.ToLine());
-            await cluster.System.ActorSelection($"{to}/user/member").Ask<string>("gossip-1 where", Effort.Patience(30), Stop);
+            JoinProbe question = new(IsQuestion: true, "another", $"{cluster.SelfUniqueAddress.Address}", "", 0, MayBegin: false);
+            await cluster.System.ActorSelection($"{to}/user/member").Ask<string>($"{question}", Effort.Patience(30), Stop);
         }
     }
 

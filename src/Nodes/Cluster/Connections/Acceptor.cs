@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
@@ -13,9 +12,6 @@ internal sealed class Acceptor(
     Action<WireException, string> refused
 )
 {
-    /// <summary>Akka's first frame is never longer. Earlier releases begin with its length, where a request has its mark.</summary>
-    private const int LongestFirstFrame = 1024;
-
     private readonly ConcurrentDictionary<string, Action<ServiceConnection, string>> _services = [];
     private readonly List<ServiceConnection> _strangers = [];
 
@@ -68,15 +64,9 @@ internal sealed class Acceptor(
             RequireTls(connection, deadline.Token);
             connection.Secure(layers, dials: false, deadline.Token);
         }
-        byte[] mark = new byte[sizeof(int)];
-        connection.Stream.ReadExactlyAsync(mark, deadline.Token).AsTask().GetAwaiter().GetResult();
-        string argument = "";
-        if (BinaryPrimitives.ReadInt32LittleEndian(mark) is > 0 and <= LongestFirstFrame and var length)
-            (connection.Service, connection.Peer, connection.FirstFrame) = (Service.Membership, HiddenAddress.OfVisitor(), length);
-        else if (connection.Hear(GreetingType.Request, deadline.Token, mark).Split(' ') is [var service, var caller, var given])
-            (connection.Service, connection.Peer, argument) = (service, PeerInfo.AddressOf(caller), given);
-        else
+        if (connection.Hear(GreetingType.Request, deadline.Token).Split(' ') is not [var service, var caller, var argument])
             throw WireException.Format("a request that is invalid");
+        (connection.Service, connection.Peer) = (service, PeerInfo.AddressOf(caller));
         connections.Add(connection);
         Forget(connection);
         return argument;

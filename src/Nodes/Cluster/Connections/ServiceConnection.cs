@@ -46,9 +46,6 @@ internal sealed class ServiceConnection(Socket socket, string remote, ushort ver
     /// <summary>What the far end has said in its welcome.</summary>
     public string Reply { get; set; } = "";
 
-    /// <summary>The length of Akka's first frame, where an earlier release has sent that instead of a request.</summary>
-    public int? FirstFrame { get; set; }
-
     public bool IsClosed => socket.SafeHandle.IsClosed;
 
     /// <summary>Whether bytes have arrived that were not read yet.</summary>
@@ -105,10 +102,9 @@ internal sealed class ServiceConnection(Socket socket, string remote, ushort ver
 
     /// <param name="type">The type that has to come.</param>
     /// <param name="stop">Ends the waiting, and the connection.</param>
-    /// <param name="begun">The first four bytes, if they were read already.</param>
     /// <exception cref="WireException">The far end refuses, or says something else.</exception>
-    public string Hear(GreetingType type, CancellationToken stop, byte[]? begun = null) =>
-        Encoding.UTF8.GetString(Handshake.Expect(Stream, type, version, stop, begun).GetAwaiter().GetResult());
+    public string Hear(GreetingType type, CancellationToken stop) =>
+        Encoding.UTF8.GetString(Handshake.Expect(Stream, type, version, stop).GetAwaiter().GetResult());
 
     /// <summary>Accepts the far end's request.</summary>
     public void Welcome(string reply = "") => Say(GreetingType.Welcome, reply);

@@ -170,25 +170,11 @@ internal sealed class Switchboard : IDisposable
             connection.Service = service;
             Connections.Add(connection);
             connection.Say(GreetingType.Request, $"{service} {Address} {argument}", stop);
-            connection.Reply = ReplyOn(connection, stop);
+            connection.Reply = connection.Hear(GreetingType.Welcome, stop);
             // A visitor has no membership. It learns its relays by talking to them.
             if (Address.IsVisitor && connection is { Via: null, Peer.Listens: true })
                 _routes.Relays = [.. _routes.Relays.Union([connection.Peer])];
         });
-
-    /// <summary>An earlier release passes TLS, takes the request for a frame of Akka, and hangs up.</summary>
-    private string ReplyOn(ServiceConnection connection, CancellationToken stop)
-    {
-        try
-        {
-            return connection.Hear(GreetingType.Welcome, stop);
-        }
-        catch (WireException end)
-            when (IsSecured && connection.Service == Service.Where && end is { Cause: RefusalCause.Lost, ByPeer: false })
-        {
-            throw new WireException(RefusalCause.Version, "the process hangs up on requests of this version");
-        }
-    }
 
     private PeerInfo Own()
     {

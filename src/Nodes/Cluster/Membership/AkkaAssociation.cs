@@ -89,7 +89,7 @@ internal sealed class AkkaAssociation : AssociationHandle
         try
         {
             ReadHandlerSource.Task.Wait(ended);
-            for (int length = _connection.FirstFrame ?? ReadLength(); length is >= 0 and <= LongestFrame; length = ReadLength())
+            for (int length = ReadLength(); length is >= 0 and <= LongestFrame; length = ReadLength())
             {
                 byte[] frame = new byte[length];
                 _connection.Stream.ReadExactly(frame);

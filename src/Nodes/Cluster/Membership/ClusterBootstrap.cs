@@ -15,9 +15,6 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal sealed class ClusterBootstrap : IMembership
 {
-    /// <summary>How often a process has to hang up before it is taken for an earlier release. One that ends does so once.</summary>
-    private const int Persistent = 3;
-
     /// <summary>Seconds without a relay that are worth a notice.</summary>
     private const double RelayPatience = 8;
 
@@ -141,15 +138,8 @@ internal sealed class ClusterBootstrap : IMembership
     /// <summary>A line has come from another process.</summary>
     public void Heard(string line, Address sender, Action<string> answer)
     {
-        if (line == DiscoveryResponse.Question)
-        {
-            answer(new DiscoveryResponse(_host.Digest, _host.Port.Address).ToString());
-            return;
-        }
         if (JoinProbe.Parse(line, out string version) is not { } greeting)
         {
-            // It cannot read the answer, and so tells its user that the versions differ.
-            if (line.StartsWith(JoinProbe.EarlierQuestion, StringComparison.Ordinal)) answer(Introduce(isQuestion: false));
             if (_suspects.TryAdd(new(sender.Host ?? "", sender.Port ?? 0), 0)) _host.Notice($"{sender}: speaks '{version[..Math.Min(20, version.Length)]}', which this version does not support");
             return;
         }
@@ -233,7 +223,8 @@ internal sealed class ClusterBootstrap : IMembership
         if (!_admission.Asks(address.ToString())) return;
         Probe probe = await _host.Port.Look(at).ConfigureAwait(false);
         if (probe.State == PeerProbe.Other) Suspect(seed, probe.Refusal);
-        if (probe.State == PeerProbe.Earlier && _suspects.AddOrUpdate(seed, 1, (_, times) => times + 1) == Persistent) _host.Notice($"the process at {seed} {Probe.OfEarlierRelease}");
+        if (probe.State == PeerProbe.OtherVersion && _suspects.TryAdd(seed, 0))
+            _host.Notice($"the process at {seed} {Probe.OfOtherVersion}");
         if (probe.Found is not { } found || !await CanBeCalled(at, found).ConfigureAwait(false)) return;
         // A seed may have several names, and answers only under its own.
         Address own = At(found.Address.Host, found.Address.Port);

@@ -46,7 +46,9 @@ public static class ClusterDiscovery
             if (waited > patience && ofProxy is not null)
                 throw new RunFailedException($"no way to {string.Join(", ", options.Seeds)}: {ofProxy.Message}");
             if (waited > patience)
-                return probes.Any(probe => probe.State == PeerProbe.Earlier) ? throw new RunFailedException($"the process at {string.Join(", ", options.Seeds)} {Probe.OfEarlierRelease}") : null;
+                return probes.Any(probe => probe.State == PeerProbe.OtherVersion)
+                    ? throw new RunFailedException($"the process at {string.Join(", ", options.Seeds)} {Probe.OfOtherVersion}")
+                    : null;
             await Task.Delay(Pause, options.Wall, stop).ConfigureAwait(false);
         }
     }

@@ -12,9 +12,6 @@ internal sealed record JoinProbe(bool IsQuestion, string Digest, string Self, st
 {
     private const string Mark = "gossip-2", Loading = "Loading";
 
-    /// <summary>How the question of an earlier release begins.</summary>
-    public const string EarlierQuestion = "gossip-1 who ";
-
     /// <summary>Whether the speaker is in a cluster.</summary>
     public bool IsMember => Leader.Length > 0;
 

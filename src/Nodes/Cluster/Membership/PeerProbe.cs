@@ -15,6 +15,6 @@ internal enum PeerProbe
     /// <summary>A process with another one.</summary>
     Other,
 
-    /// <summary>A process with the same one that hangs up on the request, as those of earlier releases do.</summary>
-    Earlier,
+    /// <summary>A process with the same one that speaks another version of the protocol.</summary>
+    OtherVersion,
 }

@@ -14,8 +14,8 @@ internal sealed record Probe(PeerProbe State, PeerInfo? Found = null)
     /// <summary>Which end refuses the other's certificate or key, and why; null for all else.</summary>
     public string? Refusal { get; private init; }
 
-    /// <summary>What is said of a process that is <see cref="PeerProbe.Earlier"/>.</summary>
-    public const string OfEarlierRelease = "seems to be of an earlier release, whose version differs; all processes need the same version";
+    /// <summary>What is said of a process that is <see cref="PeerProbe.OtherVersion"/>.</summary>
+    public const string OfOtherVersion = "is of another release, whose version differs; all processes need the same version";
 
     /// <summary>Only who shows a certificate has another one. What closes, is silent or says something else is nobody, such as a proxy before its process is there.</summary>
     public static Task<Probe> At(PeerAddress address, Switchboard board) => OwnThread.Run(() => Look(address, board));
@@ -61,7 +61,7 @@ internal sealed record Probe(PeerProbe State, PeerInfo? Found = null)
         cause switch
         {
             WireException { Cause: RefusalCause.Secret } when isSecured => PeerProbe.Other,
-            WireException { Cause: RefusalCause.Version } => PeerProbe.Earlier,
+            WireException { Cause: RefusalCause.Version } => PeerProbe.OtherVersion,
             { InnerException: SocketException { SocketErrorCode: SocketError.ConnectionRefused or SocketError.HostNotFound } } =>
                 PeerProbe.Refused,
             _ => PeerProbe.NobodyThere,

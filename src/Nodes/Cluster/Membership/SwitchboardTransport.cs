@@ -23,7 +23,6 @@ internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, ID
     public SwitchboardTransport(ActorSystem system, Config config)
     {
         _board = system.Settings.Setup.Get<Wiring>().Value.Board;
-        // With the scheme of earlier releases, their processes can be told that the versions differ.
         SchemeIdentifier = _board.IsSecured ? "ssl.tcp" : "tcp";
         (System, Config, MaximumPayloadBytes) = (system, config, AkkaAssociation.LongestFrame);
         _self = _board.Address.Of(SchemeIdentifier, system.Name);
@@ -65,8 +64,7 @@ internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, ID
     private void Take(ServiceConnection connection, string argument)
     {
         _akka.Task.Wait(_ended.Token);
-        if (connection.FirstFrame is null)
-            connection.Welcome();
+        connection.Welcome();
         Address caller = connection.Peer.Of(SchemeIdentifier, System.Name);
         _akka.Task.Result.Notify(new InboundAssociation(new AkkaAssociation(_self, caller, connection, _board.Notice, _ended.Token)));
     }

@@ -53,11 +53,11 @@ internal sealed class Handshake(HandshakePayload own, TimeProvider clock, ushort
         catch (Exception e) when (e is IOException or OperationCanceledException or ObjectDisposedException or System.Security.Authentication.AuthenticationException) { }
     }
 
-    /// <summary>The body of the next frame, of which some bytes may have been read already.</summary>
+    /// <summary>The body of the next frame.</summary>
     /// <exception cref="WireException">The peer refuses, or sends a frame of another type.</exception>
-    public static async Task<byte[]> Expect(Stream stream, GreetingType type, ushort version, CancellationToken stop, byte[]? begun = null)
+    public static async Task<byte[]> Expect(Stream stream, GreetingType type, ushort version, CancellationToken stop)
     {
-        HandshakeFrame record = await HandshakeFrame.ReadAsync(stream, version, stop, begun).ConfigureAwait(false);
+        HandshakeFrame record = await HandshakeFrame.ReadAsync(stream, version, stop).ConfigureAwait(false);
         if (record.Type == GreetingType.Refusal)
             throw new WireException(record.Body.Length > 0 ? (RefusalCause)record.Body[0] : RefusalCause.NotGossip, PeerText.Text(record.Body.AsSpan(Math.Min(1, record.Body.Length))), byPeer: true);
         return record.Type == type ? record.Body : throw new WireException(RefusalCause.NotGossip, $"an unexpected greeting ({record.Type} for {type})");

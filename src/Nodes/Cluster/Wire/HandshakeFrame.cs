@@ -28,11 +28,10 @@ internal readonly record struct HandshakeFrame(ushort Version, GreetingType Type
     }
 
     /// <exception cref="WireException">The other end does not speak this protocol, or not this version of it.</exception>
-    public static async Task<HandshakeFrame> ReadAsync(Stream stream, ushort version, CancellationToken stop, byte[]? begun = null)
+    public static async Task<HandshakeFrame> ReadAsync(Stream stream, ushort version, CancellationToken stop)
     {
         byte[] prefix = new byte[PrefixSize];
-        begun?.CopyTo(prefix, 0);
-        int first = begun?.Length ?? await stream.ReadAtLeastAsync(prefix, 4, throwOnEndOfStream: false, stop).ConfigureAwait(false);
+        int first = await stream.ReadAtLeastAsync(prefix, 4, throwOnEndOfStream: false, stop).ConfigureAwait(false);
         if (first < 4) throw new WireException(RefusalCause.Lost, "the connection was closed during the greeting");
         if (BinaryPrimitives.ReadUInt32LittleEndian(prefix) != Magic)
             throw new WireException(RefusalCause.NotGossip, prefix[0] is 0x15 or 0x16 && prefix[1] == 3 ? MutualTls.OneEndOnly : "not the greeting of a Gossip process");
