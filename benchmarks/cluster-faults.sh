@@ -51,8 +51,9 @@ for case in "${cases[@]}"; do
     esac
     wait "$run"; code=$?
     seconds=$(awk -v a="$began" -v b="$(date +%s.%N)" 'BEGIN { printf "%.0f", b - a }')
-    error=$(value error)
-    printf '%-8s %-14s %-8s %-5s %-12.3g %-12.3g %-6s %s\n' "$case" "$killed" "$moment" "$code" "${error:-nan}" "$(value error_of_all || echo nan)" "$(value nodes_alive)" "$seconds"
+    error=$(value relative_squared_distance)
+    printf '%-8s %-14s %-8s %-5s %-12.3g %-12.3g %-6s %s\n' "$case" "$killed" "$moment" "$code" "${error:-nan}" \
+        "$(value relative_squared_distance_of_all || echo nan)" "$(value nodes_alive)" "$seconds"
     if [ "$code" -ne 0 ] || ! awk -v e="${error:-1}" 'BEGIN { exit !(e <= 1e-18) }'; then bad=$((bad + 1)); cp "$work/log" "/tmp/cluster-faults-$case-$trial.log"; fi
     [ "$case" = rolling ] && break
   done

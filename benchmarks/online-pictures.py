@@ -75,7 +75,7 @@ def network(folder, out):
         found = run(folder, graph.replace(":", "-"), DIGITS.format(root=ROOT, stream="order: random, passes: 2", split=", split: { kind: dirichlet, alpha: 0.3 }")
                     + f"graph: {graph}\nmethod: {{ name: adagrad, domain: {{ ball: 5 }} }}\nrecord: {{ every: 5, comparators: 1 }}\n")
         curves[graph] = (found["time"], found["regret"])
-        curves["alone"] = (found["time"], found["regret_alone"])
+        curves["alone"] = (found["time"], found["regret_without_gossip"])
     draw(out / "online-gossip.svg", "Regret of eight nodes with different digits", "rounds of each node", curves)
 
 

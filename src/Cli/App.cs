@@ -80,6 +80,7 @@ internal static class App
         if (!args.Any(word => word is "--help" or "-h") && OpenFiles.Allowed() is { } allowed && allowed < OpenFiles.Needed)
             return Tell($"ulimit -n: found a limit of {allowed} open files, expected at least {OpenFiles.Needed}; run 'ulimit -n 1024' in this shell", ExitCode.BadInput);
         ParseResult parsed = s_root.Value.Parse(args);
+        if (EarlierNames.In(parsed) is { } earlier) return Tell(earlier.Message, ExitCode.BadInput);
         if (parsed.Action is ParseErrorAction) return Refuse(parsed);
         try
         {

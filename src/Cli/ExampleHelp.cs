@@ -84,7 +84,8 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
         ["install"] = ["gossip install torch", "gossip install torch --cuda"],
         ["doctor"] = ["gossip doctor", "gossip doctor --device cuda:0 examples/neural-network.yaml --json > doctor.json"],
         ["secret"] = ["gossip secret > secret.txt"],
-        ["dashboard"] = ["gossip dashboard runs/quickstart", "gossip dashboard --endpoints 127.0.0.1:4053 --secret-file secret.txt --http 127.0.0.1:8081"],
+        ["dashboard"] =
+            ["gossip dashboard runs/quickstart", "gossip dashboard --seeds 127.0.0.1:4053 --secret-file secret.txt --http 127.0.0.1:8081"],
     };
 
     /// <summary>Puts it in the place of the usual help.</summary>

@@ -35,10 +35,11 @@ public sealed class A_cluster_of_processes : IDisposable
         // both numbers: near its own optimum, and as far from that of all as that is
         double between = Lab.Distance([Lab.Optimum(estimates.Keys)], Enumerable.Range(0, Lab.Nodes));
         double start = 1; // all start at the origin
-        Math.Sqrt(cluster["error_of_all"]!.GetValue<double>() / start).ShouldBe(between, 1e-6);
-        summary["error"]!.GetValue<double>().ShouldBeLessThan(1e-18);
+        Math.Sqrt(cluster["relative_squared_distance_of_all"]!.GetValue<double>() / start).ShouldBe(between, 1e-6);
+        summary["relative_squared_distance"]!.GetValue<double>().ShouldBeLessThan(1e-18);
         // both ends of an exchange send a vector, except between nodes of one process
-        summary["bytes_sent"]!.GetValue<long>().ShouldBeGreaterThan(summary["communications"]!.GetValue<long>() * sizeof(double) * Lab.Dimension);
+        summary["bytes_sent"]!.GetValue<long>()
+            .ShouldBeGreaterThan(summary["exchanges"]!.GetValue<long>() * sizeof(double) * Lab.Dimension);
     }
 
     [LongFact]

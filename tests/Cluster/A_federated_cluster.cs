@@ -91,7 +91,7 @@ public sealed class A_federated_cluster : IDisposable
         JsonNode summary = _lab.Summary("out");
         double time = summary["time"]!.GetValue<double>();
         summary["rounds"]!.GetValue<long>().ShouldBeInRange((long)(0.7 * 2 * time), (long)(2 * time) + 1); // ticks are late where the machine is busy
-        foreach (JsonNode? weight in summary["surrogate_weights"]!.AsArray()) weight!.GetValue<double>().ShouldBe(1.0 / 8, 0.02);
+        foreach (JsonNode? weight in summary["effective_client_weights"]!.AsArray()) weight!.GetValue<double>().ShouldBe(1.0 / 8, 0.02);
         HistoryShouldHold("out");
     }
 
@@ -100,7 +100,8 @@ public sealed class A_federated_cluster : IDisposable
     {
         Running run = _lab.Start("cluster", "fed.yaml", "--processes", "2", "--out", "out", "--set", "clients.round-times=measured", "--set", "method={ name: fedbuff, buffer: 4, clients: continue, aggregation-weights: estimated, local: { step-size: 0.01 } }", "--set", "stop={ time: 100 }");
         run.Code().ShouldBe(0, run.Said);
-        foreach (JsonNode? weight in _lab.Summary("out")["surrogate_weights"]!.AsArray()) weight!.GetValue<double>().ShouldBe(1.0 / 8, 0.03);
+        foreach (JsonNode? weight in _lab.Summary("out")["effective_client_weights"]!.AsArray())
+            weight!.GetValue<double>().ShouldBe(1.0 / 8, 0.03);
         Lab.Distance([Model("out")], Enumerable.Range(0, 8)).ShouldBeLessThan(0.15);
         HistoryShouldHold("out");
     }
@@ -168,7 +169,7 @@ public sealed class A_federated_cluster : IDisposable
                 "--set", $"problem={{ loss: least-squares, data: machine-{k}, l2: 4 }}", "--set", "clients={ count: 8, times: F80 }"]);
             seed = JsonNode.Parse(nodes[k].Prints("address"))!["address"]!.GetValue<string>();
         }
-        string lane = JsonNode.Parse(nodes[0].Prints("^{"))!["lane"]!.GetValue<string>();
+        string lane = JsonNode.Parse(nodes[0].Prints("^{"))!["endpoint"]!.GetValue<string>();
         _lab.Write("look.yaml", File.ReadAllText(_lab["fed.yaml"]).Replace("data: shards, l2: 4, mu: 4, l: 10", "data: machine-0, l2: 4", StringComparison.Ordinal).Replace("clients: { ", "clients: { count: 8, ", StringComparison.Ordinal));
         await using Gossip.Nodes.Live.ClusterClient client = Observer.Of(_lab, "apart", "look.yaml");
         await Observer.ServerShouldReachOptimum(client, lane, [0, 1, 2, 3, 4, 5, 6, 7]);
@@ -192,7 +193,7 @@ public sealed class A_federated_cluster : IDisposable
         string[] last = File.ReadLines(_lab[$"{folder}/metrics.csv"]).Last().Split(',');
         last[2].ShouldBe(summary["updates"]!.ToJsonString());
         double[] counted = [.. Enumerable.Range(0, Lab.Nodes).Select(i => updates.Where(u => u[2] == $"{i}" && long.Parse(u[3], CultureInfo.InvariantCulture) < summary["rounds"]!.GetValue<long>()).Sum(u => double.Parse(u[5], CultureInfo.InvariantCulture)))];
-        double[] weights = [.. summary["surrogate_weights"]!.AsArray().Select(w => w!.GetValue<double>())];
+        double[] weights = [.. summary["effective_client_weights"]!.AsArray().Select(w => w!.GetValue<double>())];
         for (int i = 0; i < Lab.Nodes; i++) weights[i].ShouldBe(counted[i] / counted.Sum(), 1e-9);
     }
 }

@@ -43,7 +43,7 @@ public sealed class A_long_run : IDisposable
         // the rows of metrics are measured a little before the end of the recording
         string[] events = [.. File.ReadLines(_lab["out/events.csv"]).Skip(1).Select(line => line.Split(',')[1])];
         events.Count(e => e == "gradient").ShouldBeGreaterThanOrEqualTo(summary["gradients"]!.GetValue<int>());
-        events.Count(e => e == "exchange").ShouldBeGreaterThanOrEqualTo(summary["communications"]!.GetValue<int>());
+        events.Count(e => e == "exchange").ShouldBeGreaterThanOrEqualTo(summary["exchanges"]!.GetValue<int>());
         Finished again = InProcess.Gossip(_lab.Folder, "run", "lab.yaml", "--out", "again", "--set", "replay-events=out/events.csv", "--set", $"stop={{ time: {summary["time"]} }}");
         again.Code.ShouldBe(0, again.Error);
         // exchanges had delays in real time and have none here, so errors are alike and not the same

@@ -21,7 +21,7 @@ public sealed class A_network_that_parts : IDisposable
         using Spaces spaces = new();
         Running first = Node("lab.yaml", spaces.A, Spaces.AddressOfA, "0-2", null);
         JsonNode ready = JsonNode.Parse(first.Prints("^{"))!;
-        string seed = ready["address"]!.GetValue<string>(), lane = ready["lane"]!.GetValue<string>();
+        string seed = ready["address"]!.GetValue<string>(), lane = ready["endpoint"]!.GetValue<string>();
         Running second = Node("lab.yaml", spaces.A, Spaces.AddressOfA, "3-5", seed), third = Node("lab.yaml", spaces.B, Spaces.AddressOfB, "6,7", seed);
         first.Tells("8 of 8 nodes");
         await using ClusterClient client = Observer.Of(_lab, "parted for a while");
@@ -108,7 +108,7 @@ public sealed class A_network_that_parts : IDisposable
         Running holder = Node("fed.yaml", spaces.B, Spaces.AddressOfB, "6,7", null);
         string seed = JsonNode.Parse(holder.Prints("^{"))!["address"]!.GetValue<string>();
         Running second = Node("fed.yaml", spaces.A, Spaces.AddressOfA, "0-2", seed), third = Node("fed.yaml", spaces.A, Spaces.AddressOfA, "3-5", seed);
-        string lane = JsonNode.Parse(second.Prints("^{"))!["lane"]!.GetValue<string>();
+        string lane = JsonNode.Parse(second.Prints("^{"))!["endpoint"]!.GetValue<string>();
         holder.Tells("hosts the server in term 1, ");
         second.Tells("8 of 8 clients take part");
         await using ClusterClient client = Observer.Of(_lab, "parted for a while", "fed.yaml");
@@ -142,7 +142,8 @@ public sealed class A_network_that_parts : IDisposable
             Running first = Node("wide.yaml", spaces.A, Spaces.AddressOfA, "0", null);
             JsonNode ready = JsonNode.Parse(first.Prints("^{"))!;
             Running second = Node("wide.yaml", spaces.B, Spaces.AddressOfB, "1", ready["address"]!.GetValue<string>());
-            PeerAddress[] lanes = [.. new[] { ready, JsonNode.Parse(second.Prints("^{"))! }.Select(said => PeerAddress.Parse(said["lane"]!.GetValue<string>(), "lane"))];
+            PeerAddress[] lanes = [.. new[] { ready, JsonNode.Parse(second.Prints("^{"))! }
+                .Select(said => PeerAddress.Parse(said["endpoint"]!.GetValue<string>(), "lane"))];
             first.Tells("2 of 2 nodes");
             Stopwatch watch = Stopwatch.StartNew();
             ProcessReport? report;

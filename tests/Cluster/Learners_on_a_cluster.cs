@@ -37,9 +37,9 @@ public sealed class Learners_on_a_cluster : IDisposable
         real["cluster"]!["restarts"]!.GetValue<int>().ShouldBe(1);
         real["rounds"]!.GetValue<int>().ShouldBe(150);
         // the twins have met the same losses in the same order, whoever died: to the last digits
-        Number(real, "regret_alone").ShouldBe(Number(loop, "regret_alone"), 1e-9);
-        Number(loop, "regret_alone").ShouldBeGreaterThan(10);
-        Number(real, "regret").ShouldBeInRange(0.5 * Number(loop, "regret"), 0.5 * Number(loop, "regret_alone"));
+        Number(real, "regret_without_gossip").ShouldBe(Number(loop, "regret_without_gossip"), 1e-9);
+        Number(loop, "regret_without_gossip").ShouldBeGreaterThan(10);
+        Number(real, "regret").ShouldBeInRange(0.5 * Number(loop, "regret"), 0.5 * Number(loop, "regret_without_gossip"));
         File.ReadAllText(_lab["real/report.html"]).ShouldContain("The benefit of gossip");
     }
 
@@ -58,7 +58,7 @@ public sealed class Learners_on_a_cluster : IDisposable
         // at the mean of their own means, which is 0.12 away from that of all: alone each would be 0.4 away
         Away("out", [0, 1, 4, 5, 6, 7]).ShouldBeLessThan(0.04);
         Away("out", Enumerable.Range(0, 8)).ShouldBeGreaterThan(0.08);
-        Number(summary, "regret").ShouldBeLessThan(0.3 * Number(summary, "regret_alone"));
+        Number(summary, "regret").ShouldBeLessThan(0.3 * Number(summary, "regret_without_gossip"));
     }
 
     [FullFact]

@@ -38,7 +38,7 @@ public sealed class Networks_on_a_cluster : IDisposable
         run.Tells("^6 of 8 nodes take part, without 6-7$");
         run.Prints("test accuracy");
         JsonNode summary = _lab.Summary("out");
-        summary["error"].ShouldBeNull();
+        summary["relative_squared_distance"].ShouldBeNull();
         summary["test_accuracy"]!.GetValue<double>().ShouldBeGreaterThan(0.95, run.Said);
         Accuracy("out/model.safetensors").ShouldBeGreaterThan(0.95);
     }

@@ -24,7 +24,7 @@ public sealed class Processes_come_and_go : IDisposable
         Running first = _lab.Start(_secret, "node", "lab.yaml", "--nodes", "0-2", "--http", "127.0.0.1:0", "--name", "first");
         JsonNode ready = JsonNode.Parse(first.Prints("^{"))!;
         ready["pid"]!.GetValue<int>().ShouldBe(first.Id);
-        string seed = ready["address"]!.GetValue<string>(), lane = ready["lane"]!.GetValue<string>();
+        string seed = ready["address"]!.GetValue<string>(), lane = ready["endpoint"]!.GetValue<string>();
         (await first.Get("health/startup")).Code.ShouldBe(HttpStatusCode.OK);
         (await first.Get("health/live")).Code.ShouldBe(HttpStatusCode.OK);
         await Probes.Until(async () => (await first.Get("health/ready")).Body.Contains("waiting for nodes 3, 4, 5, 6, 7", StringComparison.Ordinal));
@@ -36,7 +36,7 @@ public sealed class Processes_come_and_go : IDisposable
 
         // the one by environment, the other by options; both with a secret that is on no command line
         Running second = _lab.Start(new Dictionary<string, string>(_secret) { ["GOSSIP_NODES"] = "3-5", ["GOSSIP_SEEDS"] = seed, ["GOSSIP_NAME"] = "second" }, "node", "lab.yaml");
-        MistakesAreToldWhereTheyAreMade(seed, lane);
+        MistakesAreToldWhereTheyAreMade(seed);
         // it needs no files but those of its own nodes
         _lab.Write("part/node-06.csv", File.ReadAllText(_lab["shards/node-06.csv"]));
         Running third = _lab.Start("node", "part.yaml", "--nodes", "6,7", "--seeds", seed, "--secret-file", "secret.txt");
@@ -47,7 +47,7 @@ public sealed class Processes_come_and_go : IDisposable
         JsonNode status = null!;
         // on a busy machine a process may be missed for a moment
         Wait.Until(() => (status = JsonNode.Parse(Ask("status", "lab.yaml", "--json").Out)!)["healthy"]!.GetValue<bool>(), 30, () => status.ToJsonString());
-        status["error"]!.GetValue<double>().ShouldBeLessThan(1e-9);
+        status["relative_squared_distance"]!.GetValue<double>().ShouldBeLessThan(1e-9);
         status["processes"]!.AsArray().Select(p => p!["nodes"]!.GetValue<string>()).ShouldBe(["0-2", "3-5", "6-7"], ignoreOrder: true);
         status["edges"]!.AsArray().Count.ShouldBe(20); // of exponential:8
         foreach (JsonNode? edge in status["edges"]!.AsArray()) edge!["exchanges"]!.GetValue<long>().ShouldBeGreaterThan(0);
@@ -112,9 +112,9 @@ public sealed class Processes_come_and_go : IDisposable
     }
 
     /// <summary>Others come with one mistake each. A wrong secret and a second owner of a node are tried on hosts inside one process.</summary>
-    private void MistakesAreToldWhereTheyAreMade(string seed, string lane)
+    private void MistakesAreToldWhereTheyAreMade(string seed)
     {
-        string port = seed.Split(':')[1], lanePort = lane.Split(':')[1];
+        string port = seed.Split(':')[1];
         _lab.Write("other.yaml", File.ReadAllText(_lab["lab.yaml"]).Replace("l2: 4", "l2: 5", StringComparison.Ordinal));
         _lab.Write("part/node-07.csv", File.ReadAllText(_lab["shards/node-07.csv"]));
         _lab.Write("part.yaml", File.ReadAllText(_lab["lab.yaml"]).Replace("data: shards", "data: part", StringComparison.Ordinal));
@@ -124,7 +124,10 @@ public sealed class Processes_come_and_go : IDisposable
         [
             ("runs another experiment", Node(_secret, "other.yaml", "--nodes", "6", "--seeds", seed)),
             ("--port " + port, Node(_secret, "lab.yaml", "--nodes", "6", "--seeds", seed, "--port", port)),
-            (":" + lanePort + ": found a port in use", Node(_secret, "lab.yaml", "--nodes", "6", "--seeds", seed, "--lane-port", lanePort)),
+            ("GOSSIP_DATA_PORT: found an earlier name, expected 'GOSSIP_PORT'",
+                Node(new() { ["GOSSIP_DATA_PORT"] = port }, "lab.yaml", "--nodes", "6")),
+            ("GOSSIP_LANE_PORT: found an earlier name, expected 'GOSSIP_PORT'",
+                Node(new() { ["GOSSIP_LANE_PORT"] = port }, "lab.yaml", "--nodes", "6")),
             ("part: found no file for node 6, expected a data file with the number 6 in its name", Node(_secret, "part.yaml", "--nodes", "6", "--seeds", seed)),
             ("runs another experiment", Node(_secret, "alone.yaml", "--nodes", "7", "--seeds", seed)),
             ("--nodes: found node 8, expected 0 to 7", Node(open, "lab.yaml", "--nodes", "6-8")),

@@ -36,9 +36,9 @@ public class Sites_beside_one_process
     /// <summary>Keys that need the optimum, the rows of all nodes or a simulated machine. docs/how-to/train-across-sites.md says so.</summary>
     private static readonly string[] s_ofOneProcess =
     [
-        .. "node_errors forecast_rate expected_rate slowdown_causes held_back busiest_node busiest_node_id one_process".Split(' '),
+        .. "node_errors forecast_rate slowdown_causes busiest_node busiest_node_id one_process".Split(' '),
         .. "effective_client_weights surrogate_optimum_distance rounds_per_second bound gradient_variance gradient_variation".Split(' '),
-        .. "surrogate_weights mean_rounds staleness node_accuracy_mean node_accuracy_median node_accuracy_worst".Split(' '),
+        .. "mean_rounds staleness node_accuracy_mean node_accuracy_median node_accuracy_worst".Split(' '),
     ];
 
     /// <summary>Sums over rows without noise, which do not leave a private site.</summary>

@@ -20,7 +20,7 @@ public sealed class Virtual_time : IDisposable
         Here("run", "lab.yaml", "--out", "loop", "--set", one, "--set", two, "--set", "stop={ time: 12 }").Code.ShouldBe(0);
         Running run = _lab.Start("cluster", "lab.yaml", "--time", "virtual", "--processes", $"{processes}", "--out", "many", "--set", one, "--set", two, "--set", "stop={ time: 12 }");
         run.Code().ShouldBe(0, run.Said);
-        foreach (string key in (string[])["digest", "time", "gradients", "communications", "error"])
+        foreach (string key in (string[])["digest", "time", "gradients", "exchanges", "relative_squared_distance"])
             _lab.Summary("many")[key]!.ToJsonString().ShouldBe(_lab.Summary("loop")[key]!.ToJsonString());
         foreach (string file in (string[])["metrics.csv", "state.csv"]) File.ReadAllText(_lab[$"many/{file}"]).ShouldBe(File.ReadAllText(_lab[$"loop/{file}"]));
         _lab.Summary("many")["runtime"]!.GetValue<string>().ShouldBe("cluster");

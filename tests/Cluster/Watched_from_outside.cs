@@ -13,9 +13,6 @@ public sealed partial class Watched_from_outside : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    /// <summary>What some metrics were called: they stand next to the new ones in this version.</summary>
-    private static readonly string[] s_earlier = ["gossip_epoch", "gossip_epochs_total", "gossip_margin"];
-
     [FullFact]
     public async Task Every_metric_of_the_board_the_alerts_and_the_page_is_exposed_and_no_other()
     {
@@ -39,7 +36,8 @@ public sealed partial class Watched_from_outside : IDisposable
         {
             await Task.Delay(200, TestContext.Current.CancellationToken);
             string[] texts = await Task.WhenAll(processes.Select(async p => await p.Get("metrics") is { Code: HttpStatusCode.OK } answer ? answer.Body : ""));
-            exposed = [.. texts.SelectMany(text => Name().Matches(text).Select(m => m.Groups[1].Value)).Distinct().Except(s_earlier).Order(StringComparer.Ordinal)];
+            exposed = [.. texts.SelectMany(text => Name().Matches(text).Select(m => m.Groups[1].Value))
+                .Distinct().Order(StringComparer.Ordinal)];
         }
         exposed.ShouldBe(told);
         foreach (string file in (string[])["deploy/grafana/gossip.json", "deploy/prometheus/gossip.yaml"])

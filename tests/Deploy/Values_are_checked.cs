@@ -28,7 +28,7 @@ public sealed class Values_are_checked
         ("gpu.count=-1", "/gpu/count"),
         ("gpu.device=gpu0", "/gpu/device"),
         ("ports.http=80", "/ports/http"),
-        ("ports.lane=70000", "/ports/lane"),
+        ("ports.control=70000", "/ports/control"),
         ("probes.liveness.periodSeconds=0", "/probes/liveness/periodSeconds"),
         ("probes.lively.periodSeconds=1", "'lively' not allowed"),
         ("terminationGracePeriodSeconds=1", "/terminationGracePeriodSeconds"),

@@ -20,7 +20,7 @@ public sealed class A_network_is_designed : IDisposable
         Number(design, "value").ShouldBeLessThan(3.428);
         Number(design["beside"]![0]!, "value").ShouldBeInRange(8.65, 8.74);
         Number(design, "bound").ShouldBeInRange(1.497, Number(design, "all_links"));
-        _shell.Inside("certify", "plan.json").Out.ShouldContain("no choice of the candidate links");
+        _shell.Inside("verify-plan", "plan.json").Out.ShouldContain("no choice of the candidate links");
         Number(JsonNode.Parse(_shell.Inside("graph", "net.edges", "--rates", "plan.json", "--json").Out)!, "busiest_node").ShouldBe(Number(design, "value"), 1e-8);
         Number(JsonNode.Parse(_shell.Inside("graph", "net.edges", "--gradient", "40ms", "--json").Out)!, "busiest_node").ShouldBe(Number(design, "value") / 2, 1e-8);
         _shell.Read("net.svg").ShouldContain("own links (56): busiest node 8.71");

@@ -35,7 +35,8 @@ public sealed class A_page_inside_a_process : IDisposable
         File.Copy(Path.Combine(Repository.Root, "examples", "data", "breast_cancer.csv"), _shell["data.csv"]);
         Process one = Start("node", "live.yaml", "--nodes", "0-3", "--name", "<b>one</b>", "--secret-file", "secret.txt", "--http", "127.0.0.1:0", "--http-token-file", "token.txt");
         NodeReady ready = NodeReady.Parse(one.StandardOutput.ReadLine()!)!;
-        Process outside = Start("dashboard", "--endpoints", ready.Endpoint, "--secret-file", "secret.txt", "--http", "127.0.0.1:0", "--http-token-file", "token.txt");
+        Process outside = Start("dashboard", "--seeds", ready.Address, "--secret-file", "secret.txt",
+            "--http", "127.0.0.1:0", "--http-token-file", "token.txt");
         using HttpClient inside = Client(AddressOf(one)), beside = Client(AddressOf(outside));
 
         JsonElement own = await Until(inside, state => State(state) == "running" && Nodes(state) == 4);
@@ -75,7 +76,7 @@ public sealed class A_page_inside_a_process : IDisposable
             .ToDictionary(line => line["gossip_".Length..line.IndexOfAny(['{', ' '])], line => double.Parse(line.Split(' ')[1], CultureInfo.InvariantCulture));
         string[] measured = [.. rows[0].Where((_, k) => rows[^1][k] != "")];
         measured.ShouldContain("gradient_norm");
-        foreach (string column in measured) gauges.ShouldContainKey(Core.Renamed.Now(column), metrics);
+        foreach (string column in measured) gauges.ShouldContainKey(column, metrics);
         // no older than what is written down
         gauges["time"].ShouldBeGreaterThanOrEqualTo(double.Parse(rows[^1][0], CultureInfo.InvariantCulture));
         (await page.PostAsync("/api/orders/stop", null, Ended)).StatusCode.ShouldBe(HttpStatusCode.OK);

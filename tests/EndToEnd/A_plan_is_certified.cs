@@ -12,7 +12,7 @@ public sealed class A_plan_is_certified : IDisposable
     [Fact]
     public void Its_JSON_has_the_agreed_keys_and_the_closed_form_of_a_path()
     {
-        Finished finished = _shell.Gossip("plan", "path:16", "--json");
+        Finished finished = _shell.Gossip("optimize-rates", "path:16", "--json");
         (finished.Code, finished.Error).ShouldBe((0, ""));
         JsonObject plan = JsonNode.Parse(finished.Out)!.AsObject();
         plan.Select(pair => pair.Key).ShouldBe("objective nodes edges total_rate value bound gap chi1 chi2 lambda2 t t_uniform gain iterations seconds".Split(' '), ignoreOrder: true);
@@ -34,7 +34,7 @@ public sealed class A_plan_is_certified : IDisposable
     {
         // the best weights of a tree go as √(k(n − k)): total resistance (Σ √(k(n − k)))²
         if (objective == "resistance") value = Math.Pow(Enumerable.Range(1, 7).Sum(k => Math.Sqrt(k * (8 - k))), 2);
-        JsonNode plan = JsonNode.Parse(_shell.Inside("plan", "path:8", "--objective", objective, "--json").Out)!;
+        JsonNode plan = JsonNode.Parse(_shell.Inside("optimize-rates", "path:8", "--objective", objective, "--json").Out)!;
         Number(plan, "value").ShouldBe(value, 1e-8 * value);
         Number(plan, "total_rate").ShouldBe(1, 1e-9);
         plan["objective"]!.GetValue<string>().ShouldBe(objective);
@@ -43,7 +43,7 @@ public sealed class A_plan_is_certified : IDisposable
     [Fact]
     public void Its_file_passes_and_its_picture_shows_uniform_beside_optimal()
     {
-        Finished finished = _shell.Inside("plan", "barbell:16", "--out", "deep/plan.json", "--svg", "deep/plan.svg");
+        Finished finished = _shell.Inside("optimize-rates", "barbell:16", "--out", "deep/plan.json", "--svg", "deep/plan.svg");
         (finished.Code, finished.Error).ShouldBe((0, ""));
         foreach (string line in (string[])["value ", "bound ", "gap ", "χ₁, χ₂ ", "T = √(χ₁χ₂) ", "gain factor    3.8315", "edges dropped ", "solved ", "plan           deep/plan.json", "picture        deep/plan.svg"])
             finished.Out.ShouldContain('\n' + line);
@@ -52,11 +52,11 @@ public sealed class A_plan_is_certified : IDisposable
         picture.ShouldContain("uniform: 126 exchanges per unit of time");
         picture.ShouldContain("optimal: 32.9 exchanges per unit of time");
 
-        Finished certified = _shell.Inside("certify", "deep/plan.json");
+        Finished certified = _shell.Inside("verify-plan", "deep/plan.json");
         (certified.Code, certified.Error).ShouldBe((0, ""));
         foreach (string quantity in (string[])["chi1 ", "chi2 ", "value ", "bound ", "t_uniform "]) certified.Out.ShouldContain("\n  " + quantity);
         certified.Out.ShouldContain("\nholds: ");
-        JsonNode verdict = JsonNode.Parse(_shell.Inside("certify", "deep/plan.json", "--json").Out)!;
+        JsonNode verdict = JsonNode.Parse(_shell.Inside("verify-plan", "deep/plan.json", "--json").Out)!;
         verdict["holds"]!.GetValue<bool>().ShouldBeTrue();
         Number(verdict, "gap").ShouldBeInRange(0, 1e-9);
         Number(verdict, "value").ShouldBe(32.92391610, 1e-6);
@@ -75,12 +75,12 @@ public sealed class A_plan_is_certified : IDisposable
     [InlineData("dual.omega[9]")]
     public void Once_tampered_with_it_fails_and_the_complaint_is_told(string key)
     {
-        _shell.Inside("plan", "lollipop:8", "--out", "plan.json");
+        _shell.Inside("optimize-rates", "lollipop:8", "--out", "plan.json");
         JsonNode root = JsonNode.Parse(_shell.Read("plan.json"))!, node = root;
         foreach (string step in key.Split('.', '[')) node = step.EndsWith(']') ? node[int.Parse(step[..^1])]! : node[step]!;
         node.ReplaceWith(node.GetValue<double>() * 1.001);
         _shell.Write("plan.json", root.ToJsonString());
-        Finished certified = _shell.Inside("certify", "plan.json");
+        Finished certified = _shell.Inside("verify-plan", "plan.json");
         certified.Code.ShouldBe(1);
         certified.Error.ShouldStartWith("error: plan.json: ");
         certified.Out.ShouldContain("does not hold: ");
@@ -92,12 +92,12 @@ public sealed class A_plan_is_certified : IDisposable
         _shell.Write("costly.edges", "0 1 1 3\n1 2 1 1\n0 2 1 2\n2 3 1 5\n");
         _shell.Write("plain.edges", "0 1\n1 2\n0 2\n2 3\n");
         _shell.Write("costs.txt", "0 1 3\n1 2 1\n0 2 2\n2 3 5\n");
-        JsonNode own = JsonNode.Parse(_shell.Inside("plan", "costly.edges", "--json").Out)!;
-        JsonNode given = JsonNode.Parse(_shell.Inside("plan", "plain.edges", "--costs", "costs.txt", "--json").Out)!;
+        JsonNode own = JsonNode.Parse(_shell.Inside("optimize-rates", "costly.edges", "--json").Out)!;
+        JsonNode given = JsonNode.Parse(_shell.Inside("optimize-rates", "plain.edges", "--costs", "costs.txt", "--json").Out)!;
         given["edges"]!.ToJsonString().ShouldBe(own["edges"]!.ToJsonString());
         double[] costs = [3, 2, 1, 5];
         Number(own, "value").ShouldBe(own["edges"]!.AsArray().Select((edge, e) => costs[e] * Number(edge!, "rate")).Sum(), 1e-12);
-        _shell.Inside("plan", "plain.edges", "--costs", "costs.txt").Out.ShouldContain("the cost of the rates with χ₁χ₂ = 0.5");
+        _shell.Inside("optimize-rates", "plain.edges", "--costs", "costs.txt").Out.ShouldContain("the cost of the rates with χ₁χ₂ = 0.5");
     }
 
     private static double Number(JsonNode facts, string key) => facts[key]!.GetValue<double>();

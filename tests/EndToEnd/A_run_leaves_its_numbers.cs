@@ -37,22 +37,26 @@ public sealed class A_run_leaves_its_numbers : IDisposable
     {
         Finished finished = _shell.Gossip("run", "linear.yaml", "--json");
         JsonObject summary = JsonNode.Parse(finished.Out)!.AsObject();
-        foreach (string key in "name, method, runtime, nodes, edges, dimension, seed, stop_reason, time, gradients, communications, bytes_sent, error, mean_squared_distance, suboptimality, consensus_distance, predicted_rate, measured_rate, events_per_second, digest".Split(", "))
+        const string Keys = "name, method, runtime, nodes, edges, dimension, seed, stop_reason, time, gradients, exchanges, bytes_sent, "
+            + "relative_squared_distance, mean_squared_distance, suboptimality, consensus_distance, proven_rate, convergence_rate, "
+            + "events_per_second, digest";
+        foreach (string key in Keys.Split(", "))
             summary.ContainsKey(key).ShouldBeTrue(key);
         _shell.Read("runs/linear/summary.json").ShouldBe(System.Text.RegularExpressions.Regex.Replace(finished.Out, "\"folder\": \".*\"", "\"folder\": \"runs/linear\""));
         summary["stop_reason"]!.GetValue<string>().ShouldBe("error");
-        summary["error"]!.GetValue<double>().ShouldBeLessThanOrEqualTo(1e-6);
-        summary["bytes_sent"]!.GetValue<long>().ShouldBe(summary["communications"]!.GetValue<long>() * 2 * 10 * 8);
+        summary["relative_squared_distance"]!.GetValue<double>().ShouldBeLessThanOrEqualTo(1e-6);
+        summary["bytes_sent"]!.GetValue<long>().ShouldBe(summary["exchanges"]!.GetValue<long>() * 2 * 10 * 8);
         // mu and L as the problem.json says; q/8 with q = √(mu/2L)
-        summary["predicted_rate"]!.GetValue<double>().ShouldBe(Math.Sqrt(0.8161016242094482 / 2 / 3.7780789242580135) / 8, 1e-12);
+        summary["proven_rate"]!.GetValue<double>().ShouldBe(Math.Sqrt(0.8161016242094482 / 2 / 3.7780789242580135) / 8, 1e-12);
 
         string[] rows = _shell.Read("runs/linear/metrics.csv").TrimEnd().Split('\n');
-        rows[0].ShouldBe("time,gradients,exchanges,relative_squared_distance,mean_squared_distance,suboptimality,consensus_distance,bound,loss,accuracy,test_loss,test_accuracy,simulated_time,bytes,communications,error,wall_time");
+        rows[0].ShouldBe("time,gradients,exchanges,relative_squared_distance,mean_squared_distance,suboptimality,"
+            + "consensus_distance,bound,loss,accuracy,test_loss,test_accuracy,simulated_time,bytes");
         double[] last = Numbers(rows[^1]);
         last[0].ShouldBe(summary["time"]!.GetValue<double>());
         last[1].ShouldBe(summary["gradients"]!.GetValue<long>());
-        last[2].ShouldBe(summary["communications"]!.GetValue<long>());
-        last[3].ShouldBe(summary["error"]!.GetValue<double>());
+        last[2].ShouldBe(summary["exchanges"]!.GetValue<long>());
+        last[3].ShouldBe(summary["relative_squared_distance"]!.GetValue<double>());
         Numbers(rows[1])[3].ShouldBe(1);
         rows.Skip(1).Select(Numbers).ShouldAllBe(row => row[4] <= row[7] * Numbers(rows[1])[4]);
     }
@@ -113,7 +117,7 @@ public sealed class A_run_leaves_its_numbers : IDisposable
         Finished overflown = _shell.Inside("run", "linear.yaml", "--set", "method={name: ad-psgd, step-size: 10}", "--set", "record.every=1000", "--set", "stop={time: 10000}", "--json");
         overflown.Code.ShouldBe(1);
         overflown.Error.ShouldContain("no longer a finite number");
-        JsonNode.Parse(overflown.Out)!["error"].ShouldBeNull();
+        JsonNode.Parse(overflown.Out)!["relative_squared_distance"].ShouldBeNull();
     }
 
     [FullFact]

@@ -154,7 +154,7 @@ public sealed class Bad_input_is_one_line_and_leaves_nothing : IDisposable
         _shell.Write("costs.txt", "0 1 1\n1 2 -2\n");
         _shell.Write("one.txt", "0 1 0.3\n");
         _shell.Write("huge.txt", "0 1 1e999\n");
-        _shell.ShouldRefuse(expected, _shell.Gossip, ["plan", .. arguments]);
+        _shell.ShouldRefuse(expected, _shell.Gossip, ["optimize-rates", .. arguments]);
     }
 
     [Theory]
@@ -166,15 +166,15 @@ public sealed class Bad_input_is_one_line_and_leaves_nothing : IDisposable
     public void A_mistake_in_what_is_to_be_certified(string expected, string file)
     {
         _shell.Write("list.json", "[1]");
-        _shell.Write("printed.json", _shell.Inside("plan", "path:3", "--json", "--out", "negative.json").Out);
+        _shell.Write("printed.json", _shell.Inside("optimize-rates", "path:3", "--json", "--out", "negative.json").Out);
         _shell.Write("negative.json", Regex.Replace(_shell.Read("negative.json"), "\"rate\":[0-9.]+", "\"rate\":-1"));
-        _shell.ShouldRefuse(expected, _shell.Gossip, "certify", file);
+        _shell.ShouldRefuse(expected, _shell.Gossip, "verify-plan", file);
     }
 
     [Fact]
     public void A_plan_for_another_graph()
     {
-        _shell.Inside("plan", "path:4", "--out", "plan.json").Code.ShouldBe(0);
+        _shell.Inside("optimize-rates", "path:4", "--out", "plan.json").Code.ShouldBe(0);
         string expected = "plan.json: found a plan for another graph (path:4: 4 nodes, 3 edges), expected a plan for ring:4 (4 nodes, 4 edges)";
         _shell.ShouldRefuse(expected, _shell.Gossip, "run", "good.yaml", "--set", "edge-rates=plan.json");
         _shell.ShouldRefuse(expected, _shell.Gossip, "graph", "ring:4", "--rates", "plan.json");

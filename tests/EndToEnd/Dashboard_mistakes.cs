@@ -14,13 +14,13 @@ public sealed class Dashboard_mistakes : IDisposable
         _shell.Write("run/experiment.yaml", "problem: { data: data.csv }\ngraph: ring:4\n");
         _shell.Write("run/metrics.csv", "time,error\n0,1\n");
         _shell.Write("token.txt", " \n");
-        _shell.ShouldRefuse("neither a folder nor endpoints", _shell.Inside, "dashboard");
-        _shell.ShouldRefuse("a folder and endpoints", _shell.Inside, "dashboard", "run", "--lanes", "127.0.0.1:4054");
+        _shell.ShouldRefuse("neither a folder nor seeds", _shell.Inside, "dashboard");
+        _shell.ShouldRefuse("seeds beside a folder", _shell.Inside, "dashboard", "run", "--seeds", "127.0.0.1:4054");
         _shell.ShouldRefuse("no such folder", _shell.Inside, "dashboard", "nowhere");
         _shell.ShouldRefuse("no experiment.yaml", _shell.Inside, "dashboard", "empty");
         _shell.ShouldRefuse("without a token", _shell.Inside, "dashboard", "run", "--http", "0.0.0.0:0");
         _shell.ShouldRefuse("token.txt: found nothing, expected the page's token", _shell.Inside, "dashboard", "run", "--http", "0.0.0.0:0", "--http-token-file", "token.txt");
-        _shell.ShouldRefuse("expected host:port", _shell.Inside, "dashboard", "--endpoints", "somewhere");
+        _shell.ShouldRefuse("expected host:port", _shell.Inside, "dashboard", "--seeds", "somewhere");
         _shell.ShouldRefuse("did you mean '--http'", _shell.Inside, "dashboard", "run", "--htpp", "127.0.0.1:0");
     }
 }

@@ -24,7 +24,7 @@ public sealed class Every_example_runs : IDisposable
         string[] runtime = example == "cluster.yaml" && !Effort.IsLong ? ["--set", "runtime.processes=1"] : [];
         Finished finished = _shell.Inside(["run", Path.Combine(Repository.Root, "examples", example), "--out", "out", "--set", "stop={error: 0.05}", "--json", .. runtime]);
         finished.Code.ShouldBe(0, finished.Error);
-        JsonNode.Parse(finished.Out)!["error"]!.GetValue<double>().ShouldBeLessThanOrEqualTo(0.05);
+        JsonNode.Parse(finished.Out)!["relative_squared_distance"]!.GetValue<double>().ShouldBeLessThanOrEqualTo(0.05);
         File.Exists(_shell["out/report.html"]).ShouldBeTrue();
     }
 
@@ -51,7 +51,7 @@ public sealed class Every_example_runs : IDisposable
         Finished finished = _shell.Inside("run", Path.Combine(Repository.Root, "examples", example), "--out", "out", "--json");
         finished.Code.ShouldBe(0, finished.Error);
         JsonNode summary = JsonNode.Parse(finished.Out)!;
-        if (summary["regret_alone"] is { } alone)
+        if (summary["regret_without_gossip"] is { } alone)
         {
             summary["regret"]!.GetValue<double>().ShouldBeLessThan(0.7 * alone.GetValue<double>());
             return;

@@ -81,7 +81,7 @@ public sealed class Federated_runs : IDisposable
             Number(cells[4]).ShouldBe(1.2, 0.02);
         }
         summary["consensus_distance"]!.GetValue<double>().ShouldBeInRange(1e-9, 1e-3);
-        foreach (JsonNode? weight in summary["surrogate_weights"]!.AsArray()) weight!.GetValue<double>().ShouldBe(0.2, 1e-3);
+        foreach (JsonNode? weight in summary["effective_client_weights"]!.AsArray()) weight!.GetValue<double>().ShouldBe(0.2, 1e-3);
         string digest = summary["digest"]!.GetValue<string>();
         Run(["toy.yaml", .. changes, "--set", "runtime=actors", "--out", "runs/actors"])["digest"]!.GetValue<string>().ShouldBe(digest);
         Rows("runs/toy")[^1][11].ShouldBe(summary["consensus_distance"]!.GetValue<double>());
@@ -98,9 +98,9 @@ public sealed class Federated_runs : IDisposable
         for (int k = 0; k < losses.Length; k++) rows[k][3].ShouldBe(losses[k], 6e-9);
         rows[^1][4].ShouldBe(0.829, 1e-9);
         rows[^1][1].ShouldBe(1000);
-        summary["surrogate_weights"]!.AsArray().Sum(q => q!.GetValue<double>()).ShouldBe(1, 1e-12);
+        summary["effective_client_weights"]!.AsArray().Sum(q => q!.GetValue<double>()).ShouldBe(1, 1e-12);
         summary["surrogate_optimum_distance"]!.GetValue<double>().ShouldBeInRange(1e-6, 1e-2);
-        summary["mean_iterate"]!.AsArray().Count.ShouldBe(55);
+        summary["averaged_model"]!.AsArray().Count.ShouldBe(55);
         string[] events = File.ReadAllLines(_shell["runs/softmax/events.csv"]);
         events[0].ShouldBe("time,event,client,round,base,weight");
         events.Length.ShouldBe((int)rows[^1][2] + 1);
@@ -122,7 +122,7 @@ public sealed class Federated_runs : IDisposable
         JsonObject summary = Run("toy.yaml", "--set", "clients.distribution=exponential", "--set", "method={name: fedfix, interval: 1, local: {step-size: 0.1}}", "--set", "stop.time=100000", "--set", "record.every=100000");
         double[] τ = [1, .8, .6, .4, .2], c1 = [0, 1, 2, 0, -4], c2 = [0, 0, 1, 3, 2];
         double[] w = [.. τ.Select(t => 0.2 / (1 + (0.2 / (1 - Math.Exp(-1 / t)) - 0.2) * 0.1))];
-        double[] mean = [.. summary["mean_iterate"]!.AsArray().Select(x => x!.GetValue<double>())];
+        double[] mean = [.. summary["averaged_model"]!.AsArray().Select(x => x!.GetValue<double>())];
         mean[0].ShouldBe(w.Zip(c1, (a, b) => a * b).Sum() / w.Sum(), 3 * 0.00099);
         mean[1].ShouldBe(w.Zip(c2, (a, b) => a * b).Sum() / w.Sum(), 3 * 0.00092);
         summary["mean_rounds"]!.GetValue<int>().ShouldBe(98001);
@@ -170,7 +170,7 @@ public sealed class Federated_runs : IDisposable
         Finished resumed = _shell.Inside("run", "--resume", "cut", "--json");
         resumed.Code.ShouldBe(0, resumed.Error);
         JsonObject whole = Run(["softmax.yaml", .. changes.SelectMany(change => (string[])["--set", change])]);
-        foreach (string key in (string[])["digest", "mean_iterate"])
+        foreach (string key in (string[])["digest", "averaged_model"])
             JsonNode.Parse(resumed.Out)![key]!.ToJsonString().ShouldBe(whole[key]!.ToJsonString());
         _shell.Read("cut/metrics.csv").ShouldBe(_shell.Read("runs/softmax/metrics.csv"));
     }

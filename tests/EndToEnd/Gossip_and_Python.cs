@@ -247,7 +247,7 @@ public sealed class Gossip_and_Python : IDisposable
             import gossip, numpy as np
             rows = np.random.default_rng(1).normal(size=(200, 3))
             run = gossip.run({"problem": {"loss": "least-squares", "data": (rows, rows @ [1, 2, 3])}, "graph": np.ones((4, 4)), "stop": {"error": 1e-20}})
-            assert run.nodes == 4 and run.edges == 6 and run.metrics["error"][-1] <= 1e-20, run
+            assert run.nodes == 4 and run.edges == 6 and run.metrics["relative_squared_distance"][-1] <= 1e-20, run
             assert np.allclose(list(run.model.outputs[0].coefficients.values()), [1, 2, 3], atol=1e-8), run.model
             try:
                 gossip.run("nowhere.yaml")

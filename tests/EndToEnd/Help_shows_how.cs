@@ -37,9 +37,16 @@ public sealed class Help_shows_how : IDisposable
     }
 
     [Theory]
-    [InlineData("plan", "optimize-rates")]
-    [InlineData("certify", "verify-plan")]
-    public void Also_by_the_names_of_earlier_versions(string then, string now) => _shell.Inside(then, "--help").ShouldBe(_shell.Inside(now, "--help"));
+    [InlineData("plan ring:4", "gossip plan", "gossip optimize-rates")]
+    [InlineData("help sdp", "gossip sdp", "gossip optimize-rates")]
+    [InlineData("--verbose certify plan.json", "gossip certify", "gossip verify-plan")]
+    [InlineData("predict --help", "gossip predict", "gossip forecast")]
+    [InlineData("node run.yaml --data-port 4054", "--data-port", "--port")]
+    [InlineData("join --lane-port=4054 study.yaml", "--lane-port", "--port")]
+    [InlineData("dashboard --endpoints 127.0.0.1:4054", "--endpoints", "--seeds")]
+    [InlineData("dashboard --lanes 127.0.0.1:4054", "--lanes", "--seeds")]
+    public void And_an_earlier_name_gets_the_name_of_today(string line, string was, string now) =>
+        _shell.ShouldRefuse($"{was}: found an earlier name, expected '{now}'", _shell.Inside, line.Split(' '));
 
     [Fact]
     public void And_is_what_gossip_alone_says() => _shell.Inside().ShouldBe(_shell.Inside("--help"));

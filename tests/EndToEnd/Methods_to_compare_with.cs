@@ -53,7 +53,7 @@ public sealed class Methods_to_compare_with : IDisposable
         _shell.Write("run.yaml", Quadratic + $"method: {method}\nstop: {{ time: 10 }}");
         JsonNode summary = Run("run", "run.yaml", "--out", "one");
         summary["gradients"]!.GetValue<long>().ShouldBe(10 * gradients);
-        summary["communications"]!.GetValue<long>().ShouldBe(10 * communications);
+        summary["exchanges"]!.GetValue<long>().ShouldBe(10 * communications);
         summary["bytes_sent"]!.GetValue<long>().ShouldBe(10 * communications * 2 * vectors * 2 * sizeof(double));
     }
 

@@ -48,10 +48,10 @@ public sealed class No_command_replaces_a_file_of_the_user : IDisposable
 
     [Theory]
     [InlineData("graph ring:4 --svg a.svg"), InlineData("graph ring:4 --graphml a.graphml"), InlineData("graph ring:4 --dot a.dot")]
-    [InlineData("graph base:4,1 --weights a.csv"), InlineData("plan ring:4 --out a.json")]
+    [InlineData("graph base:4,1 --weights a.csv"), InlineData("optimize-rates ring:4 --out a.json")]
     [
-        InlineData("plan ring:4 --objective fastest-mixing --out a.json"),
-        InlineData("plan ring:4 --objective fastest-mixing --weights a.csv")
+        InlineData("optimize-rates ring:4 --objective fastest-mixing --out a.json"),
+        InlineData("optimize-rates ring:4 --objective fastest-mixing --weights a.csv")
     ]
     [InlineData("design complete:5 --links 6 --steps 5 --out a.csv"), InlineData("design complete:5 --links 6 --steps 5 --plan a.json")]
     [InlineData("design complete:5 --links 6 --steps 5 --experiment a.yaml")]

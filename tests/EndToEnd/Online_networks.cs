@@ -40,11 +40,11 @@ public sealed class Online_networks : IDisposable
     {
         JsonObject summary = Run("net.yaml", "--set", $"graph={graph}", "--set", $"problem.stream={stream}", "--set", $"method={method}");
         Number(summary, "regret").ShouldBe(regret, 1e-8);
-        Number(summary, "regret_alone").ShouldBe(alone, 1e-8);
-        Number(summary, "regret_least").ShouldBeLessThanOrEqualTo(regret + 1e-8);
-        Number(summary, "regret_most").ShouldBeGreaterThanOrEqualTo(regret - 1e-8);
+        Number(summary, "regret_without_gossip").ShouldBe(alone, 1e-8);
+        Number(summary, "regret_min").ShouldBeLessThanOrEqualTo(regret + 1e-8);
+        Number(summary, "regret_max").ShouldBeGreaterThanOrEqualTo(regret - 1e-8);
         int edges = summary["edges"]!.GetValue<int>(), vectors = method.Contains("gradient-tracking", StringComparison.Ordinal) ? 2 : 1;
-        summary["communications"]!.GetValue<long>().ShouldBe(2000L * edges);
+        summary["exchanges"]!.GetValue<long>().ShouldBe(2000L * edges);
         summary["bytes_sent"]!.GetValue<long>().ShouldBe(2000L * edges * 2 * vectors * 5 * 8);
     }
 
@@ -54,7 +54,8 @@ public sealed class Online_networks : IDisposable
         JsonObject summary = Run("net.yaml", "--set", "stop.rounds=300");
         _shell.Read("runs/net/state.csv").TrimEnd().Split('\n').Length.ShouldBe(1 + 2 * 8);
         string[] metrics = _shell.Read("runs/net/metrics.csv").TrimEnd().Split('\n');
-        metrics[0].ShouldBe("time,rounds,loss,regret,regret_min,regret_max,regret_without_gossip,dynamic_regret,dynamic_regret_without_gossip,consensus_distance,exchanges,bytes_sent,regret_least,regret_most,regret_alone,dynamic_regret_alone,communications");
+        metrics[0].ShouldBe("time,rounds,loss,regret,regret_min,regret_max,regret_without_gossip,"
+            + "dynamic_regret,dynamic_regret_without_gossip,consensus_distance,exchanges,bytes_sent");
         double.Parse(metrics[^1].Split(',')[3], CultureInfo.InvariantCulture).ShouldBe(Number(summary, "regret"));
         _shell.Read("runs/net/convergence.svg").ShouldContain(">alone<");
         _shell.Read("runs/net/report.html").ShouldContain("The benefit of gossip");
@@ -69,10 +70,11 @@ public sealed class Online_networks : IDisposable
         JsonObject one = Run("rows.yaml", "--set", $"graph={graph}", "--set", $"edge-rates={rates}", "--set", "record.events=true");
         JsonObject other = Run("rows.yaml", "--set", $"graph={graph}", "--set", $"edge-rates={rates}", "--set", "runtime={kind: actors, threads: 3}", "--set", "record.events=true", "--out", "other");
         one["rounds"]!.GetValue<int>().ShouldBe(569 / 6);
-        Number(one, "regret").ShouldBeLessThan(0.85 * Number(one, "regret_alone"));
+        Number(one, "regret").ShouldBeLessThan(0.85 * Number(one, "regret_without_gossip"));
         other["digest"]!.GetValue<string>().ShouldBe(one["digest"]!.GetValue<string>());
         foreach (string file in (string[])["metrics.csv", "state.csv", "events.csv"]) _shell.Read($"other/{file}").ShouldBe(_shell.Read($"runs/rows/{file}"));
-        _shell.Read("other/events.csv").Split('\n').Count(line => line.Contains("exchange", StringComparison.Ordinal)).ShouldBe(one["communications"]!.GetValue<int>());
+        _shell.Read("other/events.csv").Split('\n').Count(line => line.Contains("exchange", StringComparison.Ordinal))
+            .ShouldBe(one["exchanges"]!.GetValue<int>());
         _shell.Inside("replay", "other").Code.ShouldBe(0);
     }
 

@@ -59,8 +59,8 @@ public sealed class Online_runs : IDisposable
     public void Know_how_the_environment_varied(string stream, string method, int rounds)
     {
         JsonObject summary = Run("sea.yaml", "--set", $"problem.stream={stream}", "--set", $"method={method}", "--set", $"stop.rounds={rounds}");
-        summary["sigma2"]!.GetValue<double>().ShouldBeGreaterThan(1);
-        (summary["Sigma2"]!.GetValue<double>() > 0).ShouldBe(stream.StartsWith("{kind", StringComparison.Ordinal));
+        summary["gradient_variance"]!.GetValue<double>().ShouldBeGreaterThan(1);
+        (summary["gradient_variation"]!.GetValue<double>() > 0).ShouldBe(stream.StartsWith("{kind", StringComparison.Ordinal));
         if (method == "sea-omd") summary["path_inequality"]!.GetValue<bool>().ShouldBeTrue();
         _shell.Inside("replay", "runs/sea").Out.ShouldStartWith("bit-equal");
     }
@@ -108,7 +108,8 @@ public sealed class Online_runs : IDisposable
     public void Leave_all_keys_a_picture_and_the_path_wise_inequality()
     {
         JsonObject summary = Run("sea.yaml");
-        foreach (string key in (string[])["rounds", "regret", "regret_hindsight", "dynamic_regret", "bound", "sigma2", "Sigma2", "rounds_per_second"])
+        foreach (string key in (string[])["rounds", "regret", "regret_hindsight", "dynamic_regret", "bound",
+            "gradient_variance", "gradient_variation", "rounds_per_second"])
             summary[key].ShouldNotBeNull(key);
         summary["path_inequality"]!.GetValue<bool>().ShouldBeTrue();
         string report = _shell.Read("runs/sea/report.html");

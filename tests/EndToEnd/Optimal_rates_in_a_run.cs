@@ -43,7 +43,7 @@ public sealed class Optimal_rates_in_a_run : IDisposable
             File.WriteAllText(entry, bad);
             Digest("bad").ShouldBe(cold);
             // solved anew, and kept anew
-            _shell.Inside("certify", entry).Code.ShouldBe(0);
+            _shell.Inside("verify-plan", entry).Code.ShouldBe(0);
         }
     }
 
@@ -52,7 +52,7 @@ public sealed class Optimal_rates_in_a_run : IDisposable
     {
         Digest("first");
         Files("first").ShouldBe([".gossip-files", "convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "plan.json", "report.html", "summary.json"]);
-        _shell.Inside("certify", "first/plan.json").Code.ShouldBe(0);
+        _shell.Inside("verify-plan", "first/plan.json").Code.ShouldBe(0);
         JsonNode summary = JsonNode.Parse(_shell.Read("first/summary.json"))!, plan = JsonNode.Parse(_shell.Read("first/plan.json"))!;
         summary["chi1"]!.GetValue<double>().ShouldBe(plan["chi1"]!.GetValue<double>(), 1e-12);
         summary["total_rate"]!.GetValue<double>().ShouldBe(plan["total_rate"]!.GetValue<double>(), 1e-12);
@@ -118,7 +118,7 @@ public sealed class Optimal_rates_in_a_run : IDisposable
     {
         Finished finished = _shell.Inside("run", "run.yaml", "--json", "--set", $"graph={graph}", "--set", $"edge-rates={rates}");
         finished.Code.ShouldBe(0, finished.Error);
-        return JsonNode.Parse(finished.Out)!["communications"]!.GetValue<long>();
+        return JsonNode.Parse(finished.Out)!["exchanges"]!.GetValue<long>();
     }
 
     private string Digest(string folder, params string[] more)

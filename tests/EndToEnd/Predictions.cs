@@ -33,9 +33,9 @@ public sealed class Predictions : IDisposable
 
         _shell.Inside("run", "e.yaml", "--set", $"method={method}", "--out", "out").Code.ShouldBe(0);
         JsonNode summary = JsonNode.Parse(_shell.Read("out/summary.json"))!;
-        Number(summary, "expected_rate").ShouldBe(rate);
-        Number(summary, "measured_rate").ShouldBe(rate, tolerance * rate);
-        summary["held_back"].ShouldBeNull();
+        Number(summary, "forecast_rate").ShouldBe(rate);
+        Number(summary, "convergence_rate").ShouldBe(rate, tolerance * rate);
+        summary["slowdown_causes"].ShouldBeNull();
         _shell.Read("out/report.html").ShouldContain("predicted slope");
     }
 
@@ -81,7 +81,7 @@ public sealed class Predictions : IDisposable
         foreach (string node in (string[])["n0.csv", "n1.csv"]) _shell.Write(node, "a,y\n1,1\n3,2\n");
         _shell.Write("b.yaml", "problem: { loss: least-squares, data: n?.csv, batch: 1 }\ngraph: path:2\nmethod: ad-psgd\n");
         JsonNode facts = JsonNode.Parse(_shell.Inside("forecast", "b.yaml", "--json").Out)!;
-        Number(facts, "stable_batch_rate").ShouldBe(20.0 / 164, 1e-12);
+        Number(facts, "stable_step_size").ShouldBe(20.0 / 164, 1e-12);
         Number(facts, "rate").ShouldBeGreaterThan(0);
 
         Finished above = _shell.Inside("forecast", "b.yaml", "--json", "--set", "method.step-size=0.15");
@@ -95,7 +95,7 @@ public sealed class Predictions : IDisposable
         _shell.Write("flat.csv", "a,b,y\n1,1,1\n2,2,1\n3,3,2\n1,1,0\n2,2,3\n3,3,1\n");
         _shell.Write("flat.yaml", "problem: { loss: least-squares, data: flat.csv }\ngraph: path:3\nmethod: ad-psgd\nstop: { time: 20 }\n");
         _shell.Inside("run", "flat.yaml", "--out", "flat").Code.ShouldBe(0);
-        JsonNode.Parse(_shell.Read("flat/summary.json"))!["expected_rate"].ShouldBeNull();
+        JsonNode.Parse(_shell.Read("flat/summary.json"))!["forecast_rate"].ShouldBeNull();
         _shell.Read("flat/report.html").ShouldContain("no rate can be predicted: the mean Hessian is singular");
         JsonNode facts = JsonNode.Parse(_shell.Inside("forecast", "flat.yaml", "--json").Out)!;
         facts["rate"].ShouldBeNull();
@@ -114,7 +114,7 @@ public sealed class Predictions : IDisposable
             _shell.Write("s.csv", "a,b,y\n" + string.Concat(rows.Select(row => $"{row.X.Replace(",", unit + ",", StringComparison.Ordinal)}{unit},{row.Y}\n")));
             _shell.Write("s.yaml", $"problem: {{ loss: least-squares, data: s.csv, l2: {l2} }}\ngraph: path:3\nmethod: {method}\nstop: {{ time: 5 }}\n");
             _shell.Inside("run", "s.yaml", "--out", "scaled").Code.ShouldBe(0);
-            return Number(JsonNode.Parse(_shell.Read("scaled/summary.json"))!, "expected_rate");
+            return Number(JsonNode.Parse(_shell.Read("scaled/summary.json"))!, "forecast_rate");
         }
         double expected = Rate("", "0.1");
         Rate("e6", "1.0e11").ShouldBe(expected, 1e-3 * expected);
@@ -127,7 +127,7 @@ public sealed class Predictions : IDisposable
         run.Code.ShouldBe(0);
         run.Out.ShouldContain("slower than predicted");
         run.Out.ShouldContain("slowed down by node 2: 2 % of the speed of the fastest");
-        JsonNode.Parse(_shell.Read("out/summary.json"))!["held_back"]!.AsArray().Count.ShouldBe(2);
+        JsonNode.Parse(_shell.Read("out/summary.json"))!["slowdown_causes"]!.AsArray().Count.ShouldBe(2);
         _shell.Read("out/report.html").ShouldContain("slowed down by node 2");
     }
 

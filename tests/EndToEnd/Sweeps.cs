@@ -75,7 +75,7 @@ public sealed class Sweeps : IDisposable
         JsonNode summary = JsonNode.Parse(again.Out)!;
         summary["cells"]!.GetValue<int>().ShouldBe(24);
         summary["groups"]!.AsArray().Count.ShouldBe(4);
-        summary["groups"]![0]!["to_target"]!["communications"]!["center"]!.GetValue<double>().ShouldBeGreaterThan(100);
+        summary["groups"]![0]!["to_target"]!["exchanges"]!["center"]!.GetValue<double>().ShouldBeGreaterThan(100);
         JsonNode.Parse(_shell.Read("runs/many/summary.json"))!["name"]!.GetValue<string>().ShouldBe("many");
     }
 

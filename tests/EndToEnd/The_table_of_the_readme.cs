@@ -43,7 +43,7 @@ public sealed partial class The_table_of_the_readme : IDisposable
     {
         JsonNode summary = Run("Asynchronous FedAvg");
 
-        ((double)summary["error"]!).ShouldBeLessThan(0.01);
+        ((double)summary["relative_squared_distance"]!).ShouldBeLessThan(0.01);
         _shell.Read("runs/async-fedavg/report.html").ShouldNotContain("Before you trust the numbers");
         JsonNode means = summary["staleness"]!["mean_by_client"]!;
         ((double)means[0]!).ShouldBeGreaterThan(2 * (double)means[19]!);

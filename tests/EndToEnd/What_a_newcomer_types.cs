@@ -34,7 +34,7 @@ public sealed class What_a_newcomer_types : IDisposable
     public void Finds_help_and_lists()
     {
         _shell.Inside("help", "run").ShouldBe(_shell.Inside("run", "--help"));
-        _shell.Inside("sdp", "--help").Out.ShouldContain("semidefinite");
+        _shell.Inside("optimize-rates", "--help").Out.ShouldContain("semidefinite");
         _shell.Inside("list", "losses").Out.ShouldContain("least-squares");
         _shell.Inside("list", "methods").Out.ShouldContain("method: federated, with a server\n  async-fedavg ");
     }

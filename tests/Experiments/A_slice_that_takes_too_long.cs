@@ -63,7 +63,7 @@ public sealed class A_slice_that_takes_too_long
             Gate.Task.Wait();
         }
 
-        public override Row Measure(CancellationToken stop) => setup.Columns.Row(("time", Time), ("error", 1));
+        public override Row Measure(CancellationToken stop) => setup.Columns.Row(("time", Time), ("relative_squared_distance", 1));
 
         public override void Load(BinaryReader from) => Counted = from.ReadInt32();
 

@@ -18,7 +18,7 @@ public sealed class Measured_rate
     [Fact]
     public void Of_too_few_points_is_not_told() => Slope.Of([At(0, 1), At(1, 0.1), At(2, 0.01)]).ShouldBeNull();
 
-    private static readonly Columns s_columns = new(["time", "error"]);
+    private static readonly Columns s_columns = new(["time", "relative_squared_distance"]);
 
-    private static Row At(double time, double error) => s_columns.Row(("time", time), ("error", error));
+    private static Row At(double time, double error) => s_columns.Row(("time", time), ("relative_squared_distance", error));
 }

@@ -31,7 +31,8 @@ public sealed class Measurements
         double[] mean = [.. Enumerable.Range(0, 2).Select(c => x.Average(xi => xi[c]))];
 
         point["mean_squared_distance"].ShouldBe(x.Average(xi => Squared(xi, optimum)), 1e-12);
-        point["error"].ShouldBe(point["mean_squared_distance"] / new double[][] { [1, 2], [0, 0], [-3, 1], [5, 5] }.Average(xi => Squared(xi, optimum)), 1e-12);
+        point["relative_squared_distance"].ShouldBe(
+            point["mean_squared_distance"] / new double[][] { [1, 2], [0, 0], [-3, 1], [5, 5] }.Average(xi => Squared(xi, optimum)), 1e-12);
         point["consensus_distance"].ShouldBe(x.Average(xi => Squared(xi, mean)), 1e-12);
         point["suboptimality"].ShouldBe(total / 4 / 2 * Squared(mean, optimum), 1e-12);
         point.Count("gradients").ShouldBe(time == 0 ? 0 : Enumerable.Range(0, 4).Sum(i => nodes.State.GradientsOf(i)));

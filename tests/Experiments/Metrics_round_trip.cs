@@ -11,8 +11,9 @@ public sealed class Metrics_round_trip
         {
             using TempFolder folder = new();
             string path = Path.Combine(folder.Path, "metrics.csv");
-            Columns columns = new(["time", "gradients", "error", "bound"]);
-            List<Row> rows = [.. values.Select(v => columns.Row(("time", v.Item1), ("gradients", v.Item2), ("error", v.Item3), ("bound", v.Item2 % 2 == 0 ? double.NaN : v.Item4)))];
+            Columns columns = new(["time", "gradients", "relative_squared_distance", "bound"]);
+            List<Row> rows = [.. values.Select(v => columns.Row(("time", v.Item1), ("gradients", v.Item2),
+                ("relative_squared_distance", v.Item3), ("bound", v.Item2 % 2 == 0 ? double.NaN : v.Item4)))];
             using (RowFile file = new(path, columns, rows.Take(3)))
                 foreach (Row row in rows.Skip(3)) file.Add(row);
             columns.Read(path).ShouldBe(rows);

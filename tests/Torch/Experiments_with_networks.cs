@@ -71,8 +71,8 @@ public sealed class Experiments_with_networks : NeedsLibtorch, IDisposable
     {
         Summary run = _lab.Run(Decentralised);
         string[][] rows = [.. File.ReadLines(_lab["out/metrics.csv"]).Select(line => line.Split(','))];
-        rows[0].ShouldBe(["time", "gradients", "exchanges", "relative_squared_distance", "mean_squared_distance", "suboptimality", "consensus_distance", "bound", "loss", "accuracy", "test_loss", "test_accuracy", "simulated_time", "bytes",
-            "communications", "error", "wall_time"]);
+        rows[0].ShouldBe(["time", "gradients", "exchanges", "relative_squared_distance", "mean_squared_distance", "suboptimality",
+            "consensus_distance", "bound", "loss", "accuracy", "test_loss", "test_accuracy", "simulated_time", "bytes"]);
         rows[1][3].ShouldBe("");
         Number(rows[^1][8]).ShouldBeLessThan(0.7 * Number(rows[1][8]));
         Number(rows[^1][11]).ShouldBe(run.TestAccuracy!.Value);

@@ -89,7 +89,8 @@ def check(holds, fault):
 def quickstart(gossip):
     gossip.run("run", "examples/quickstart.yaml", "--out", "quickstart")
     summary = gossip.read("quickstart/summary.json")
-    check(summary["error"] <= 1e-8, f"the quickstart ended at the error {summary['error']}")
+    error = summary["relative_squared_distance"]
+    check(error <= 1e-8, f"the quickstart ended at the error {error}")
     check((gossip.folder / "quickstart/report.html").is_file(), "the quickstart wrote no report")
     return f"{summary['outcome']}, digest {summary['digest']}"
 

@@ -157,8 +157,6 @@ tls:
 ports:
   # The one port between the pods.
   control: 4053
-  # Accepted, and not used.
-  lane: 4054
   http: 8080
 
 # Where the kubelet looks, and how long it is patient.

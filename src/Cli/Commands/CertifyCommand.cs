@@ -12,7 +12,6 @@ internal static class CertifyCommand
     public static Command Create()
     {
         Command command = new("verify-plan", "Check a plan by its edges and its stored proof, without the SDP solver.") { File, Options.Json };
-        command.Aliases.Add("certify");
         command.SetAction(Run);
         return command;
     }

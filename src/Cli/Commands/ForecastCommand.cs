@@ -14,7 +14,6 @@ internal static class ForecastCommand
     public static Command Create()
     {
         Command command = new("forecast", "Predict how fast an experiment converges, and when it diverges, without running it.") { File, Execution.Set, Options.Json };
-        command.Aliases.Add("predict");
         command.SetAction(Run);
         return command;
     }

@@ -114,7 +114,7 @@ internal sealed record ForecastFacts
         };
     }
 
-    public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Options)!).ToJsonString(Options);
+    public string ToJson() => JsonSerializer.Serialize(this, Options);
 
     public string ToText()
     {

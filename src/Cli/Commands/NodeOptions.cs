@@ -25,7 +25,6 @@ internal static class NodeOptions
         "The address to listen on. Default: 127.0.0.1, or the machine's address in a pool with a secret or a certificate.");
     public static readonly NodeOption PublicHost = new("public-host", "NAME", "The name or address at which others reach this process. Default: --host.");
     public static readonly NodeOption Port = new("port", "PORT", "The one port of this process. Default: any free port.");
-    public static readonly NodeOption DataPort = new("data-port", "PORT", "Stands for --port where that is not given, and is not used otherwise.", also: "lane-port");
     public static readonly NodeOption Device = new("device", "DEVICE", "The device for gradients: cpu, auto, cuda:0, cuda:1, …, round-robin or mps.");
     public static readonly NodeOption Checkpoint = new("checkpoint", "DIR", "A folder for checkpoints, from which the next start continues.");
     public static readonly NodeOption Events = new("events", "FILE", "Record all gradients and exchanges with their times in this file.");
@@ -43,17 +42,19 @@ internal static class NodeOptions
 
     /// <summary>All of <c>gossip node</c> that have a variable.</summary>
     public static IReadOnlyList<NodeOption> All { get; } =
-        [Nodes, MostNodes, Replica, Replicas, Seeds, Name, Host, PublicHost, Port, DataPort, Device, Checkpoint, Events,
+        [Nodes, MostNodes, Replica, Replicas, Seeds, Name, Host, PublicHost, Port, Device, Checkpoint, Events,
             Secret, SecretFile, SecondSecret, Certificate, CertificateKey, CertificatePassword, Authority, .. SiteSettings.All];
 
     /// <summary>Those that mean the same for a site of an invitation.</summary>
-    public static IReadOnlyList<NodeOption> OfSites { get; } = [PublicHost, DataPort, Device, Checkpoint, Key, Certificate, CertificateKey, CertificatePassword, .. SiteSettings.All];
+    public static IReadOnlyList<NodeOption> OfSites { get; } =
+        [PublicHost, Device, Checkpoint, Key, Certificate, CertificateKey, CertificatePassword, .. SiteSettings.All];
 
     public static SecuritySources Security(ParseResult parsed) => ProcessSettings.Security(name => All.Append(Key).Single(option => option.Option.Name == $"--{name}").Of(parsed));
 
     /// <summary>The options that both commands have. A command has its own options for the name, the host and the port.</summary>
     public static GossipNodeOptions Of(ParseResult parsed, NodeOption name, NodeOption host, NodeOption port)
     {
+        ProcessSettings.RefuseEarlierPorts();
         bool isOutboundOnly = parsed.GetValue(OutboundOnly) || ProcessSettings.IsOn("outbound-only");
         return new()
         {
@@ -62,7 +63,6 @@ internal static class NodeOptions
             Host = Counts(host) ? host.Of(parsed) : null,
             PublicHost = Counts(PublicHost) ? PublicHost.Of(parsed) : null,
             Port = Counts(port) ? port.Port(parsed) : 0,
-            LanePort = DataPort.Port(parsed),
             Device = Device.Of(parsed),
             Checkpoint = Checkpoint.Of(parsed),
             Security = Security(parsed),

@@ -58,8 +58,6 @@ internal static class PlanCommand
         {
             Options.Graph, Objective, Kappa, Costs, Caps, Budgets, Gap, Options.Seed, Out, Weights, Svg, Options.Json,
         };
-        command.Aliases.Add("plan");
-        command.Aliases.Add("sdp");
         foreach (Option<string?> option in Options.Reading.Concat(TimeOptions.All)) command.Add(option);
         command.SetAction(Run);
         return command;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Gossip.Core;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Dashboard.Feeds;
 
@@ -48,7 +49,7 @@ internal sealed class GrowingTable(string path)
     {
         if (_columns.Length == 0)
         {
-            (_columns, IsNew) = ([.. cells.Select(Renamed.Now)], true);
+            (_columns, IsNew) = (StoredColumns.Header(cells), true);
             return;
         }
         if (cells.Length != _columns.Length) return;

@@ -14,10 +14,6 @@ internal abstract record TableColumn<TRow>(string Name)
     /// <summary>Adds it to a Parquet table.</summary>
     public abstract void AddTo(ParquetTable table, IReadOnlyList<TRow> rows);
 
-    /// <summary>The same columns, and at the end those that had another name under that too.</summary>
-    public static IReadOnlyList<TableColumn<TRow>> Twice(IReadOnlyList<TableColumn<TRow>> columns) =>
-        [.. columns, .. Renamed.Further(columns.Select(column => column.Name)).Select(further => columns[further.Place] with { Name = further.Was })];
-
     /// <summary>A column of texts.</summary>
     public static TableColumn<TRow> Text(string name, Func<TRow, string?> of) => new Texts(name, of);
 

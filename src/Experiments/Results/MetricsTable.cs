@@ -1,6 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Experiments.Exports;
 
@@ -13,9 +14,10 @@ internal sealed record MetricsTable(IReadOnlyList<string> Names, IReadOnlyList<d
     public int Rows => Columns[0].Length;
 
     /// <summary>The column of a name, or null where the run has none.</summary>
-    public double[]? this[string name] => Names.Index().FirstOrDefault(c => Renamed.Now(c.Item) == Renamed.Now(name)) is (var index, not null) ? Columns[index] : null;
+    public double[]? this[string name] =>
+        Names.Index().FirstOrDefault(c => c.Item == name) is (var index, not null) ? Columns[index] : null;
 
-    /// <summary>Reads the file.</summary>
+    /// <summary>Reads the file, with each column once and under today's name.</summary>
     public static MetricsTable Read(string path)
     {
         string[] lines = [.. InputFile.Lines(path, "the metrics of a run")];
@@ -28,17 +30,19 @@ internal sealed record MetricsTable(IReadOnlyList<string> Names, IReadOnlyList<d
             for (int c = 0; c < cells.Length; c++) columns[c][row] = cells[c] == "" ? double.NaN
                     : double.TryParse(cells[c], NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value : throw InputException.At($"{path}, line {row + 2}", $"'{cells[c]}'", "a number");
         }
-        return new(names, columns);
+        string[] header = StoredColumns.Header(names);
+        int[] places = StoredColumns.Places(header);
+        return new([.. places.Select(place => header[place])], [.. places.Select(place => columns[place])]);
     }
 
-    /// <summary>Each column once, under its present name.</summary>
-    public IEnumerable<(string Name, double[] Column)> Once => Names.Select(Renamed.Now).Zip(Columns).DistinctBy(column => column.First);
+    /// <summary>Each column with its name.</summary>
+    public IEnumerable<(string Name, double[] Column)> Named => Names.Zip(Columns);
 
-    /// <summary>The same as Parquet. Old names that only differ in capitals are left out: many programs take them for one.</summary>
+    /// <summary>The same as Parquet.</summary>
     public ParquetTable ToParquet()
     {
         ParquetTable table = new();
-        foreach ((string name, double[] column) in Names.Zip(Columns).GroupBy(column => column.First, StringComparer.OrdinalIgnoreCase).Where(same => same.Count() == 1).Select(same => same.First()))
+        foreach ((string name, double[] column) in Named)
         {
             if (Column.Of(name).IsCount) table.Counts(name, column.Select(value => double.IsNaN(value) ? (long?)null : (long)value));
             else table.Numbers(name, column);

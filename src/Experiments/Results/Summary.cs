@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Gossip.Core;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Experiments.Running;
 
@@ -323,11 +324,12 @@ public sealed record Summary
     {
         JsonObject keys = JsonSerializer.SerializeToNode(this, Results.SummaryJson.Writing)!.AsObject();
         foreach (string key in KeptKeys?.Split(' ') ?? []) keys.TryAdd(key, null);
-        return Renamed.Twice(keys).ToJsonString(Results.SummaryJson.Writing);
+        return keys.ToJsonString(Results.SummaryJson.Writing);
     }
 
     /// <summary>Reads what <see cref="ToJson"/> wrote, in this version or an earlier one.</summary>
-    public static Summary FromJson(string json) => JsonNode.Parse(json) is { } tree && Renamed.Once(tree).Deserialize<Summary>(Options) is { } read ? read : throw new JsonException("no object");
+    public static Summary FromJson(string json) =>
+        StoredColumns.Migrate(JsonNode.Parse(json)).Deserialize<Summary>(Options) ?? throw new JsonException("no object");
 
     /// <summary>A section of a summary may lack keys that came with later releases. The summary's own required keys tell it from other files.</summary>
     private static void AllowMissingKeys(JsonTypeInfo type)

@@ -21,7 +21,7 @@ internal static class TensorBoardFile
         for (int row = 0; row < metrics.Rows; row++)
         {
             ProtobufMessage summary = new();
-            foreach ((string name, double[] column) in metrics.Once)
+            foreach ((string name, double[] column) in metrics.Named)
                 if (double.IsFinite(column[row])) summary.Add(1, new ProtobufMessage().Add(1, name).Add(2, (float)column[row]));
             Record(to, Event(times[row], (long)(steps?[row] ?? row)).Add(5, summary));
         }

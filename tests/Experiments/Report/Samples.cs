@@ -10,7 +10,8 @@ namespace Gossip.Experiments.Tests.Report;
 /// <summary>Graphs and runs to draw, and ways to read a drawing back.</summary>
 internal static class Samples
 {
-    private static readonly Columns s_columns = new(["time", "gradients", "communications", "error", "mean_squared_distance", "suboptimality", "consensus_distance", "bound", "wall_time"]);
+    private static readonly Columns s_columns = new(["time", "gradients", "exchanges", "relative_squared_distance",
+        "mean_squared_distance", "suboptimality", "consensus_distance", "bound", "simulated_time"]);
 
     public static Graph Ring(int n) => new(n, Enumerable.Range(0, n).Select(i => Edge.Between(i, (i + 1) % n)), $"ring:{n}");
 
@@ -52,7 +53,8 @@ internal static class Samples
     public static Row[] Run(int points) => Enumerable.Range(0, points).Select(t => At(t, Math.Pow(10, -t / 10.0))).ToArray();
 
     public static Row At(double t, double error, double bound = double.NaN) => s_columns.Row(
-        ("time", t), ("gradients", (long)(16 * t)), ("communications", (long)(24 * t)), ("error", error), ("mean_squared_distance", 3 * error), ("suboptimality", 0.1 * error),
+        ("time", t), ("gradients", (long)(16 * t)), ("exchanges", (long)(24 * t)), ("relative_squared_distance", error),
+        ("mean_squared_distance", 3 * error), ("suboptimality", 0.1 * error),
         ("consensus_distance", 0.5 * error), ("bound", double.IsNaN(bound) ? 5 * Math.Pow(10, -t / 20) : bound));
 
     /// <summary>The picture of a run.</summary>

@@ -26,12 +26,12 @@ public sealed class Cells : IDisposable
         {
             RunResult alone = Runner.Run(Experiment.Parse(text, "alone.yaml", sets), new() { Predicts = false, Folder = _folder[$"alone-{row}"] });
             (rows[row]["digest"], rows[row]["stop_reason"]).ShouldBe((alone.Summary.Digest, "error"));
-            Measures.Row first = alone.Points.First(p => p["error"] <= 1e-2);
-            rows[row]["communications_to_target"].ShouldBe($"{first.Count("communications")}");
+            Measures.Row first = alone.Points.First(p => p["relative_squared_distance"] <= 1e-2);
+            rows[row]["exchanges_to_target"].ShouldBe($"{first.Count("exchanges")}");
             rows[row]["gradients_to_target"].ShouldBe($"{first.Count("gradients")}");
             rows[row]["bytes_to_target"].ShouldBe($"{first.Count("bytes")}");
             double.Parse(rows[row]["time_to_target"], CultureInfo.InvariantCulture).ShouldBe(first.Time);
-            double.Parse(rows[row]["error"], CultureInfo.InvariantCulture).ShouldBe(alone.Summary.Error);
+            double.Parse(rows[row]["relative_squared_distance"], CultureInfo.InvariantCulture).ShouldBe(alone.Summary.Error);
         }
     }
 
@@ -82,7 +82,7 @@ public sealed class Cells : IDisposable
         Number(paired, "low").ShouldBe(Math.Exp(mean - half), 1e-6 * Math.Exp(mean - half));
         Number(paired, "high").ShouldBe(Math.Exp(mean + half), 1e-6 * Math.Exp(mean + half));
 
-        static double Count(Dictionary<string, string> row) => Number(row, "communications_to_target");
+        static double Count(Dictionary<string, string> row) => Number(row, "exchanges_to_target");
         static double Number(Dictionary<string, string> row, string column) => double.Parse(row[column], CultureInfo.InvariantCulture);
     }
 

@@ -101,7 +101,7 @@ public sealed class Sweep_files : IDisposable
     [InlineData("sweep: { seed: [1, 2] }", "sweep.seed: found 'seed', expected seeds, next to sweep")]
     [InlineData("sweep: { runtime: [actors] }", "sweep.runtime: found 'runtime', expected a key that changes results")]
     [InlineData("variants: { graph: { A: { graph: ring:16 } }, method: { } }", "variants.method: found an empty section, expected names")]
-    [InlineData("variants: { error: { A: { graph: ring:16 } } }", "found 'error', which is a column of results.csv, expected another name")]
+    [InlineData("variants: { final: { A: { graph: ring:16 } } }", "found 'final', which is a column of results.csv, expected another name")]
     [InlineData("seeds: []", "seeds: found a list, expected a number of seeds, or a list of whole numbers")]
     [InlineData("seeds: 0", "seeds: found '0', expected a whole number ≥ 1")]
     [InlineData("seeds: [1, 1]", "seeds: found 1 twice, expected different seeds")]

@@ -198,9 +198,6 @@ public sealed record GossipNodeOptions
     /// <summary>Changes to the experiment of an invitation.</summary>
     internal IReadOnlyList<Change> Changes { get; init; } = [];
 
-    /// <inheritdoc cref="HostOptions.LanePort"/>
-    internal int LanePort { get; init; }
-
     /// <inheritdoc cref="HostOptions.Insecure"/>
     internal bool IsInsecure { get; init; }
 

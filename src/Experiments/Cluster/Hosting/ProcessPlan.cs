@@ -162,7 +162,6 @@ internal sealed record ProcessPlan(
         {
             Layout = Options.Layout,
             SiteNames = (Invitation is null ? null : NodeCount.GraphOf(Experiment))?.Names ?? [],
-            LanePort = Options.LanePort,
             Insecure = Options.IsInsecure,
             Float32 = !IsVirtual && (Experiment.Cluster.Float32 || Experiment.Messages is SinglePrecision),
             Speeds = NodeSetup.Speeds(Experiment),

@@ -127,8 +127,6 @@ internal sealed class RunningProcess(ProcessPlan asked, ProcessFiles files, Proc
             Observer.Tell($"{name} listens on nothing, and is called through the members that do");
         else
             Observer.Tell($"{name} listens at {host.Address}{(isLoopback ? "; only sites on this machine can reach that address" : "")}");
-        if (options is { Port: > 0, LanePort: > 0 })
-            Observer.Tell($"note: the data port {options.LanePort} is not used; port {options.Port} carries all traffic");
         if (options.Certificate is { IsShared: false } certificate && !certificate.Bears(name))
             Observer.Tell(
                 $"note: the certificate does not bear the name '{name}', so this process does not check the names of listening members"

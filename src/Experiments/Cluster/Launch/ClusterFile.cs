@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Experiments.Processes;
 
@@ -14,8 +15,9 @@ internal sealed class ClusterFile : IDisposable
     public ClusterFile(string path, bool continues = false)
     {
         continues &= File.Exists(path);
+        if (continues) StoredColumns.Rewrite(path);
         _text = new(path, continues, new UTF8Encoding(false)) { NewLine = "\n" };
-        if (!continues) _text.WriteLine(string.Join(',', s_columns.Concat(Renamed.Further(s_columns).Select(column => column.Was))));
+        if (!continues) _text.WriteLine(string.Join(',', s_columns));
     }
 
     /// <summary>The seconds of the measurements that a file has, by their times. A crash may have cut its last line.</summary>
@@ -33,7 +35,7 @@ internal sealed class ClusterFile : IDisposable
     public void Add(double time, double error, ulong epoch, ClusterState s, double seconds, RunCounters counters)
     {
         FormattableString[] cells = [$"{time}", $"{seconds:F3}", $"{s.Processes}", $"{s.Nodes}", $"{epoch:x16}", $"{s.Unit}", $"{s.Margin}", $"{error}", $"{s.ErrorOfAll}", $"{counters.BytesSent}", $"{counters.Resends}"];
-        _text.WriteLine(string.Join(',', cells.Concat(Renamed.Further(s_columns).Select(column => cells[column.Place])).Select(FormattableString.Invariant)));
+        _text.WriteLine(string.Join(',', cells.Select(FormattableString.Invariant)));
         _text.Flush();
     }
 

@@ -189,7 +189,7 @@ public sealed record ClusterStatus
     private static (string Name, string Nodes, bool HasStarted) Outline(ProcessStatus process) => (process.Name, process.Nodes, process.HasStarted);
 
     /// <summary>As one JSON object.</summary>
-    public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Options)!).ToJsonString(Options);
+    public string ToJson() => JsonSerializer.Serialize(this, Options);
 
     /// <summary>The nodes that no process spoke of, as 0-3,7.</summary>
     public string Unseen => Gossip.Experiments.Processes.NodeList.Text(UnseenNodes);

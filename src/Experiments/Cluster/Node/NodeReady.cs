@@ -12,9 +12,6 @@ namespace Gossip.Experiments.Processes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeReady(string Name, int Pid, string Address, string Endpoint)
 {
-    /// <summary>The endpoint under its old name.</summary>
-    public string Lane => Endpoint;
-
     /// <summary>As one line of JSON.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, NodeReadyJson.Default.NodeReady);
 

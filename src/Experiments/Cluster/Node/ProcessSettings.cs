@@ -10,12 +10,22 @@ internal static class ProcessSettings
 {
     private const int LongestName = 64;
 
-    /// <summary>The variable of a setting: <c>GOSSIP_DATA_PORT</c> for <c>data-port</c>.</summary>
+    /// <summary>The variable of a setting: <c>GOSSIP_PUBLIC_HOST</c> for <c>public-host</c>.</summary>
     public static string VariableOf(string setting) => $"GOSSIP_{setting.ToUpperInvariant().Replace('-', '_')}";
 
     /// <summary>The value of a setting's variable; null where it is not set, or empty.</summary>
     public static string? ValueOf(string setting) =>
         Environment.GetEnvironmentVariable(VariableOf(setting)) is { Length: > 0 } value ? value : null;
+
+    /// <summary>Refuses the variables that a setting had before, which would otherwise be ignored in silence.</summary>
+    public static void RefuseEarlier(string setting, params string[] earlier)
+    {
+        if (earlier.FirstOrDefault(name => ValueOf(name) is not null) is { } was)
+            throw InputException.At(VariableOf(was), "an earlier name", $"'{VariableOf(setting)}'");
+    }
+
+    /// <summary>Refuses the earlier variables of a process's port.</summary>
+    public static void RefuseEarlierPorts() => RefuseEarlier("port", "data-port", "lane-port");
 
     /// <summary>A port; 0, for any free one, where no text is given.</summary>
     public static int Port(string? text, string place) =>

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Measures;
@@ -17,14 +18,14 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
         new("simulated_time", "simulated time"),
         new("simulated_seconds", "simulated seconds"),
         new("gradients", "gradients", MeasureKind.Count, true),
-        new("exchanges", "exchanges", MeasureKind.Count, true),
+        new("exchanges", "exchanges", MeasureKind.Count, true) { Also = "communications" },
         new("round", "rounds", MeasureKind.Count),
         new("rounds", "rounds", MeasureKind.Count),
         new("updates", "updates", MeasureKind.Count, true),
         new("batch", "rows per batch", MeasureKind.Count),
         new("bytes", "bytes", MeasureKind.Count, true),
         new("bytes_sent", "bytes", MeasureKind.Count),
-        new("relative_squared_distance", "error", MeasureKind.Distance) { Key = "error", Also = "relative-squared-distance" },
+        new("relative_squared_distance", "error", MeasureKind.Distance) { Key = "error" },
         new("mean_squared_distance", "distance", MeasureKind.Distance),
         new("suboptimality", "suboptimality", MeasureKind.Distance, true),
         new(Columns.ExcessLoss, "relative excess loss", MeasureKind.Distance, true),
@@ -59,7 +60,7 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
     public string Key { get; private init; } = Name.Replace('_', '-');
 
     /// <summary>Another name that they may have for it, or null.</summary>
-    public string? Also { get; private init; } = Renamed.Was(Name)?.Replace('_', '-');
+    public string? Also { get; private init; }
 
     /// <summary>Whether it has whole numbers, which grow.</summary>
     public bool IsCount => Kind == MeasureKind.Count;
@@ -73,11 +74,22 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
     /// <summary>The column of a measure.</summary>
     public static Column Of(Measure measure) => new(measure.Name.Replace('-', '_'), measure.Title, measure.Kind, IsGoal: true);
 
-    /// <summary>The column of a name, also of one that it had. What is not known here is measured by a program of the user.</summary>
-    public static Column Of(string name) => Known.GetValueOrDefault(Renamed.Now(name)) ?? new(name, name.Replace('_', ' '));
+    /// <summary>The column of a name. What is not known here is measured by a program of the user.</summary>
+    public static Column Of(string name) => Known.GetValueOrDefault(name) ?? new(name, name.Replace('_', ' '));
 
-    /// <summary>Whether any kind of run has a column of this name.</summary>
-    internal static bool IsKnown(string name) => Known.ContainsKey(Renamed.Now(name));
+    /// <summary>The column that the value of an option names, by its head in files or by its key.</summary>
+    /// <exception cref="InputException">The value is an earlier name.</exception>
+    internal static Column Named(string word, string option)
+    {
+        string name = word.Replace('-', '_');
+        if (All.FirstOrDefault(column => column.Key == word) is { } ofKey) return ofKey;
+        return StoredColumns.Now(name) is var now && now != name
+            ? throw InputException.At(option, $"the earlier name '{word}'", $"'{now}'")
+            : Of(name);
+    }
+
+    /// <summary>Whether any kind of run has a column of this name, or a stored table is read as if it had.</summary>
+    internal static bool IsKnown(string name) => Known.ContainsKey(StoredColumns.Now(name));
 
     /// <summary>What a run can be asked to reach.</summary>
     internal KeyAttribute Goal => new(Kind == MeasureKind.Budget ? $"the most {Title} to spend" : $"{Title} to reach")

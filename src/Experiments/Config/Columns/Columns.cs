@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Gossip.Core;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Experiments.Measures;
 
@@ -18,14 +19,12 @@ public sealed class Columns
 
     private readonly Dictionary<string, int> _places;
     private readonly Column[] _columns;
-    private readonly (string Was, int Place)[] _further;
 
     /// <summary>Columns that are known, by name.</summary>
     public Columns(IEnumerable<string> names)
     {
         _columns = [.. names.Select(Column.Of)];
         Names = [.. _columns.Select(column => column.Name)];
-        _further = [.. Renamed.Further(Names)];
         _places = Names.Index().ToDictionary(name => name.Item, name => name.Index, StringComparer.Ordinal);
     }
 
@@ -38,8 +37,8 @@ public sealed class Columns
     internal static bool ScoreTrainingRows(IEnumerable<string> names) =>
         !names.Any(name => name is "round" or "regret" or "recent_loss" or "model_loss");
 
-    /// <summary>The place of a column, by its name or one that it had; −1 where the run does not have it.</summary>
-    public int IndexOf(string name) => _places.GetValueOrDefault(Renamed.Now(name), -1);
+    /// <summary>The place of a column; −1 where the run does not have it.</summary>
+    public int IndexOf(string name) => _places.GetValueOrDefault(name, -1);
 
     /// <summary>A row with these cells; NaN in all others. Cells of columns that the run does not have are left out, and of two for one column the later counts.</summary>
     public Row Row(params IEnumerable<(string Column, double Value)> cells)
@@ -52,13 +51,13 @@ public sealed class Columns
     }
 
     /// <summary>The lines of a file of these rows. Numbers round-trip; what is not known is an empty cell.</summary>
-    public IEnumerable<string> Lines(IEnumerable<Row> rows) => rows.Select(Line).Prepend(string.Join(',', Names.Concat(_further.Select(column => column.Was))));
+    public IEnumerable<string> Lines(IEnumerable<Row> rows) => rows.Select(Line).Prepend(string.Join(',', Names));
 
     /// <summary>A row as it stands in a file.</summary>
     public string Line(Row row)
     {
         StringBuilder line = new();
-        foreach (int k in Enumerable.Range(0, _columns.Length).Concat(_further.Select(column => column.Place)))
+        for (int k = 0; k < _columns.Length; k++)
         {
             double value = row.Values[k];
             if (double.IsNaN(value)) line.Append(',');
@@ -79,7 +78,7 @@ public sealed class Columns
             string[] cells = line.Split(',');
             if (places is null)
             {
-                string[] heads = [.. cells.Select(Renamed.Now)];
+                string[] heads = StoredColumns.Header(cells);
                 (places, width) = ([.. Names.Select(name => Array.IndexOf(heads, name))], heads.Length);
                 // version 0.1.0 did not count the bytes of servers, and these columns came with 0.6.0
                 string[] later = [ElapsedSeconds, GradientsInAbsences, ExchangesInAbsences];

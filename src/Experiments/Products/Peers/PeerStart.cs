@@ -51,6 +51,7 @@ internal static class PeerStart
 
     private static HostOptions HostOptionsOf(PeerOptions options)
     {
+        ProcessSettings.RefuseEarlierPorts();
         Invitation? invitation = options.Invitation is { } file ? Invitation.Read(file) : null;
         SecuritySources sources = ProcessSettings.Security(ProcessSettings.ValueOf) with { Secret = options.Secret };
         ClusterSecurity security = invitation is null ? ClusterSecurity.Of(sources) : InvitedSecurity.Of(invitation, sources);
@@ -66,11 +67,7 @@ internal static class PeerStart
                 "nothing",
                 "the same secret at all peers, such as in GOSSIP_SECRET; 'gossip secret' makes one"
             );
-        return address.OptionsOf(options.Name!, security) with
-        {
-            LanePort = ProcessSettings.Port(ProcessSettings.ValueOf("data-port"), ProcessSettings.VariableOf("data-port")),
-            StableAfter = ClusterConfig.StableAfter(options.Peers ?? 1),
-        };
+        return address.OptionsOf(options.Name!, security) with { StableAfter = ClusterConfig.StableAfter(options.Peers ?? 1) };
     }
 
     private static MemberAddress AddressOf(PeerOptions options, IReadOnlyList<PeerAddress> seeds, bool isSecured)

@@ -2,6 +2,7 @@ using Gossip.Experiments.Cluster.Hosting;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Experiments.Products.Serving;
 
@@ -47,6 +48,8 @@ internal sealed class ServiceOutput(MemberSetup setup, LearnerService first, Run
         observer.Measured?.Invoke(new(setup, progress, first.Point()));
         if (folder is null || rows <= Spacing * _recordedRows)
             return;
+        if (_recordedRows < 0)
+            ServiceSession.WriteIfPossible(() => StoredColumns.Rewrite(folder[RunFolder.Metrics]));
         _recordedRows = rows;
         (string path, Row row) = (folder[RunFolder.Metrics], s_columns.Row(cells.Select(cell => (cell.Key, cell.Value))));
         IEnumerable<string> lines = s_columns.Lines([row]).Skip(new FileInfo(path) is { Exists: true, Length: > 0 } ? 1 : 0);

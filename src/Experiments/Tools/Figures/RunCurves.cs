@@ -21,6 +21,7 @@ internal static class RunCurves
     /// <summary>Reads them.</summary>
     public static IReadOnlyList<FigureCurve> Read(IReadOnlyList<string> folders, FigureSettings settings)
     {
+        _ = Column.Named(settings.X, "--x"); // refuses an earlier name
         if (!FigureSettings.Abscissas.Contains(settings.X)) throw InputException.At("--x", $"'{settings.X}'", $"one of {string.Join(", ", FigureSettings.Abscissas)}{Nearest.Hint(settings.X, FigureSettings.Abscissas)}");
         MetricsTable[] tables = [.. folders.Select(TableOf)];
         Column[] measures = MeasuresOf(tables, folders, settings.Y);
@@ -48,7 +49,8 @@ internal static class RunCurves
     {
         string[] common = [.. Measured(tables[0]).Where(name => tables.All(table => Measured(table).Contains(name)))];
         if (wanted.Count == 0) return [Column.Of(CellRun.Usual.FirstOrDefault(common.Contains) ?? throw InputException.At("--y", "nothing", $"a column: {string.Join(" and ", folders)} have no error, regret or loss in common"))];
-        return [.. wanted.Select(each => common.Contains(Renamed.Now(each.Replace('-', '_'))) ? Column.Of(each.Replace('-', '_')) : throw InputException.At("--y", $"'{each}'", $"one of {string.Join(", ", common)}{Nearest.Hint(each, common)}"))];
+        return [.. wanted.Select(each => Column.Named(each, "--y") is var column && common.Contains(column.Name) ? column
+            : throw InputException.At("--y", $"'{each}'", $"one of {string.Join(", ", common)}{Nearest.Hint(each, common)}"))];
     }
 
     private static double[] XOf(MetricsTable table, string folder, string wanted) => Find(table, wanted)
@@ -59,7 +61,8 @@ internal static class RunCurves
         // one each way
         : x == "messages" ? [.. found.Select(count => 2 * count)] : found;
 
-    private static IEnumerable<string> Measured(MetricsTable table) => table.Once.Where(column => column.Column.Any(double.IsFinite)).Select(column => column.Name);
+    private static IEnumerable<string> Measured(MetricsTable table) =>
+        table.Named.Where(column => column.Column.Any(double.IsFinite)).Select(column => column.Name);
 
     /// <summary>The band over some runs, with x in place of the time.</summary>
     private static IReadOnlyList<QuantileBand> BandsOf(IReadOnlyList<CurvePoint>[] runs) =>

@@ -59,7 +59,8 @@ internal static class SweepCurves
     private static Column[] LastMeasuresOf(SweepGroup[] groups, IReadOnlyList<string> wanted)
     {
         string[] kept = [.. groups.SelectMany(group => group.Runs).SelectMany(run => run.Summary.Measures?.Keys.ToArray() ?? []).Prepend(groups[0].Measure!.Name).Distinct()];
-        return wanted.Count == 0 ? [groups[0].Measure!] : [.. wanted.Select(each => Column.Of(each.Replace('-', '_')) is var column && kept.Contains(column.Name) ? column
+        return wanted.Count == 0 ? [groups[0].Measure!]
+            : [.. wanted.Select(each => Column.Named(each, "--y") is var column && kept.Contains(column.Name) ? column
             : throw InputException.At("--y", $"'{each}'", $"{string.Join(" or ", kept)}; for others, set 'measure: {each}' in the sweep file"))];
     }
 
@@ -68,7 +69,7 @@ internal static class SweepCurves
     {
         Column measure = groups[0].Measure!, accuracy = Column.Of("accuracy");
         Column[] kept = groups.All(group => group.Accuracies.Count > 0) && measure != accuracy ? [measure, accuracy] : [measure];
-        return wanted.Count == 0 ? [measure] : [.. wanted.Select(each => kept.FirstOrDefault(column => column.Name == Renamed.Now(each.Replace('-', '_')))
+        return wanted.Count == 0 ? [measure] : [.. wanted.Select(each => kept.FirstOrDefault(Column.Named(each, "--y").Equals)
             ?? throw InputException.At("--y", $"'{each}'", $"{string.Join(" or ", kept.Select(column => column.Name))}; for others, set 'measure: {each}' in the sweep file"))];
     }
 }

@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Sweeps;
@@ -84,7 +85,7 @@ internal sealed record CellResult
     {
         try
         {
-            return Renamed.Once(JsonNode.Parse(DiskFile.ReadText(path))!).Deserialize<CellResult>(s_options);
+            return StoredColumns.Migrate(JsonNode.Parse(DiskFile.ReadText(path))).Deserialize<CellResult>(s_options);
         }
         catch (Exception error) when (error is JsonException or IOException)
         {

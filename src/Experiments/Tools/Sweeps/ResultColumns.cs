@@ -48,7 +48,7 @@ internal static class ResultColumns
         [Number("busiest_node", r => r.BusiestNode), Text("notes", r => string.Join(" | ", r.Notes.Concat(r.Warnings)))];
 
     /// <summary>The names that nothing swept can have.</summary>
-    public static IReadOnlyCollection<string> Names { get; } = [.. TableColumn<SweepRow>.Twice(s_own).Select(c => c.Name)];
+    public static IReadOnlyCollection<string> Names { get; } = [.. s_own.Select(c => c.Name)];
 
     /// <summary>The columns of a sweep.</summary>
     public static IReadOnlyList<TableColumn<SweepRow>> Of(Sweep sweep)
@@ -62,16 +62,15 @@ internal static class ResultColumns
         // an axis of an earlier release may have the name of a later column
         IEnumerable<TableColumn<SweepRow>> later = ofNodes.Select(OfMeasure).Concat(s_later.Skip(sweep.VariesNetwork ? 0 : 1))
             .ExceptBy(sweep.Axes.Select(axis => axis.Name), column => column.Name);
-        TableColumn<SweepRow>[] earlier =
+        return
         [
             .. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values),
             seed,
             .. s_own.Skip(1),
             .. asked.Select(OfMeasure),
             .. HasSeconds(sweep) ? s_seconds : [],
+            .. later,
         ];
-        // Later columns follow the earlier names too, so that no column moves.
-        return [.. TableColumn<SweepRow>.Twice(earlier), .. later];
     }
 
     /// <summary>Whether some runs predict the seconds of a cluster.</summary>

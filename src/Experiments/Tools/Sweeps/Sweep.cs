@@ -133,7 +133,7 @@ public sealed class Sweep
         Sweep read = new(document, SourceOf(experiment!, text, path, own, experiments, root), axes)
         {
             Name = name,
-            Measure = Measures.FirstOrDefault(m => m.Key == settings.Measure || m.Also == settings.Measure),
+            Measure = Measures.FirstOrDefault(m => m.Key == settings.Measure || m.Name == settings.Measure.Replace('-', '_')),
             Penalties = penalties,
             Target = settings.Target,
             IsOfMeans = settings.Band == "t",

@@ -24,7 +24,7 @@ internal static class SweepOutput
             folder.Write(RunFolder.Coefficients, Coefficient.Writer(rows.SelectMany(row => (row.Result?.Coefficients ?? []).Select(each => (row.Cell, each))), row => row.each,
                 [.. ResultColumns.Swept<(SweepCell Cell, Coefficient each)>(sweep.Axes, row => row.Cell.Values), TableColumn<(SweepCell Cell, Coefficient each)>.Text("seed", row => $"{row.Cell.Seed}")]));
         SweepGroup[] groups = [.. rows.GroupBy(r => r.Cell.Group).Select(g => new SweepGroup(sweep, [.. g]))];
-        WriteCsv(folder, SweepFolder.Curves, TableColumn<(SweepGroup Group, QuantileBand Band)>.Twice(CurveColumns(sweep)), groups.SelectMany(g => g.Bands.Select(b => (g, b))));
+        WriteCsv(folder, SweepFolder.Curves, CurveColumns(sweep), groups.SelectMany(g => g.Bands.Select(b => (g, b))));
         IReadOnlyList<PairedDifference> paired = PairedDifference.Of(sweep, groups);
         if (sweep.Pair is not null) WriteCsv(folder, SweepFolder.Paired, PairColumns(sweep), paired);
         else DiskFile.Delete(folder[SweepFolder.Paired]);

@@ -68,7 +68,7 @@ public sealed record SweepSummary
     public required string Folder { get; init; }
 
     /// <summary>As one JSON object.</summary>
-    public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Summary.Options)!).ToJsonString(Summary.Options);
+    public string ToJson() => JsonSerializer.Serialize(this, Summary.Options);
 
     /// <summary>The problem of a combination. Only those of the same problem compete.</summary>
     internal string ProblemOf(Rank rank) => string.Join('\n', RankedWithin.Select(axis => rank.Values[axis]));

@@ -89,7 +89,6 @@ public sealed class Instruments : IDisposable
 
     private void Gauge(string name, string? unit, string what, Func<ProcessReport, StatusSampler, double> read)
     {
-        if (Renamed.Was(name) is { } was) Gauge(was, unit, $"The same as {name}, under its old name", read);
         _meter.CreateObservableGauge(name, () => Process(read).Where(v => !double.IsNaN(v)).Select(v => new Measurement<double>(v)), unit, what);
     }
 
@@ -97,7 +96,6 @@ public sealed class Instruments : IDisposable
 
     private void Counter(string name, string? unit, string what, Func<ProcessReport, StatusSampler, long> read)
     {
-        if (Renamed.Was(name) is { } was) Counter(was, unit, $"The same as {name}, under its old name", read);
         _meter.CreateObservableCounter(name, () => Process(read).Select(v => new Measurement<long>(v)), unit, what);
     }
 

@@ -46,7 +46,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         TransportOptions lane = new()
         {
             Host = options.Host,
-            Port = options.Port > 0 ? options.Port : options.LanePort,
+            Port = options.Port,
             IsPortOption = options.Port > 0,
             Reach = options.OutboundOnly ? Reach.OutboundOnly : Reach.Listens,
             Relays = options.Seeds,

@@ -23,9 +23,6 @@ public sealed record HostOptions
     /// <summary>The one port of the process; 0 takes a free one.</summary>
     public int Port { get; init; }
 
-    /// <summary>Stands for <see cref="Port"/> where that is 0, and is not used otherwise.</summary>
-    public int LanePort { get; init; }
-
     /// <summary>Whether the process listens on nothing, and is called through the members that do.</summary>
     internal bool OutboundOnly { get; init; }
 

@@ -28,7 +28,8 @@ public sealed class ExchangeTraces(double share)
         if (span is null) return;
         (int i, int j) = Ends(link);
         span.SetTag("gossip.node", link.Node).SetTag("gossip.edge", $"{i}-{j}").SetTag("gossip.sequence", link.Sequence)
-            .SetTag("gossip.membership", node.Epoch.Id.ToString("x16", System.Globalization.CultureInfo.InvariantCulture)).SetTag("gossip.epoch", node.Epoch.Id.ToString("x16", System.Globalization.CultureInfo.InvariantCulture)).SetTag("gossip.time", node.Time);
+            .SetTag("gossip.membership", node.Epoch.Id.ToString("x16", System.Globalization.CultureInfo.InvariantCulture))
+            .SetTag("gossip.time", node.Time);
         if (link.Initiates) span.SetTag("gossip.resends", link.Resends);
         span.SetEndTime(end.UtcDateTime);
     }
