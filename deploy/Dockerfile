@@ -1,9 +1,9 @@
 # syntax=docker/dockerfile:1
 # The images of Gossip for amd64 and arm64, from the repository's root:
-#   docker build -f deploy/Dockerfile -t gossip:0.8.0 .
-#   docker build -f deploy/Dockerfile -t gossip:0.8.0-python --target python .
-#   docker build -f deploy/Dockerfile -t gossip:0.8.0-cpu --build-arg TORCH=cpu .
-#   docker build -f deploy/Dockerfile -t gossip:0.8.0-cuda --build-arg TORCH=cuda .
+#   docker build -f deploy/Dockerfile -t gossip:0.9.0 .
+#   docker build -f deploy/Dockerfile -t gossip:0.9.0-python --target python .
+#   docker build -f deploy/Dockerfile -t gossip:0.9.0-cpu --build-arg TORCH=cpu .
+#   docker build -f deploy/Dockerfile -t gossip:0.9.0-cuda --build-arg TORCH=cuda .
 # TORCH: none (small; no neural networks), or for amd64 cpu (0.5 GB more) or cuda.
 # The tags of .NET name one patch. The runtime stands in src/Cli/Gossip.Cli.csproj too.
 ARG SDK=mcr.microsoft.com/dotnet/sdk:11.0.100-resolute

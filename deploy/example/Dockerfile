@@ -1,3 +1,3 @@
-FROM registry.example/gossip:0.8.0-python
+FROM registry.example/gossip:0.9.0-python
 RUN pip install torch
 COPY deploy/example/*.py examples/data/digits.csv /app/

@@ -30,7 +30,7 @@ public sealed class A_pool_of_GPUs(TestCluster cluster)
         Machines(user, Training).ShouldAllBe(machine => machine.StartsWith("gpus-", StringComparison.Ordinal));
         string container = "{.items[0].spec.containers[0].image} {.items[0].spec.containers[0].resources.limits}";
         user.Run($"kubectl get pods {Training} -o jsonpath='{container}'")
-            .ShouldBe("""registry.example/gossip:0.8.0-cuda {"memory":"8Gi","nvidia.com/gpu":"1"}""");
+            .ShouldBe("""registry.example/gossip:0.9.0-cuda {"memory":"8Gi","nvidia.com/gpu":"1"}""");
 
         Complete(user);
         Machines(user, "").ShouldAllBe(machine => machine.StartsWith("machine-", StringComparison.Ordinal));

@@ -40,7 +40,7 @@ public sealed class The_chart
         { "data in a ConfigMap", ["--set", "data.volume.configMap.name=small,data.mountPath=/small"], ["small"] },
         { "checkpoints that go with the pod", ["--set", "checkpoints.persistent=false"], [] },
         { "a class and size of claims", ["--set", "checkpoints.storageClass=fast,checkpoints.size=20Gi,checkpoints.whenScaled=Delete,checkpoints.whenDeleted=Delete"], [] },
-        { "other ports", ["--set", "ports.control=5001,ports.lane=5002,ports.http=5003"], [] },
+        { "other ports", ["--set", "ports.control=5001,ports.http=5003"], [] },
         { "neither budget nor policy", ["--set", "disruptionBudget.enabled=false,networkPolicy.enabled=false"], [] },
         { "an account", ["--set", "serviceAccount.name=runner"], ["runner"] },
         { "monitoring", ["--set", "metrics.serviceMonitor.enabled=true,metrics.rules.enabled=true,metrics.dashboard.enabled=true"], [] },
@@ -72,7 +72,7 @@ public sealed class The_chart
     public void Is_what_the_values_say()
     {
         Manifests all = Chart.Manifests(Everything);
-        all.Container.Image.ShouldBe("gossip:0.8.0-cuda");
+        all.Container.Image.ShouldBe("gossip:0.9.0-cuda");
         all.Container.Resources.Limits["nvidia.com/gpu"].ToString().ShouldBe("2");
         all.Variable("GOSSIP_DEVICE").ShouldBe("round-robin");
         all.Variable("GOSSIP_CERTIFICATE_KEY").ShouldBe("/var/run/secrets/gossip-tls/tls.key");
@@ -85,7 +85,7 @@ public sealed class The_chart
         all.Only<Certificate>().Spec.DnsNames.ShouldContain("*.gossip");
 
         Manifests plain = Chart.Manifests();
-        plain.Container.Image.ShouldBe("gossip:0.8.0");
+        plain.Container.Image.ShouldBe("gossip:0.9.0");
         plain.Container.Resources.Limits.Keys.ShouldBe(["memory"]);
         plain.Container.Env.ShouldNotContain(e => e.Name == "GOSSIP_CERTIFICATE" || e.Name == "GOSSIP_DEVICE");
         plain.Set.Spec.VolumeClaimTemplates.ShouldHaveSingleItem().Spec.Resources.Requests["storage"].ToString().ShouldBe("1Gi");
@@ -125,12 +125,12 @@ public sealed class The_chart
     }
 
     [Theory]
-    [InlineData("gpu.count=1,image.version=0.8.0", "gossip:0.8.0-cuda", "8Gi")]
-    [InlineData("gpu.count=1,image.tag=0.8.0,resources.limits.memory=1Gi", "gossip:0.8.0", "1Gi")]
+    [InlineData("gpu.count=1,image.version=0.9.0", "gossip:0.9.0-cuda", "8Gi")]
+    [InlineData("gpu.count=1,image.tag=0.9.0,resources.limits.memory=1Gi", "gossip:0.9.0", "1Gi")]
     [InlineData("image.tag=20261226", "gossip:20261226", "1Gi")]
-    [InlineData("command={python,train.py}", "gossip:0.8.0-python", "4Gi")]
-    [InlineData("gpu.count=1,experiment=problem:\n  loss: process\n  command:\n  - python3\n  - model.py", "gossip:0.8.0-python", "8Gi")]
-    [InlineData("gpu.count=1,experiment=problem:\n  loss: process\n  command:\n  - /data/model", "gossip:0.8.0-cuda", "8Gi")]
+    [InlineData("command={python,train.py}", "gossip:0.9.0-python", "4Gi")]
+    [InlineData("gpu.count=1,experiment=problem:\n  loss: process\n  command:\n  - python3\n  - model.py", "gossip:0.9.0-python", "8Gi")]
+    [InlineData("gpu.count=1,experiment=problem:\n  loss: process\n  command:\n  - /data/model", "gossip:0.9.0-cuda", "8Gi")]
     public void Chooses_image_and_memory_for_the_work(string values, string image, string memory)
     {
         V1Container container = Chart.Manifests("--set", values).Container;
@@ -190,7 +190,7 @@ public sealed class The_chart
     public void Runs_images_that_a_digest_names()
     {
         string digest = $"sha256:{new string('a', 64)}";
-        Chart.Manifests("--set", $"image.digest={digest}").Container.Image.ShouldBe($"gossip:0.8.0@{digest}");
+        Chart.Manifests("--set", $"image.digest={digest}").Container.Image.ShouldBe($"gossip:0.9.0@{digest}");
         string[] bases = [.. File.ReadLines(Repository.PathOf("deploy/Dockerfile")).Where(line => line.StartsWith("ARG") && line.Contains("mcr."))];
         bases.Length.ShouldBe(2);
         bases.ShouldAllBe(line => Regex.IsMatch(line, $@":{Environment.Version.Major}\.0\.\d+-[a-z-]+$"));

@@ -45,7 +45,7 @@ public sealed class The_values_of_a_pool
     {
         V1Container pod = Objects($"mode=pool,{values}").OfType<V1Job>().Single().Spec.Template.Spec.Containers.Single();
 
-        pod.Image.ShouldBe($"gossip:0.8.0{suffix}");
+        pod.Image.ShouldBe($"gossip:0.9.0{suffix}");
         (pod.Env.SingleOrDefault(each => each.Name == "GOSSIP_FOLDER")?.Value).ShouldBe(folder);
         pod.Env.ShouldNotContain(each => each.Name == "GOSSIP_PEERS");
     }

@@ -20,7 +20,7 @@ secretGenerator:
 labels:
   - pairs: { app.kubernetes.io/name: gossip, app.kubernetes.io/instance: gossip }
     includeSelectors: true
-  - pairs: { app.kubernetes.io/version: "0.8.0" }
+  - pairs: { app.kubernetes.io/version: "0.9.0" }
 images:
   - name: gossip
-    newTag: "0.8.0"
+    newTag: "0.9.0"

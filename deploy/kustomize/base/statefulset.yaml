@@ -37,7 +37,7 @@ spec:
             matchLabels: {}
       containers:
         - name: gossip
-          image: gossip:0.8.0
+          image: gossip:0.9.0
           imagePullPolicy: IfNotPresent
           # a mistake is the last line of the log, and so the reason that `describe pod` shows
           terminationMessagePolicy: FallbackToLogsOnError

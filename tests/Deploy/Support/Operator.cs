@@ -30,8 +30,8 @@ internal sealed class Operator : IDisposable
             mkdir examples
             cp -r "{Repository.PathOf("examples")}"/{"{data,sites}"} examples
             ln -s "{AppContext.BaseDirectory}gossip" .
-            docker build -f deploy/Dockerfile -t registry.example/gossip:0.8.0 .
-            docker push registry.example/gossip:0.8.0
+            docker build -f deploy/Dockerfile -t registry.example/gossip:0.9.0 .
+            docker push registry.example/gossip:0.9.0
             """,
             BuildSeconds
         );
