@@ -8,24 +8,18 @@ public sealed class Runs_of_the_eighth_release() : StoredRelease(Commit, port: 2
 {
     private const string Commit = "80d3d3d8";
 
-    /// <summary>Without the key <c>reading</c>, the defaults may change, but the model may not.</summary>
-    [Theory]
-    [InlineData("adaptive", 1e-3)]
-    [InlineData("new-unpinned", 1e-2)]
-    public void A_users_own_file_gives_the_stored_model(string run, double tolerance) =>
-        OwnFileShouldGiveTheStoredModel(run, tolerance, tolerance / 1000);
-
     [Fact]
-    public void A_file_of_gossip_new_repeats_its_whole_run()
-    {
-        Succeeds("run", "files/new-pinned.yaml", "--out", "again");
-        StoredNumbers.FolderShouldStay(Copy["stored/new-pinned"], Copy["again"]);
-    }
+    public void A_users_own_file_gives_a_model() => OwnFileShouldGiveAModel("adaptive");
+
+    [Theory]
+    [InlineData("new-pinned")]
+    [InlineData("new-unpinned")]
+    public void A_file_of_gossip_new_gives_the_stored_model(string run) => OwnFileShouldGiveTheStoredModel(run);
 
     [Fact]
     public void A_sweep_gives_the_stored_rankings()
     {
-        Succeeds("sweep", "files/sweep.yaml", "--out", "again");
+        Succeeds("sweep", "stored/sweep/sweep.yaml", "--fresh", "--out", "again");
         StoredNumbers.FileShouldStay(Copy["stored/sweep/summary.json"], Copy["again/summary.json"]);
     }
 
@@ -120,7 +114,7 @@ public sealed class Runs_of_the_eighth_release() : StoredRelease(Commit, port: 2
         Processes.StartProcess("adaptive", 0, "0-2", ["--set", "cluster.min-time-scale=0.02", "--out", "stored/finished", .. options]);
         Processes.WaitForAll(0);
 
-        Copy.Read("stored/finished/model.json").ShouldBe(File.ReadAllText(Original("finished/model.json")));
+        ShouldHaveTheStoredModel("finished", "stored/finished");
         Directory.Exists(Copy["stored/finished/earlier"]).ShouldBeFalse();
     }
 

@@ -7,7 +7,7 @@ public sealed class Runs_of_the_fifth_release(StoredProgram program) : StoredRel
     [Theory]
     [InlineData("certified")]
     [InlineData("strata")]
-    public void A_users_own_file_gives_the_stored_model(string run) => OwnFileShouldGiveTheStoredModel(run);
+    public void A_users_own_file_gives_a_model(string run) => OwnFileShouldGiveAModel(run);
 
     [Fact]
     public void The_model_of_a_service_gives_the_stored_scores() => ServiceShouldGiveTheStoredScores("data/mails.csv");

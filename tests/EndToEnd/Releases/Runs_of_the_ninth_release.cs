@@ -18,11 +18,7 @@ public sealed class Runs_of_the_ninth_release() : StoredRelease(Commit, Port)
     [InlineData("new-learner")]
     [InlineData("new-learners")]
     [InlineData("new-sparse")]
-    public void A_file_of_gossip_new_repeats_its_whole_run(string run)
-    {
-        Succeeds("run", $"files/{run}.yaml", "--out", "again");
-        StoredNumbers.FolderShouldStay(Copy[$"stored/{run}"], Copy["again"]);
-    }
+    public void A_file_of_gossip_new_gives_the_stored_model(string run) => OwnFileShouldGiveTheStoredModel(run);
 
     /// <summary>Without the key <c>reading</c>, the defaults may change, but the model may not.</summary>
     [Theory]
@@ -32,7 +28,7 @@ public sealed class Runs_of_the_ninth_release() : StoredRelease(Commit, Port)
     {
         string file = Copy[$"files/{run}.yaml"];
         File.WriteAllLines(file, File.ReadAllLines(file).Where(line => !line.StartsWith("reading:", StringComparison.Ordinal)));
-        OwnFileShouldGiveTheStoredModel(run, 1e-2, 1e-5);
+        OwnFileShouldGiveTheStoredModel(run);
     }
 
     [Theory]
@@ -71,7 +67,13 @@ public sealed class Runs_of_the_ninth_release() : StoredRelease(Commit, Port)
     [FullFact]
     public void Python_loads_the_stored_model_and_predicts_as_before()
     {
-        using Process script = Start(Python.With("numpy"), "programs/predict.py", "stored/new-fills", "data/later.csv");
+        using Process script = StoredProcesses.StartScript(
+            Copy,
+            Python.With("numpy"),
+            "programs/predict.py",
+            "stored/new-fills",
+            "data/later.csv"
+        );
         Finished finished = Shell.Wait(script);
 
         finished.Code.ShouldBe(0, finished.Error);
@@ -136,7 +138,13 @@ public sealed class Runs_of_the_ninth_release() : StoredRelease(Commit, Port)
         LossOverTheLeast(run, $"stored/{run}").ShouldBe(1, tolerance);
         ShouldHaveSetNothingAside($"stored/{run}");
         // A pool that began anew would reach the optimum too, so the stored measurements must come first.
-        using Process check = Start(Python.With("csv"), "programs/kept.py", $"stored/{run}.metrics.csv", $"stored/{run}/metrics.csv");
+        using Process check = StoredProcesses.StartScript(
+            Copy,
+            Python.With("csv"),
+            "programs/kept.py",
+            $"stored/{run}.metrics.csv",
+            $"stored/{run}/metrics.csv"
+        );
         Finished kept = Shell.Wait(check);
         kept.Code.ShouldBe(0, kept.Error);
     }
@@ -157,7 +165,7 @@ public sealed class Runs_of_the_ninth_release() : StoredRelease(Commit, Port)
         Processes.StartMember("pool", 2, ["--out", "stored/pool-finished", .. options]);
         Processes.WaitForAll(0);
 
-        Copy.Read("stored/pool-finished/model.json").ShouldBe(File.ReadAllText(Original("pool-finished/model.json")));
+        ShouldHaveTheStoredModel("pool-finished", "stored/pool-finished");
         StoredNumbers.FileShouldStay(Original("pool-finished/summary.json"), Copy["stored/pool-finished/summary.json"]);
         ShouldHaveSetNothingAside("stored/pool-finished");
     }
@@ -168,23 +176,13 @@ public sealed class Runs_of_the_ninth_release() : StoredRelease(Commit, Port)
         Processes.StartMember("pool", 2, "--checkpoint", "stored/pool-finished/checkpoints", "--out", "stored/elsewhere");
         Processes.WaitForAll(0);
 
-        Copy.Read("stored/elsewhere/model.json").ShouldBe(File.ReadAllText(Original("pool-finished/model.json")));
+        ShouldHaveTheStoredModel("pool-finished", "stored/elsewhere");
         StoredNumbers.FileShouldStay(Original("pool-finished/metrics.csv"), Copy["stored/elsewhere/metrics.csv"]);
     }
 
     protected override string RunClient(string action, string run, int node = 0) => Processes.RunClient([action], node);
 
     private static string Original(string file) => Repository.Data("releases", Commit, "stored", file);
-
-    /// <summary>Starts a script of the release, which finds the present module and the present command.</summary>
-    private Process Start(string python, params string[] arguments)
-    {
-        string path = $"PATH={AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}";
-        return Copy.StartAs(
-            "env",
-            [path, $"PYTHONPATH={AppContext.BaseDirectory}python", "PYTHONDONTWRITEBYTECODE=1", python, .. arguments]
-        );
-    }
 
     private void ShouldHaveSetNothingAside(string folder) =>
         Directory.GetFileSystemEntries(Copy[folder], "earlier*", SearchOption.AllDirectories).ShouldBeEmpty();

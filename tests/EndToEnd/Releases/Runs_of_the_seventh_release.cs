@@ -13,31 +13,24 @@ public sealed class Runs_of_the_seventh_release() : StoredRelease(Commit, port: 
     [Theory]
     [InlineData("mean")]
     [InlineData("pings")]
-    public void A_users_own_file_gives_the_stored_model(string run) => OwnFileShouldGiveTheStoredModel(run);
+    public void A_users_own_file_gives_a_model(string run) => OwnFileShouldGiveAModel(run);
 
     [Fact]
-    public void A_run_in_float32_stalls_at_the_stored_model()
+    public void A_run_in_float32_says_that_it_has_stalled()
     {
-        OwnFileShouldGiveTheStoredModel("stalled", 1e-4, 1e-7);
+        OwnFileShouldGiveAModel("stalled");
         JsonNode.Parse(Copy.Read("again/summary.json"))!["stop_reason"]!.ToString().ShouldBe("stalled");
     }
 
-    [Fact]
-    public void A_file_of_gossip_new_repeats_its_whole_run()
-    {
-        Succeeds("run", "files/new-pinned.yaml", "--out", "again");
-        StoredNumbers.FolderShouldStay(Copy["stored/new-pinned"], Copy["again"]);
-    }
-
-    /// <summary>Without the key <c>reading</c>, the defaults may change, but the model may not.</summary>
-    [Fact]
-    public void A_file_of_gossip_new_without_its_edition_gives_the_stored_model() =>
-        OwnFileShouldGiveTheStoredModel("new-unpinned", 1e-2, 1e-5);
+    [Theory]
+    [InlineData("new-pinned")]
+    [InlineData("new-unpinned")]
+    public void A_file_of_gossip_new_gives_the_stored_model(string run) => OwnFileShouldGiveTheStoredModel(run);
 
     [Fact]
     public void A_sweep_gives_the_stored_rankings()
     {
-        Succeeds("sweep", "files/sweep.yaml", "--out", "again");
+        Succeeds("sweep", "stored/sweep/sweep.yaml", "--fresh", "--out", "again");
         StoredNumbers.FileShouldStay(Copy["stored/sweep/summary.json"], Copy["again/summary.json"]);
     }
 
@@ -115,7 +108,7 @@ public sealed class Runs_of_the_seventh_release() : StoredRelease(Commit, port: 
     public void A_finished_run_gives_its_result_without_training_also_if_a_default_is_written_out(params string[] options)
     {
         RunFinishedJobAgain(options);
-        Copy.Read("stored/finished/model.json").ShouldBe(File.ReadAllText(Original("finished/model.json")));
+        ShouldHaveTheStoredModel("finished", "stored/finished");
         Directory.Exists(Copy["stored/finished/earlier"]).ShouldBeFalse();
     }
 

@@ -1,19 +1,23 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.EndToEnd.Tests;
 
-/// <summary>Compares what a release stored with what the present program writes: every file, key and column stays, up to rounding.</summary>
+/// <summary>
+/// Compares what a release stored with what the present program writes: every file, key and column stays, under today's name and up to
+/// rounding.
+/// </summary>
 internal static class StoredNumbers
 {
     /// <summary>Durations, text for people, forecasts, and whatever follows from the last bits.</summary>
     private static readonly string[] Free = (
-        "seconds events_per_second rounds_per_second updates_per_second digest folder name version outcome threads expected_rate "
-        + "forecast_rate held_back slowdown_causes optimum_residual measured_rate convergence_rate notes"
+        "seconds events_per_second rounds_per_second updates_per_second digest folder name version outcome threads "
+        + "forecast_rate slowdown_causes optimum_residual convergence_rate notes"
     ).Split(' ');
 
-    /// <summary>Text for people that only a run with a warning has. Earlier releases also warned of models whose loss was good.</summary>
-    private const string Warning = "advice";
+    /// <summary>Keys that may go: the marks of a file's format, and text for people that only a run with a warning has.</summary>
+    private static readonly string[] Optional = ["format", "reading", "advice"];
 
     public static void FolderShouldStay(string then, string now, double relative = 1e-6, double absolute = 1e-12)
     {
@@ -30,6 +34,22 @@ internal static class StoredNumbers
     public static void FileShouldStay(string then, string now, double relative = 1e-6, double absolute = 1e-12) =>
         Differences(Path.GetFileName(now), Read(then), FitWithAuc(then) is null ? WithoutHistogram(now) : Read(now), (relative, absolute))
             .ShouldBeEmpty();
+
+    public static void ColumnsShouldStay(string then, string now, double tolerance, params string[] columns)
+    {
+        JsonArray chosen = [.. Read(then).AsArray().Select(row => Chosen(row!.AsObject()))];
+        Differences(Path.GetFileName(now), chosen, Read(now), (tolerance, tolerance / 100)).ShouldBeEmpty();
+
+        JsonObject Chosen(JsonObject row) => new(columns.Select(name => KeyValuePair.Create(name, (JsonNode?)row[name]!.DeepClone())));
+    }
+
+    /// <summary>A table that went on from a stored one has no earlier name, and no row of the earlier width.</summary>
+    public static void ShouldHaveTheColumnsOfToday(string table)
+    {
+        string[] header = File.ReadLines(table).First().Split(',');
+        StoredColumns.Header(header).Distinct().ShouldBe(header);
+        File.ReadLines(table).Where(line => !line.Contains('"')).ShouldAllBe(line => line.Count(c => c == ',') == header.Length - 1);
+    }
 
     /// <summary>The closing pass of a logistic fit sends 1,024 numbers for the AUC, which the first three releases did not send.</summary>
     private static JsonNode WithoutHistogram(string path)
@@ -61,18 +81,20 @@ internal static class StoredNumbers
     private static JsonNode Read(string path)
     {
         if (path.EndsWith(".json", StringComparison.Ordinal))
-            return JsonNode.Parse(File.ReadAllText(path))!;
+            return StoredColumns.Migrate(JsonNode.Parse(File.ReadAllText(path)))!;
         string[][] lines = [.. File.ReadLines(path).Select(line => line.Split(','))];
+        string[] header = StoredColumns.Header(lines[0]);
         return new JsonArray([.. lines.Skip(1).Select(Row)]);
 
-        JsonObject Row(string[] cells) => new(lines[0].Zip(cells, (head, cell) => KeyValuePair.Create(head, (JsonNode?)cell)));
+        JsonObject Row(string[] cells) =>
+            new(header.Zip(cells, (head, cell) => KeyValuePair.Create(head, (JsonNode?)cell)).DistinctBy(cell => cell.Key));
     }
 
     private static IEnumerable<string> Differences(string place, JsonNode? then, JsonNode? now, (double, double) tolerance) =>
         (then, now) switch
         {
             (JsonObject keys, JsonObject present) => keys.SelectMany(pair =>
-                pair.Key == Warning ? []
+                Optional.Contains(pair.Key) ? []
                 : !present.ContainsKey(pair.Key) ? [$"{place}.{pair.Key} is gone"]
                 : Free.Contains(pair.Key) ? []
                 : Differences($"{place}.{pair.Key}", pair.Value, present[pair.Key], tolerance)
@@ -87,6 +109,9 @@ internal static class StoredNumbers
     {
         if (then == "" || then == now)
             return true;
+        // A label such as 01 must keep its spelling.
+        if (then is ['0', >= '0' and <= '9', ..])
+            return false;
         return double.TryParse(then, CultureInfo.InvariantCulture, out double before)
             && double.TryParse(now, CultureInfo.InvariantCulture, out double after)
             && Math.Abs(before - after) <= tolerance.Relative * Math.Abs(before) + tolerance.Absolute;

@@ -77,5 +77,13 @@ internal sealed class StoredProcesses(Shell shell, int port) : IDisposable
         return string.Concat(all.Select(finished => finished.Out + finished.Error));
     }
 
-    private void Start(string[] arguments) => _started.Add(shell.StartIn("exec env GOSSIP_HTTP_TOKEN=stored \"$@\"", arguments));
+    public void Start(params string[] arguments) => _started.Add(shell.StartIn("exec env GOSSIP_HTTP_TOKEN=stored \"$@\"", arguments));
+
+    /// <summary>Starts a script of a release, which finds the present module and the present command.</summary>
+    public static Process StartScript(Shell copy, string python, params string[] arguments)
+    {
+        string path = $"PATH={AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}";
+        string module = $"PYTHONPATH={AppContext.BaseDirectory}python";
+        return copy.StartAs("env", [path, module, "PYTHONDONTWRITEBYTECODE=1", "OMP_NUM_THREADS=1", python, .. arguments]);
+    }
 }

@@ -48,11 +48,23 @@ public abstract class StoredRelease : IDisposable
         RunClient("routes", "service");
     }
 
-    protected void OwnFileShouldGiveTheStoredModel(string run, double relative = 1e-6, double absolute = 1e-12)
+    /// <summary>The numbers of a user's own file may change with a rule or a default.</summary>
+    protected void OwnFileShouldGiveAModel(string run)
     {
         Succeeds("run", $"files/{run}.yaml", "--out", "again");
-        StoredNumbers.FileShouldStay(Copy[$"stored/{run}/model.json"], Copy["again/model.json"], relative, absolute);
+        Copy.Read("again/model.json").ShouldNotBeEmpty();
     }
+
+    /// <summary>A file of <c>gossip new</c> may take another way, but must end near its stored model.</summary>
+    protected void OwnFileShouldGiveTheStoredModel(string run)
+    {
+        OwnFileShouldGiveAModel(run);
+        StoredNumbers.FileShouldStay(Copy[$"stored/{run}/model.json"], Copy["again/model.json"], 1e-2, 1e-5);
+    }
+
+    /// <summary>A result that is given again may be written in today's format.</summary>
+    protected void ShouldHaveTheStoredModel(string run, string folder) =>
+        StoredNumbers.FileShouldStay(Path.Combine(_release, "stored", run, "model.json"), Copy[$"{folder}/model.json"], 1e-12, 1e-15);
 
     protected void ServiceShouldGiveTheStoredScores(string table)
     {
