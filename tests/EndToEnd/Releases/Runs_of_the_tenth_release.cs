@@ -129,11 +129,12 @@ public sealed class Runs_of_the_tenth_release : IDisposable
         JsonNode.Parse(_copy.Read("planned/summary.json"))!["stop_reason"]!.ToString().ShouldBe("error");
     }
 
+    /// <summary>The pickled arrays name a module that came with NumPy 2.</summary>
     [FullTheory]
     [InlineData("pickles")]
     [InlineData("folders")]
     public void Python_opens_the_stored_models_and_predicts_as_before(string kind) =>
-        ShouldPrint($"runs/{kind}.json", Python.With("numpy", "pandas"), "programs/models.py", kind);
+        ShouldPrint($"runs/{kind}.json", Python.With("numpy._core", "pandas"), "programs/models.py", kind);
 
     /// <summary>A later learner may take other steps, so its answers after the late labels need only be near.</summary>
     [FullTheory]
