@@ -135,14 +135,6 @@ public sealed record Machines
         return Math.Max(ofGradients / Presence, 2 * UnitRule.RoundTrips * slowest);
     }
 
-    /// <summary>The shortest unit of time in which an accelerated method would be stable if the exchanges of a node overlapped. Clusters do not need it.</summary>
-    public double StableUnit(TimeVaryingGraph schedule)
-    {
-        (RatedGraph rated, Graph graph) = (schedule.Graphs[0], schedule.Graphs[0].Graph);
-        return Enumerable.Range(0, graph.Nodes).Max(node => graph.NeighboursOf(node).ToArray().Aggregate(new Live.NodeLoad(schedule.Chi1),
-            (load, next) => load.With(rated.Rates[next.Edge], ExchangeTimes.IsDefault ? 1 : ExchangeTimes[schedule.Union.IndexOf(node, next.Node)])).Stable);
-    }
-
     /// <summary>The time that each node spends on exchanges in a unit of time; the most in any graph of a schedule.</summary>
     public double[] Loads(TimeVaryingGraph schedule) => schedule.Graphs.Distinct()
         .Select(rated => Load.Of(rated, ExchangeTimes.IsDefault ? default(ImmutableArray<double>) : [.. rated.Graph.Edges.Select(edge => ExchangeTimes[schedule.Union.IndexOf(edge.I, edge.J)])]))

@@ -57,9 +57,6 @@ public abstract class LearnerGroup
     /// <summary>A node's hidden iterate.</summary>
     public ReadOnlySpan<double> Hidden(int node) => Learners[node].Learner.Anchored;
 
-    /// <summary>The regret of one node.</summary>
-    public double RegretOf(int node) => Of(Learners[node]);
-
     /// <summary>Rounds that one node has played.</summary>
     public long RoundsOf(int node) => Learners[node].Rounds;
 
