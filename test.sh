@@ -55,7 +55,7 @@ program_of() { echo "$(tests/output-of.sh "tests/$1")/Gossip.$1.Tests"; }
 # run NAME FILTER...: runs a project, such as Core, or one of its processes, such as Cluster.1.
 run() {
   local name=$1 project=${1%.*} began=$SECONDS TIMEFORMAT='%1U %1S'; shift
-  { time "$(program_of "$project")" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1; } \
+  { time "$(program_of "$project")" -noLogo -noColor -result-trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1; } \
     2>"$results/$name.cpu"
   local code=$?
   [ "$code" -eq 0 ] || cat "$results/$name.txt"
