@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Asynchronous FedAvg: the server applies each update as it arrives, so slow clients send updates of old models.
 # The report draws that staleness for each client. `gossip cluster` runs the same file in real processes.
-reading: 8
 problem:
   loss: logistic
   l2: 0.01

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Cliques that hold all classes come near the complete graph (Bellet et al., 2022): gossip sweep examples/d-cliques.yaml
 experiment:
-  reading: 8
   problem:
     loss: softmax
     data: data/digits.csv

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Spot machines come and go as a trace says, and three methods meet the same absences: gossip sweep examples/preemptions.yaml
 experiment:
-  reading: 8
   problem:
     loss: logistic
     l2: 0.01

@@ -26,7 +26,7 @@ internal static class Decentralised
                 GossipSetup setup = GossipSetup.Of(Experiment.Parse(FormattableString.Invariant($$"""
                     problem: { loss: torch, model: cnn, data: train-images-idx3-ubyte, test: t10k-images-idx3-ubyte, scale: 255, batch: 32, split: { kind: dirichlet, alpha: 1 } }
                     graph: {{graph}}
-                    rates: { kind: uniform, total: {{int.Parse(graph.Split(':')[1], null) / 2}} }
+                    edge-rates: { kind: uniform, total: {{int.Parse(graph.Split(':')[1], null) / 2}} }
                     method: { name: {{name}}, step-size: {{rate}} }
                     stop: { time: {{Time}} }
                     """), Path.Combine(data, "fashion.yaml")));

@@ -50,11 +50,12 @@ internal static class SharedDigest
     public static byte[] Of(string settings, string nodes, string preparation = "", string constants = "") =>
         [.. Hash(settings), .. Hash(nodes), .. Hash(preparation), .. Hash(constants)];
 
-    /// <summary>The same digest with another text of the settings.</summary>
-    public static byte[] WithSettings(byte[] digest, string settings) => [.. Hash(settings), .. digest[PartBytes..]];
-
-    /// <summary>What checkpoints are bound to. They hold estimates, which suit other constants too, such as those of a later stop.</summary>
-    public static ReadOnlySpan<byte> WithoutConstants(ReadOnlySpan<byte> digest) => digest[..Math.Min(digest.Length, 3 * PartBytes)];
+    /// <summary>
+    /// Whether a checkpoint with a stored digest suits the nodes: they must be the same, and so must the preparation of their data.
+    /// The identity in its folder vouches for the settings, and estimates suit other constants too, such as those of a later stop.
+    /// </summary>
+    public static bool Suits(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> digest) =>
+        stored[PartBytes..^PartBytes].SequenceEqual(digest[PartBytes..^PartBytes]);
 
     /// <summary>What a member with another digest has, in words. Both digests are in hexadecimal digits.</summary>
     public static string Difference(string own, string other) =>
@@ -63,7 +64,7 @@ internal static class SharedDigest
             var same when same < PartBytes || !IsOfPool(own) => s_differences[Math.Min(same / PartBytes, s_differences.Length - 1)],
             < 4 + 2 * PartBytes => "other rows, or another input file",
             < 4 + 3 * PartBytes => "another graph, another script, or other settings of its data",
-            _ => "another 'stop', other measures or another reading",
+            _ => "another 'stop' or other measures",
         };
 
     private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text))[..PartBytes];

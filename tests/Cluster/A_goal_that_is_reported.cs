@@ -162,16 +162,14 @@ public sealed class A_goal_that_is_reported : IDisposable
         Summary run = Run(problem, "start: { far-levels: true }", time: 1000);
         string report = File.ReadAllText(Path.Combine(_folder, "out", "report.html"));
         Summary plain = Run(problem, time: 100);
-        Summary earlier = Run(problem, "reading: 8", time: 100);
 
         run.StopReason.ShouldBe(StopReason.Goal, run.Outcome);
         report.ShouldContain($"no finite estimate exists for {names}:");
         run.Advice.ShouldBeNull();
         run.Loss!.Value.ShouldBe(wards.Sum(LeastLoss) / wards.Sum(ward => ward.Length), tolerance: Goal);
         plain.StopReason.ShouldBe(StopReason.Time);
-        plain.Digest.ShouldBe(earlier.Digest);
         if (keys != "")
-            earlier.Advice!.ShouldNotContain("problem.standardise");
+            plain.Advice!.ShouldNotContain("problem.standardise");
 
         double LeastLoss(string ward) =>
             loss != "poisson" ? ward.CountBy(y => y).Sum(each => each.Value * Math.Log((double)ward.Length / each.Value))
@@ -180,7 +178,7 @@ public sealed class A_goal_that_is_reported : IDisposable
     }
 
     [Fact]
-    public void Is_wrong_beside_a_time_stamp_in_edition_7_which_warns()
+    public void Is_not_reported_beside_a_time_stamp_without_whitening()
     {
         Random random = new(1);
         IEnumerable<string> lines = Enumerable
@@ -190,11 +188,8 @@ public sealed class A_goal_that_is_reported : IDisposable
         File.WriteAllLines(Path.Combine(_folder, "rows.csv"), lines.Prepend("time,dose,y"));
         const string Problem = "data: rows.csv, loss: least-squares, l2: 0.01";
 
-        Summary earlier = Run(Problem, "reading: 7");
         Summary now = Run(Problem);
 
-        earlier.StopReason.ShouldBe(StopReason.Goal);
-        earlier.Advice!.ShouldMatch("the column 'dose' holds the run back.*reading: 7 .* gives wrong results");
         now.StopReason.ShouldBe(StopReason.Time);
         now.Advice!.ShouldMatch("the column 'dose' holds the run back.*the column 'time' has .* times its scale: set problem.whiten: true");
         Run($"{Problem}, whiten: true").StopReason.ShouldBe(StopReason.Goal);
@@ -211,7 +206,6 @@ public sealed class A_goal_that_is_reported : IDisposable
         const string Problem = "data: rows.csv, loss: logistic, l2: 0.01, bias: true, free-intercept: true";
 
         Run(Problem).StopReason.ShouldBe(StopReason.Time);
-        Run(Problem, "reading: 7").Advice!.ShouldContain("holds the run back");
     }
 
     [Theory]

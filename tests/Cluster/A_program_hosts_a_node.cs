@@ -535,13 +535,13 @@ public sealed class A_program_hosts_a_node : IDisposable
         _notices.ShouldNotContain(line => line.Contains("listens"));
     }
 
-    /// <summary>Such a service ran under release 0.4.0, so it must start again, and take further replicas.</summary>
-    [Theory, InlineData("reading: 5", 0), InlineData("", 1)]
-    public async Task As_such_a_service_with_a_warning_in_an_earlier_edition_or_without_node_0(string edition, int first)
+    /// <summary>A service that runs must take further replicas.</summary>
+    [Fact]
+    public async Task As_such_a_service_with_a_warning_without_node_0()
     {
         int count = 1 + (int)(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 / (288 << 20));
         string keys = $"problem: {{ stream: {{ input: http, loss: logistic, hash-bits: 22 }} }}\nmethod: sea-omd\ngraph: ring:{count + 2}";
-        await using GossipNode node = new(Parse($"{keys}\n{edition}"), Options([.. Enumerable.Range(first, count)]));
+        await using GossipNode node = new(Parse(keys), Options([.. Enumerable.Range(1, count)]));
 
         _ = node.RunAsync(Never);
 

@@ -14,7 +14,7 @@ public sealed class Learners_on_a_cluster : IDisposable
     public Learners_on_a_cluster() => _lab.Write("net.yaml", """
         problem: { stream: { kind: iid, sigma: 0.1, heterogeneity: 1 } }
         graph: ring:8
-        rates: { kind: uniform, total: 20 }
+        edge-rates: { kind: uniform, total: 20 }
         method: { name: sea-omd, schedule: asynchronous, mixing: gradient-tracking }
         stop: { rounds: 150 }
         record: { every: 10 }

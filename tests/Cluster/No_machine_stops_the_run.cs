@@ -272,7 +272,7 @@ public sealed class No_machine_stops_the_run
             const string Keys = """
                 problem: { stream: { kind: iid, sigma: 0.1, heterogeneity: 1 } }
                 graph: ring:4
-                rates: { kind: uniform, total: 10 }
+                edge-rates: { kind: uniform, total: 10 }
                 method: { name: sea-omd, schedule: asynchronous, mixing: gradient-tracking }
                 stop: { rounds: 100000 }
                 cluster: { min-time-scale: 0.05 }

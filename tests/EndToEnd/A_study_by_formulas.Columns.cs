@@ -16,7 +16,6 @@ public sealed partial class A_study_by_formulas
     [InlineData("means", "log(crp) ~ 0 + factor(treated) + age")]
     [InlineData("outcome", "I(1 - treated) ~ age")]
     [InlineData("relevelled", "age ~ treated", "problem.reference=[treated=true]")]
-    [InlineData("numeric", Slopes, "reading=3")]
     public async Task Takes_true_and_false_for_a_factor_in_every_format(string fit, string formula, params string[] changes)
     {
         Patient[] all = [.. s_sites.SelectMany(site => Rows($"tables/{site}.csv")).Select(Patient.Of)];
@@ -50,12 +49,9 @@ public sealed partial class A_study_by_formulas
         Run("age ~ factor(stage)", "problem.loss=least-squares", "problem.reference=[stage=0.50]");
         ShouldEqual("out", s_r["pooled"]!["doses"]!);
         Predictions("new.csv").Split('\n')[1..4].Distinct().ShouldHaveSingleItem();
-        foreach (string keeping in (string[])["problem.codes=stage", "reading=3"])
-        {
-            Run("age ~ factor(stage)", "problem.loss=least-squares", keeping);
-            Rows("out/coefficients.csv").Count.ShouldBe(5);
-            Predictions("new.csv").Split('\n')[1..4].Distinct().Count().ShouldBe(3);
-        }
+        Run("age ~ factor(stage)", "problem.loss=least-squares", "problem.codes=stage");
+        Rows("out/coefficients.csv").Count.ShouldBe(5);
+        Predictions("new.csv").Split('\n')[1..4].Distinct().Count().ShouldBe(3);
     }
 
     [Fact]
@@ -70,15 +66,7 @@ public sealed partial class A_study_by_formulas
         ShouldEqual("out", s_r["pooled"]!["clustered"]!);
         string[] cut = [.. clustered, "problem.client-column=stage"];
         _shell.ShouldRefuse("clusters of 'id'…strata(stage) in problem.formula", _shell.Inside, Arguments(Formula, cut));
-        Run(Formula, [.. cut, "reading=3"]).Error.ShouldContain("errors may be too small");
         Run("died ~ age", "method={ name: newton, cluster: months }").Out.ShouldContain("clusters stay within sites");
-    }
-
-    [Fact]
-    public void Says_where_the_earlier_rules_of_reading_kept_more_rows()
-    {
-        Run("died ~ . - crp").Error.ShouldContain("although the formula removes it; reading: 3 keeps them");
-        Run("died ~ . - crp", "reading=3").Error.ShouldNotContain("rows");
     }
 
     [Fact]
@@ -196,15 +184,13 @@ public sealed partial class A_study_by_formulas
         Number(Predictions("gaps.csv").Split('\n')[7].Split(',')[0]).ShouldBe(11, 1e-6);
     }
 
-    [Theory]
-    [InlineData("reading=3", 2.0 / 3)]
-    [InlineData("reading=4", 1.0)]
-    public void Scores_near_times_as_tied_only_if_its_reading_ties_them(string reading, double concordance)
+    [Fact]
+    public void Scores_near_times_as_tied()
     {
-        Run("Surv(months, died) ~ age", "problem.loss=cox", reading);
+        Run("Surv(months, died) ~ age", "problem.loss=cox");
         _shell.Write("new.csv", "age,months,died\n70,1,1\n80,1.000000000001,1\n60,2,1\n");
 
-        ((double)JsonNode.Parse(Well("score", "out", "new.csv", "--json").Out)!["concordance"]!).ShouldBe(concordance, 1e-9);
+        ((double)JsonNode.Parse(Well("score", "out", "new.csv", "--json").Out)!["concordance"]!).ShouldBe(1, 1e-9);
     }
 
     [Fact]

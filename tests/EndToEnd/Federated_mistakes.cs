@@ -46,7 +46,7 @@ public sealed class Federated_mistakes : IDisposable
     [InlineData(Toy + "{ name: fedfix, interval: 1, aggregation-weights: [0.6, 0.1, 0.1, 0.1, 0.1] }\ngraph: ring:5", "method.aggregation-weights: found a list, expected unbiased, estimated or identical: on a graph, Metropolis weights apply")]
     [InlineData(Toy + "fedavg\nruntime: { kind: cluster, time: virtual }", "runtime.time: found 'virtual' with fedavg, expected real; for virtual time, use sequential or actors")]
     [InlineData(Toy + "{ name: fedfix, interval: 1 }\ngraph: ring:5\nruntime: cluster\nexchange: { clip: 1 }", "in real time, servers on a graph send model and update as one sum")]
-    [InlineData(Toy + "fedavg\nruntime: cluster\ncluster: { float32: true }", "cluster.float32 does not apply: in real time, fedavg sends full vectors")]
+    [InlineData(Toy + "fedavg\nruntime: cluster\nmessages: float32", "messages does not apply: in real time, fedavg sends full vectors")]
     [InlineData(Toy + "fedavg\nruntime: { kind: cluster, processes: 6 }", "runtime.processes: found 6 processes for 5 nodes, expected at least one node for each")]
     [InlineData("method: { name: fedfix, interval: 1, aggregation-weights: unbiased }\nproblem: { loss: quadratic, data: toy.csv }\nclients: { round-times: measured }\nruntime: cluster", "method.aggregation-weights: found 'unbiased' with clients.round-times: measured, expected estimated: the times are unknown in advance")]
     [InlineData("method: fedavg\nproblem: { loss: quadratic, data: toy.csv }\nclients: { round-times: measured }", "clients.round-times: found 'measured', expected F80, a list or a file: times are measured only on a cluster in real time")]
@@ -73,7 +73,6 @@ public sealed class Federated_mistakes : IDisposable
     [InlineData(Rows + "{ loss: softmax, data: rows.csv, l2: 0.1, client-column: client, target: label, classes: 2 }", "rows.csv, line 4: found label 2, expected one of the 2 classes 0 to 1")]
     [InlineData(Rows + "{ loss: softmax, data: rows.csv, l2: 0.1, client-column: klient, target: label }", "rows.csv: found no column 'klient', expected one of its 3 columns (did you mean 'client'?)")]
     [InlineData(Rows + "{ loss: softmax, data: rows.csv, l2: 0.1, client-column: client, target: x }", "rows.csv, line 6: found label 0.5, expected a class number")]
-    [InlineData(Rows + "{ loss: softmax, data: rows.csv, l2: 0.1, client-column: client, label-column: label, target: x }", "problem.target: found 'label', expected either target or label-column")]
     public void Is_told(string yaml, string expected)
     {
         _shell.Write("bad.yaml", yaml);

@@ -60,57 +60,6 @@ public sealed class Files_as_people_save_them : IDisposable
         _shell.Inside("data", "sites").Out.ShouldMatch(@"0 +site-2\.csv +1 .*\n1 +site-10\.csv +1");
 
     [Fact]
-    public void A_run_that_an_earlier_release_stored_keeps_its_order_of_files()
-    {
-        Run(Sites + Server + "clients: { weights: [0.75, 0.25] }");
-        Coefficient().ShouldBe(0.75 * 2 + 0.25 * 10, 1e-5);
-        _shell.Write("o/experiment.yaml", _shell.Read("o/experiment.yaml").Replace($"reading: {ReadingRules.Current}\n", ""));
-        _shell.Inside("run", "o/experiment.yaml", "--out", "o").Code.ShouldBe(0);
-        Coefficient().ShouldBe(0.75 * 10 + 0.25 * 2, 1e-5);
-        _shell.Read("o/experiment.yaml").ShouldContain("reading: 1\n");
-    }
-
-    [Theory]
-    [InlineData(Sites)]
-    [InlineData("problem: { data: rows.csv, client-column: site, loss: least-squares }\n")]
-    public void A_list_that_went_to_other_sites_is_shown(string problem)
-    {
-        _shell.Write("rows.csv", "site,a,price\nsite-10,1,10\nsite-2,1,2\n");
-        string text = problem + Server + "clients: { weights: [0.75, 0.25] }\n";
-
-        Run(text).Error.ShouldContain("clients.weights goes by position: site-2 gets 0.75, site-10 gets 0.25");
-        Run(problem + Server).Error.ShouldContain("in natural order; reading: 1");
-        Run(text + "reading: 7").Error.ShouldNotContain("reading");
-        Run(text + "reading: 1").Error.ShouldNotContain("reading");
-        Coefficient().ShouldBe(0.75 * 10 + 0.25 * 2, 1e-5);
-    }
-
-    [Theory]
-    [InlineData("t.csv", "target,a,sales\n1,2,3\n2,1,5\n", "data: t.csv, loss: least-squares", "takes the last column")]
-    [InlineData("t.csv", "# a,b,y\n1,2,3\n2,1,5\n", "data: t.csv, loss: least-squares", "calls them x1")]
-    [InlineData("t.svm", "1 1:1\n2 900:1\n3 5:1\n", "data: t.svm, loss: least-squares, standardise: true", "centres them")]
-    [InlineData("t.csv", "a,y\n1,2\n2,3\n", "stream: { file: t.csv, loss: least-squares }", "keeps it in a ball")]
-    public void A_file_without_an_edition_hears_where_the_first_differs(string file, string rows, string problem, string difference)
-    {
-        _shell.Write(file, rows);
-        string method = problem.StartsWith("stream") ? "method: sea-omd\n" : "clients: 1\nmethod: fedavg\nstop: { rounds: 2 }\n";
-
-        Run($"problem: {{ {problem} }}\n{method}").Error.ShouldContain($"reading: 1 {difference}");
-        Run($"problem: {{ {problem} }}\n{method}reading: 7").Error.ShouldNotContain("reading:");
-    }
-
-    [Fact]
-    public void New_files_and_invitations_name_their_edition()
-    {
-        _shell.Write("t.csv", "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k},{k * k}\n")));
-        _shell.Write("e.yaml", Sites + "method: newton\ngraph: complete:2\n");
-
-        _shell.Inside("new", "t.csv").Out.ShouldContain($"reading: {ReadingRules.Current}");
-        _shell.Inside("invite", "e.yaml", "--seeds", "127.0.0.1:4053", "--out", "e.gossip").Code.ShouldBe(0);
-        _shell.Read("e.gossip").ShouldContain($"reading: {ReadingRules.Current}");
-    }
-
-    [Fact]
     public void A_guarded_text_is_announced_and_can_be_had_plain()
     {
         _shell.Write("t.csv", "a,y\n1,+ve\n-1,-ve\n");

@@ -187,9 +187,8 @@ public sealed class New_rows : IDisposable
     [Theory]
     [InlineData("data: data, test: data/test.csv", 2, false), InlineData("data: data, test: copy.csv", 3, true)]
     [InlineData("data: data/test.csv, test: data/test.csv", 2, true), InlineData("data: data/train-0.csv, test: copy.csv", 2, false)]
-    [InlineData("data: data, test: data/test.csv", 3, true, 7)]
-    [InlineData("data: a.npz, test: a.npz", 2, false), InlineData("data: a.npz, test: a.npz", 2, true, 7)]
-    public void Give_the_test_scores_or_else_a_warning_names_the_file(string keys, int nodes, bool warns, int edition = 8)
+    [InlineData("data: a.npz, test: a.npz", 2, false)]
+    public void Give_the_test_scores_or_else_a_warning_names_the_file(string keys, int nodes, bool warns)
     {
         foreach (string name in (string[])["train-0", "train-1", "test"])
             WriteTable($"data/{name}.csv", "a,b,y", 20, row => $"{Number()},{Number()},{row % 2}");
@@ -197,10 +196,9 @@ public sealed class New_rows : IDisposable
         File.WriteAllLines(_shell["copy.csv"], [test[0], .. test.Skip(1).Order()]);
         WriteArrays("a.npz", "x_train", "y_train", "x_test", "y_test");
 
-        string said = Fit($"{keys}, loss: logistic, l2: 1", $"--set graph=path:{nodes} --set reading={edition}").Out;
+        string said = Fit($"{keys}, loss: logistic, l2: 1", $"--set graph=path:{nodes}").Out;
 
         Regex.IsMatch(said, @"warning: .* has seen the rows of (test\.csv|copy\.csv|x_train|a\.npz)").ShouldBe(warns, said);
-        said.Contains("which gives wrong results").ShouldBe(edition < 8);
     }
 
     [Theory]
@@ -245,8 +243,6 @@ public sealed class New_rows : IDisposable
         Well($"new sites --method {method} --time 3 --set problem.classes=3").Error.ShouldMatch("the mean of a is .* at site south");
         Well("run sites.yaml").Error.ShouldMatch("the mean of a is .* at site south");
         Command("run sites.yaml --set problem.classes=null").Error.ShouldContain("recode the column at south");
-        Command("run sites.yaml --set problem.classes=null --set reading=7")
-            .Error.ShouldContain(method == "newton" ? "recode the column at south" : "which gives wrong results");
     }
 
     [Theory]
@@ -273,7 +269,6 @@ public sealed class New_rows : IDisposable
         WriteArrays("", "vectors", "outcome_y");
         Command("new vectors.npy").Error.ShouldContain("the features as X.npy and the labels as y.npy; problem.target: 3 takes");
         Well("new vectors.npy --set problem.target=3");
-        Fit("data: vectors.npy, loss: least-squares", "--set reading=7").Error.ShouldContain("outcome_y.npy is not read");
         File.Move(_shell["vectors.npy"], _shell["X.npy"]);
         File.Move(_shell["outcome_y.npy"], _shell["y.npy"]);
         Well("new X.npy").Out.ShouldContain("loss: logistic");

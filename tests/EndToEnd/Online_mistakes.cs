@@ -52,7 +52,10 @@ public sealed class Online_mistakes : IDisposable
     [InlineData(Toy + "sea-omd\ngraph: ring:5\nruntime: actors", "runtime: found 'actors', expected sequential: only learners on a graph with method.schedule: asynchronous run as actors")]
     [InlineData(Toy + "{ name: sea-omd }\ngraph: ring:5\nruntime: cluster", "method.schedule: found 'synchronous' on a cluster, expected asynchronous: synchronous learners wait for each other, so one failure would stop them all")]
     [InlineData(Toy + "{ name: sea-omd }\nruntime: cluster", "graph: found nothing, expected a graph, or runtime: sequential (gossip run): a single learner is one process")]
-    [InlineData(Toy + "{ name: sea-omd, schedule: asynchronous }\ngraph: ring:5\nruntime: cluster\ncluster: { float32: true }", "cluster.float32 does not apply: in real time, sea-omd sends full vectors")]
+    [InlineData(
+        Toy + "{ name: sea-omd, schedule: asynchronous }\ngraph: ring:5\nruntime: cluster\nmessages: float32",
+        "messages does not apply: in real time, sea-omd sends full vectors"
+    )]
     [InlineData(Toy + "sea-omd\ngraph: ring:5\nrecord: { events: true }", "record.events: found 'true', expected method.schedule: asynchronous")]
     [InlineData("method: { name: sea-omd, gradient-bound: 1, smoothness: 1 }\ngraph: ring:5\nproblem: { stream: { input: stdin, loss: least-squares, features: 2 } }", "problem.stream.input: found 'stdin' on a graph, expected http, at which each node takes its own rows")]
     [InlineData("method: sea-omd\nproblem: { stream: { heterogeneity: 1 } }", "problem.stream.heterogeneity: found 1, expected a graph as well, with nodes that differ")]

@@ -131,7 +131,7 @@ public sealed class Online_runs : IDisposable
         steady["rounds"]!.GetValue<int>().ShouldBe(569);
         double[][] said = [.. _shell.Read("runs/rows/predictions.csv").TrimEnd().Split('\n').Skip(1).Select(line => line.Split(',').Select(cell => double.Parse(cell, CultureInfo.InvariantCulture)).ToArray())];
         said.Count(row => row[1] > 0.5 == row[2] > 0).ShouldBeGreaterThan(510);
-        JsonObject shifted = Run("rows.yaml", "--set", "problem.stream.label-shift=2", "--set", "problem.stream.batch=[1, 4]");
+        JsonObject shifted = Run("rows.yaml", "--set", "problem.stream.label-shift-periods=2", "--set", "problem.stream.batch=[1, 4]");
         shifted["rounds"]!.GetValue<int>().ShouldBe(227);
         steady["regret"]!.GetValue<double>().ShouldBe(steady["regret_hindsight"]!.GetValue<double>());
         steady["dynamic_regret"]!.GetValue<double>().ShouldBeGreaterThan(steady["regret"]!.GetValue<double>());
@@ -175,7 +175,7 @@ public sealed class Online_runs : IDisposable
     [InlineData("skip", 0, "note: skipped: standard input, line 2: found 'rubbish'")]
     public void Tell_a_bad_line_with_its_number(string malformed, int code, string told)
     {
-        using Process process = _shell.Start("run", "live.yaml", "--set", $"problem.stream.malformed={malformed}");
+        using Process process = _shell.Start("run", "live.yaml", "--set", $"problem.stream.on-invalid-line={malformed}");
         process.StandardInput.Write("{\"x\": [1, 2], \"y\": 3}\nrubbish\n{\"x\": [1, 2], \"y\": 3}\n");
         process.StandardInput.Close();
         Finished finished = Shell.Wait(process);

@@ -10,7 +10,7 @@ public sealed class Optimal_rates_in_a_run : IDisposable
     public Optimal_rates_in_a_run() => _shell.Write("run.yaml", $$"""
         problem: { data: {{Repository.Data("linear_n16_s0")}} }
         graph: barbell:16
-        rates: optimal
+        edge-rates: optimal
         stop: { error: 1.0e-6 }
         record: { every: 0.1 }
         """);

@@ -38,12 +38,12 @@ public sealed class Seconds_on_a_measured_network : IDisposable
     [Theory]
     [InlineData("latency_ms", "200", 200, "count as one way")]
     [InlineData("rtt_ms", "400", 200, null)]
-    [InlineData("latency_ms,bandwidth_mbps", "200,0.1", 264, "reading: 4 ignores")]
+    [InlineData("latency_ms,bandwidth_mbps", "200,0.1", 264, null)]
     [InlineData("rtt_ms,bandwidth_kbps", "400,100", 264, null)]
     [InlineData("bandwidth_mbps", "0.1", 64, "count as 0")]
     [InlineData("time_ms,latency_ms,bandwidth_mbps", "999,200,0.1", 264, "the round trips are not used")]
     [InlineData("cost_ms,bandwidth_mbps", "400,0.1", 264, "costs are read as round trips")]
-    [InlineData("rtt_ms,cost,length_km", "400,400,10", 200, "reading: 4 ignores")]
+    [InlineData("rtt_ms,cost,length_km", "400,400,10", 200, null)]
     [InlineData("latency_ms,capacity", "200,10", 200, "they have no unit")]
     public void A_message_takes_its_way_and_its_bytes(string columns, string cells, double milliseconds, string? note)
     {
@@ -96,13 +96,10 @@ public sealed class Seconds_on_a_measured_network : IDisposable
     }
 
     [Fact]
-    public void Unused_measurements_are_named_and_earlier_runs_keep_their_times()
+    public void Unused_measurements_are_named()
     {
         Run("graph=table.csv", "links=null").Error.ShouldContain("does not use its round trips; links.latencies: graph");
         Run("graph=table.csv", "links={ latencies: graph }").Error.ShouldNotContain("round trips");
-        _shell.Write("net.csv", "source,target,latency_ms,bandwidth_mbps\n0,1,5,0.1\n1,2,5,1\n2,3,5,1\n");
-        Run("method=extra", "stop={ time: 20 }", "graph=net.csv", "links={ latencies: graph, gradient-ms: 20 }", "reading=4");
-        Result("simulated_time").ShouldBe(25, 1e-9);
     }
 
     [Fact]

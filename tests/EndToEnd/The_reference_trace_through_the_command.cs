@@ -20,7 +20,7 @@ public sealed class The_reference_trace_through_the_command : IDisposable
             problem: { data: {{Repository.Data("linear_n16_s0")}} }
             graph: ring:16
             method: { name: dadao, chi1: 2.646967692490807 }
-            clocks: { file: {{Trace}}/events.csv }
+            replay-events: { file: {{Trace}}/events.csv }
             runtime: {{runtime}}
             record: { state: true, events: true, every: 1000 }
             """);

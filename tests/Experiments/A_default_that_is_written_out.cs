@@ -19,6 +19,15 @@ public sealed class A_default_that_is_written_out : IDisposable
     [InlineData(OnGraph, "nodes.overlap=true", "nodes.overlap=false")]
     [InlineData($"{OnGraph} method=ad-psgd nodes.speed=[1,1,1,0.5]", "nodes.speed-correction=false", "nodes.speed-correction=true")]
     [InlineData(OnGraph, "problem.l2=0", "problem.l2=1")]
+    [InlineData($"{OnGraph} problem.l2=1", "method.constants=paper", "method.constants=tuned")]
+    [InlineData($"{OnGraph} problem.bias=true", "problem.free-intercept=false", "problem.free-intercept=true")]
+    [InlineData(OnGraph, "problem.whiten=false", "problem.whiten=true")]
+    [InlineData(WithServer, "method.sampling=all", "method={name:\tfedavg,sampling:\tuniform,sample:\t2}")]
+    [InlineData("method=async-fedavg clients.count=4", "method.combine=differences", "method.combine=latest-models")]
+    [InlineData("method=async-fedavg clients.count=4", "method.staleness-exponent=0", "method.staleness-exponent=1")]
+    [InlineData("method=async-fedavg clients.count=4 method.combine=latest-models", "method.momentum=0.9", "method.momentum=0.5")]
+    [InlineData("method=fedbuff clients.count=4 method.buffer=2", "method.clients=wait", "method.clients=continue")]
+    [InlineData($"{WithServer} method.local.optimizer=momentum", "method.local.state=restart", "method.local.state=keep")]
     [InlineData(OnGraph, "record.formats=[csv]", "record.formats=[csv,parquet]")]
     [InlineData(OnGraph, "record.pictures=[svg]", "record.pictures=[png]")]
     [InlineData(WithServer, "clients.distribution=fixed", "clients.distribution=exponential")]
@@ -38,12 +47,14 @@ public sealed class A_default_that_is_written_out : IDisposable
     {
         string[] plain = keys.Split(' ');
 
-        IdentityOf([.. plain, usual]).ChangesFrom(IdentityOf(plain)).ShouldBeEmpty();
+        IdentityOf([.. plain, usual])
+            .ChangesFrom(Stored.StoredIdentity.For(_bench.Read([.. plain, usual]), IdentityOf(plain)))
+            .ShouldBeEmpty();
         IdentityOf([.. plain, other]).ChangesFrom(IdentityOf(plain)).ShouldNotBeEmpty();
         _bench.Run([.. plain, usual]).Digest.ShouldBe(_bench.Run(plain).Digest);
     }
 
-    /// <summary>That release did not mark these values as defaults, and hashed them with the other settings.</summary>
+    /// <summary>That release did not mark these values as defaults.</summary>
     [Theory]
     [InlineData(OnGraph, "edge-rates=uniform")]
     [InlineData(OnGraph, "edge-rates=uniform nodes.overlap=true problem.l2=0")]
@@ -56,16 +67,8 @@ public sealed class A_default_that_is_written_out : IDisposable
         RunIdentity stored = new([
             .. parts.Select(part => lines.Contains($"{part.Key}={part.Value}") ? part with { IsDefault = false } : part),
         ]);
-        IEnumerable<string> shared = lines.Where(line => KeyOf(line) != "edge-rates");
-        IEnumerable<string> hashed = IdentityParts.Text(now, Core.KeyScope.Shared).TrimEnd().Split('\n').Concat(shared);
 
-        IdentityOf(plain).ChangesFrom(stored).Count().ShouldBe(lines.Length);
-        IdentityOf(plain).ChangesFrom(ImpliedDefaults.Mark(now, stored)).ShouldBeEmpty();
-        IdentityParts
-            .TextsAsWritten(now)
-            .ShouldContain(string.Concat(hashed.OrderBy(KeyOf, StringComparer.Ordinal).Select(line => $"{line}\n")));
-
-        static string KeyOf(string line) => line.Split('=')[0];
+        IdentityOf(plain).ChangesFrom(Stored.StoredIdentity.For(now, stored)).ShouldBeEmpty();
     }
 
     private RunIdentity IdentityOf(string[] keys) => new([.. IdentityParts.OfInputs(_bench.Read(keys), new())]);

@@ -57,24 +57,12 @@ public sealed class A_graph_in_every_format : IDisposable
     }
 
     [Fact]
-    public void Keeps_the_order_of_an_earlier_edition_and_tells_others()
+    public void Has_its_nodes_in_the_order_of_their_numbers()
     {
         _bench.Write("net.gml", Shuffled);
-        _bench.Write("before.edges", "0 1\n1 2");
         _bench.Write("now.edges", "2 0\n0 1");
-        _bench.Run("graph=net.gml", "reading=4").Error.ShouldBe(_bench.Run("graph=before.edges").Error);
         _bench.Run("graph=net.gml").Error.ShouldBe(_bench.Run("graph=now.edges").Error);
-        Notes("graph=net.gml").ShouldContain("reading: 4 keeps the file's order");
-        Notes("graph=net.gml", "reading=5").ShouldBeEmpty();
-    }
-
-    [Fact]
-    public void Takes_a_plan_that_has_the_earlier_order()
-    {
-        _bench.Write("net.gml", Shuffled);
-        _bench.Run("graph=net.gml", "reading=4", "edge-rates=optimal");
-        Graph graph = GraphFile.Read(_bench["net.gml"]).Graph;
-        RateFile.Read(_bench["out/plan.json"], graph).Graph.Edges.ShouldBe([new(0, 1), new(0, 2)]);
+        Notes("graph=net.gml").ShouldBeEmpty();
     }
 
     [Theory]
@@ -96,24 +84,6 @@ public sealed class A_graph_in_every_format : IDisposable
         string notes = Notes([.. changes, "graph=one.edges"]);
         notes.Contains("read as rates").ShouldBe(areUsed);
         notes.Contains("are not used").ShouldBe(!areUsed);
-    }
-
-    /// <summary>A triangle takes a plan both by names and by position.</summary>
-    [Fact]
-    public void Takes_a_plan_by_position_in_an_earlier_edition_and_says_so()
-    {
-        _bench.Write(
-            "net.gml",
-            Shuffled
-                .Replace("edge [ source 0", "edge [ source 0 target 2 cost 9 ] edge [ cost 1 source 0")
-                .Replace("target 2 ]", "target 2 cost 1 ]")
-        );
-        double planned = _bench.Run("graph=net.gml", "reading=4", "edge-rates=optimal").Error;
-        File.Copy(_bench["out/plan.json"], _bench["named.json"]);
-        _bench.Run("graph=complete:3", "reading=4", "edge-rates=named.json").Error.ShouldBe(planned);
-        _bench.Run("graph=complete:3", "edge-rates=named.json").Error.ShouldNotBe(planned);
-        _bench.Run("graph=net.gml", "edge-rates=optimal");
-        Notes("graph=net.gml", "reading=4", "edge-rates=out/plan.json").ShouldContain("not by their labels");
     }
 
     private static void CheckLinks(GraphFile file, string kept, string[] lines, string path)

@@ -21,16 +21,15 @@ public sealed class A_large_graph : IDisposable
         summary.ForecastRate.HasValue.ShouldBe(isPredicted);
     }
 
-    /// <summary>Earlier releases began every run with the exact values. A hypercube's exact χ₁ is 1/(2r) at the rate r of its edges.</summary>
-    [FullTheory]
-    [InlineData(false), LongData(true)]
-    public void Is_resumed_with_the_bounds_or_exact_values_that_it_began_with(bool isExact)
+    /// <summary>A hypercube's exact χ₁ is 1/(2r) at the rate r of its edges.</summary>
+    [FullFact]
+    public void Is_resumed_with_the_bounds_that_it_began_with()
     {
         File.WriteAllLines(_folder["nodes.csv"], ["a,c", .. Enumerable.Range(0, 1 << 15).Select(node => $"1,{node % 7}")]);
         const string Text = "problem: { data: nodes.csv, loss: quadratic }\ngraph: hypercube:15\nstop: { time: 2 }";
         Experiment experiment = Experiment.Parse(Text, _folder["run.yaml"]);
         RunFolder folder = new(Directory.CreateDirectory(_folder["out"]).FullName);
-        using Setup setup = Setup.Of(experiment with { NeedsExactChi = isExact }, new() { Predicts = false });
+        using Setup setup = Setup.Of(experiment, new() { Predicts = false });
         using Session session = new(setup, end: 1);
         session.Run(CancellationToken.None);
         File.WriteAllLines(folder[RunFolder.Metrics], setup.Columns.Lines(session.Points));
@@ -44,8 +43,8 @@ public sealed class A_large_graph : IDisposable
         };
         Summary summary = Runner.Run(experiment, options).Summary;
 
-        (summary.Chi1 * 2 * summary.TotalRate / summary.Edges).ShouldBeInRange(1 - 1e-9, isExact ? 1 + 1e-9 : 1.04);
-        setup.Warnings.Any(note => note.Contains("upper bounds", StringComparison.Ordinal)).ShouldBe(!isExact);
-        File.ReadAllText(Path.Combine(folder.Path, "report.html")).Contains("upper bounds", StringComparison.Ordinal).ShouldBe(!isExact);
+        (summary.Chi1 * 2 * summary.TotalRate / summary.Edges).ShouldBeInRange(1 - 1e-9, 1.04);
+        setup.Warnings.Any(note => note.Contains("upper bounds", StringComparison.Ordinal)).ShouldBeTrue();
+        File.ReadAllText(Path.Combine(folder.Path, "report.html")).Contains("upper bounds", StringComparison.Ordinal).ShouldBeTrue();
     }
 }

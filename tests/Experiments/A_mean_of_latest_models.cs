@@ -94,13 +94,11 @@ public sealed class A_mean_of_latest_models : IDisposable
         Model("clients.weights=[0.2, 0.2, 0.1, 0.5, 0, 0, 0, 0, 0, 0]", "clients.round-times=[1, 1, 1, 900, 1, 1, 1, 1, 1, 1]")
             .ShouldBe(Model("clients.weights=[0.4, 0.4, 0.2, 0, 0, 0, 0, 0, 0, 0]", "method={ name: fedavg }"), 1e-9);
 
-    [Theory]
-    [InlineData("reading=6", "client 3 is 90 times slower than the mean, and has only")]
-    [InlineData("reading=5", "client 3 is 90 times slower than the mean, and holds the model back; the model is far from the optimum")]
-    public void Names_a_slow_client(string reading, string advice) =>
+    [Fact]
+    public void Names_a_slow_client() =>
         _bench
-            .Run(reading, "clients.round-times=[1, 1, 1, 100, 1, 1, 1, 1, 1, 1]", "method.local.step-size=1e-4")
-            .Advice.ShouldStartWith(advice);
+            .Run("clients.round-times=[1, 1, 1, 100, 1, 1, 1, 1, 1, 1]", "method.local.step-size=1e-4")
+            .Advice.ShouldStartWith("client 3 is 90 times slower than the mean");
 
     /// <summary>The site with half of the rows is also the slowest, so both its weight and its speed must be made up for.</summary>
     [Theory]
@@ -127,13 +125,9 @@ public sealed class A_mean_of_latest_models : IDisposable
     {
         string[] keys = ["method.concurrency=5", "method.local.step-size=0.02", "clients.round-times=[30, 1, 1, 1, 1, 1, 1, 1, 1, 30]"];
 
-        ErrorOf("reading=7").ShouldBeLessThan(Math.Min(0.05, ErrorOf("reading=6") / 3));
+        Summary run = _bench.Run([.. keys, "stop.time=15000", "record={ every: 5000, average-from: 0.5 }"]);
 
-        double ErrorOf(string reading) =>
-            _bench
-                .Run([.. keys, reading, "stop.time=15000", "record={ every: 5000, average-from: 0.5 }"])
-                .AveragedModel!.Zip(UnequalSites.Fit, (found, fit) => Math.Abs(found - fit))
-                .Max();
+        run.AveragedModel!.Zip(UnequalSites.Fit, (found, fit) => Math.Abs(found - fit)).Max().ShouldBeLessThan(0.05);
     }
 
     /// <summary>One of ten clients has over half of the weight, and so almost always one of the three places.</summary>
@@ -143,14 +137,9 @@ public sealed class A_mean_of_latest_models : IDisposable
         string weights = string.Join(", ", Enumerable.Repeat("0.05", 9).Prepend("0.55"));
         string[] keys = ["method.concurrency=3", $"clients={{ count: 10, weights: [{weights}] }}", "stop.time=300"];
 
-        ShareOfFirst("reading=6").ShouldBe(0.1, 0.03);
-        ShareOfFirst("reading=7").ShouldBeInRange(0.2, 1.0 / 3);
+        _bench.Run([.. keys, "record.events=true"]);
 
-        double ShareOfFirst(string reading)
-        {
-            _bench.Run([.. keys, reading, "record.events=true"]);
-            return _bench.Column("events.csv", "client").Average(client => client == 0 ? 1.0 : 0);
-        }
+        _bench.Column("events.csv", "client").Average(client => client == 0 ? 1.0 : 0).ShouldBeInRange(0.2, 1.0 / 3);
     }
 
     [Fact]
@@ -176,7 +165,7 @@ public sealed class A_mean_of_latest_models : IDisposable
         _bench.Run("method.local={ steps: 20, step-size: 0.3 }", $"method.momentum={momentum}").Advice.ShouldEndWith(end);
 
     [Theory]
-    [InlineData("method.local.correction=scaffold"), InlineData("reading=5")]
+    [InlineData("method.local.correction=scaffold")]
     public void Reaches_the_pooled_fit_with_a_small_sample_and(string change) =>
         Model("method.concurrency=2", "stop.time=3000", change).ShouldBe(UnequalSites.Fit, 1e-6);
 

@@ -56,17 +56,15 @@ public sealed class A_run_on_embeddings : IDisposable
         File.ReadAllText(_bench["out/report.html"]).Contains("Confusion matrix").ShouldBe(isShown);
     }
 
-    [Theory]
-    [InlineData(6, false)]
-    [InlineData(7, true)]
-    public void Is_another_run_with_other_labels_only_where_it_reads_them(int edition, bool differs)
+    [Fact]
+    public void Is_another_run_with_other_labels()
     {
-        RunIdentity Identity() => new([.. IdentityParts.OfInputs(_bench.Read($"reading={edition}"), new())]);
+        RunIdentity Identity() => new([.. IdentityParts.OfInputs(_bench.Read(), new())]);
         RunIdentity before = Identity();
 
         WriteLabels(row => row % 2);
 
-        (Identity().DifferenceFrom(before) is not null).ShouldBe(differs);
+        Identity().DifferenceFrom(before).ShouldNotBeNull();
     }
 
     private void WriteLabels(Func<int, double> label) => WriteArray("labels.npy", $"({Rows},)", Enumerable.Range(0, Rows).Select(label));

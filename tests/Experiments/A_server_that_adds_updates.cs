@@ -22,7 +22,7 @@ public sealed class A_server_that_adds_updates : IDisposable
     public void Dispose() => _bench.Dispose();
 
     [Theory]
-    [InlineData("circles"), InlineData("circles", "reading=4")]
+    [InlineData("circles")]
     [InlineData("circles", "stop={ rounds: 5000 }", "clients.distribution=exponential")]
     [InlineData("circles", "clients.round-times=[5, 1, 1, 1, 1, 1, 1, 1, 1, 1]", "record.every=5", "stop.time=1000")]
     [InlineData("circles", "record.optimum=never", "method.local.step-size=0.02", "clients.distribution=exponential")]
@@ -65,13 +65,12 @@ public sealed class A_server_that_adds_updates : IDisposable
 
     [Theory]
     [InlineData("nesterov"), InlineData("momentum")]
-    public void Keeps_the_plain_step_beside_momentum_unless_the_run_is_stored_or_noisy(string server)
+    public void Keeps_the_plain_step_beside_momentum_unless_the_run_is_noisy(string server)
     {
         string method = $"method={{ name: fedavg, server: {server}, server-step-size: 1 }}";
         double plain = StepSize("method={ name: fedavg }");
 
         StepSize(method).ShouldBe(plain);
-        StepSize(method, "reading=4").ShouldBe(2 * Math.Sin(Math.PI / 38) * plain, 1e-12);
         StepSize(method, "method.local.batch=4").ShouldBeLessThan(plain / 5);
     }
 

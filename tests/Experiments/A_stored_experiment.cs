@@ -28,7 +28,6 @@ public sealed class A_stored_experiment : IDisposable
         Should.Throw<InputException>(() => _bench.Read("problem.split.alpha=2")).Message.ShouldContain("does not apply with alpha");
     }
 
-    /// <summary>A server's momentum has another default step in edition 4, so the recorded one must be what gives the same run there.</summary>
     [Theory]
     [InlineData("problem.l", "method=dadao")]
     [InlineData("method.step-size", "method=extra")]
@@ -53,19 +52,18 @@ public sealed class A_stored_experiment : IDisposable
 
         stored.Identity.ChangesFrom(given.Identity).ShouldBeEmpty();
         derived.ShouldContain(change => change.StartsWith($"{key}=", StringComparison.Ordinal));
-        _bench.Run([.. changes, .. derived, "reading=4"]).Digest.ShouldBe(first.Digest);
+        _bench.Run([.. changes, .. derived]).Digest.ShouldBe(first.Digest);
     }
 
-    /// <summary>The feature reaches 2, and the target has the mean 11 and the deviation 1.</summary>
     [Fact]
-    public void Has_the_first_box_and_the_rounds_of_a_learner()
+    public void Has_the_rounds_of_a_learner()
     {
         _bench.Write("rows.csv", "a,y\n-2,10\n0,11\n2,12\n");
         const string Problem = "problem={ stream: { file: rows.csv, loss: least-squares, passes: 4 }, bias: true, free-intercept: true }";
 
-        Summary first = _bench.Run("graph=null", "stop=null", "method=sea-omd", "reading=6", Problem);
+        Summary first = _bench.Run("graph=null", "stop=null", "method=sea-omd", Problem);
 
-        File.ReadAllText(_bench["out/experiment.yaml"]).ShouldEndWith("  box.first-radii: [0.5, 1]\n  stop.rounds: 12\n");
+        File.ReadAllText(_bench["out/experiment.yaml"]).ShouldEndWith("  stop.rounds: 12\n");
         Runner
             .Run(Experiment.Read(_bench["out/experiment.yaml"]), new() { Folder = _bench["again"] })
             .Summary.Digest.ShouldBe(first.Digest);

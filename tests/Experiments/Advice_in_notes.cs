@@ -158,27 +158,7 @@ public sealed class Advice_in_notes : IDisposable
     [InlineData("constant features", "problem.drop", "problem.data=odd.csv", @": (\w+);")]
     [InlineData("row numbers among", "problem.drop", "problem.data=odd.csv", @": (\w+);")]
     [InlineData("determine the target", "problem.drop", "problem.data=odd.csv", @": (\w+);")]
-    [InlineData("codes that are one number", "reading", "problem.data=codes.csv;problem.categories=9;reading=2", @"and reading: (\d)")]
-    [InlineData("names the columns", "reading", "problem.data=comment.csv")]
-    [InlineData("takes the last column", "reading", "problem.data=label.csv")]
-    [InlineData("takes it for one, as", "reading", "problem.data=none.csv;problem.missing=mean")]
-    [InlineData("in natural order", "reading", "problem.data=sites.csv;problem.client-column=site")]
-    [InlineData("goes by position", "reading", "problem.data=sites.csv;problem.client-column=site;nodes.speed=[1, 1, 1, 0.5]")]
-    [InlineData("levels of a factor", "reading", "method=newton;problem.data=truths.csv;problem.formula=y ~ a + b")]
-    [InlineData(
-        "although the formula removes",
-        "reading",
-        "method=newton;problem.data=gaps.csv;problem.missing=drop;problem.formula=y ~ . - a"
-    )]
-    [InlineData("centres them", "reading", "problem.data=wide.svm;problem.standardise=true;record.optimum=never")]
-    [InlineData("ball of radius 1, as", "reading", Learner + "method=sea-omd;problem={ stream: { file: rows.csv, loss: least-squares } }")]
-    [InlineData("the default 'latency'", "reading", "graph=usual.dot")]
-    [InlineData("order of their labels", "reading", "graph=usual.dot")]
-    [InlineData("order of their lines", "reading", "graph=named.adjlist")]
-    [InlineData("with their units", "reading", "graph=measured.csv")]
-    [InlineData("it gets the largest", "reading", "graph=measured.csv")]
     [InlineData("simulated time does not use", "links.latencies", "graph=measured.csv")]
-    [InlineData("count in the simulated time", "reading", "graph=thin.csv;links.latencies=graph")]
     [InlineData(
         "instead of caps",
         "edge-rates.total",

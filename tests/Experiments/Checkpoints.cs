@@ -7,7 +7,8 @@ namespace Gossip.Experiments.Tests;
 public sealed class Checkpoints
 {
     private static readonly Checkpoint Example = new(
-        new SortedDictionary<string, string> { ["graph"] = "ring:4", ["seed"] = "7" }, 12, 3.25, 1.5) { Identity = new([new(PartKind.Setting, "seed", "7")]), NeedsExactChi = true };
+        new SortedDictionary<string, string> { ["graph"] = "ring:4", ["seed"] = "7" }, 12, 3.25, 1.5)
+        { Identity = new([new(PartKind.Setting, "seed", "7")]) };
     private static readonly byte[] Runtime = [1, 2, 3, 4, 5];
 
     [Fact]

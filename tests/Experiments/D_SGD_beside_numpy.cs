@@ -79,9 +79,6 @@ public sealed class D_SGD_beside_numpy : IDisposable
     }
 
     [Fact]
-    public void Is_dgd_in_a_file_of_an_earlier_edition() => Run("reading=6").Digest.ShouldBe(Run("method.name=dgd").Digest);
-
-    [Fact]
     public void Spends_its_privacy_evenly_over_the_local_steps()
     {
         Summary summary = Run("privacy={ epsilon: 2, clip: 1 }", "problem.classes=3", "method.local-steps=4", "record.measures=[]");

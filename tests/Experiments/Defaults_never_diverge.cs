@@ -173,7 +173,11 @@ public sealed class Defaults_never_diverge
         Experiment experiment = Experiment.Parse($$"""
             seed: {{seed}}
             problem: { {{Problem(draw, temp, clients, needsMu: false)}} }
-            clients: { count: {{clients}}, times: {{times[draw.Next(times.Length)]}}, law: {{laws[draw.Next(laws.Length)]}}, importance: {{importances[draw.Next(importances.Length)]}} }
+            clients:
+              count: {{clients}}
+              round-times: {{times[draw.Next(times.Length)]}}
+              distribution: {{laws[draw.Next(laws.Length)]}}
+              weights: {{importances[draw.Next(importances.Length)]}}
             method:
               name: {{method.Replace(", ", "\n  ", StringComparison.Ordinal)}}
               server: {{servers[draw.Next(servers.Length)]}}

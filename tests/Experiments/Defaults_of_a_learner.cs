@@ -22,19 +22,6 @@ public sealed class Defaults_of_a_learner : IDisposable
     public void Dispose() => _temp.Dispose();
 
     [Fact]
-    public void Find_coefficients_of_any_size_within_the_bound_and_replay()
-    {
-        RunResult run = Run(Rows + "method: sea-omd\nreading: 3");
-        var model = (Objectives.Models.TrainedModel)TrainedModels.Read(_temp["out/model.json"]);
-        model.Terms[0].Coefficients[0].ShouldBe(40, 1e-6);
-        model.Terms[0].Coefficients[1].ShouldBe(-0.002, 1e-9);
-        run.Points.Skip(1).Select(point => point["bound"] - point["regret"]).ShouldAllBe(room => room >= 0);
-        _notes.ShouldBeEmpty();
-        File.ReadAllText(_temp["out/experiment.yaml"]).ShouldContain("map: diagonal");
-        Replay.Of(_temp["out"], stop: TestContext.Current.CancellationToken).FirstDifference.ShouldBeNull();
-    }
-
-    [Fact]
     public void Continue_from_a_saved_state_to_the_same_bits()
     {
         using Setup setup = Setup.Of(Experiment.Parse(Rows + "method: sea-omd", _temp["run.yaml"]));
@@ -51,8 +38,8 @@ public sealed class Defaults_of_a_learner : IDisposable
     }
 
     [Theory]
-    [InlineData("method: sea-omd\nreading: 1", "default domain, a ball of radius 1")]
-    [InlineData("method: sea-omd\ngraph: ring:3\nreading: 6", "default domain, a ball of radius 1")]
+    [InlineData("method: ogd", "default domain, a ball of radius 1")]
+    [InlineData("method: ogd\ngraph: ring:3", "default domain, a ball of radius 1")]
     [InlineData("method: { name: sea-omd, domain: { ball: 1 } }", "of the domain, a ball of radius 1")]
     [InlineData("method: { name: adagrad, domain: { box: [0, 100] } }", "of the domain, its box")]
     public void Name_a_domain_that_holds_the_model_back(string keys, string note)

@@ -49,31 +49,4 @@ public sealed class Defaults_of_an_asynchronous_server : IDisposable
     [Fact]
     public void Give_way_when_the_run_moves_to_one_process() =>
         _bench.Read().With("runtime", "sequential").Clients.IsMeasured.ShouldBeFalse();
-
-    /// <summary>Earlier releases read the file as if it had equal times.</summary>
-    [Theory]
-    [InlineData("seed=1")]
-    [InlineData("method.aggregation-weights=estimated")]
-    [InlineData("method={ name: fedfix, interval: 0.5 }")]
-    [InlineData("method={ name: fedbuff, buffer: 3 }")]
-    public void Keep_the_checkpoints_of_earlier_releases_valid(string change)
-    {
-        (Experiment now, Experiment then) = (_bench.Read(change), _bench.Read(change, "clients.round-times=F0"));
-        using FederatedSetup present = FederatedSetup.Of(now);
-        using FederatedSetup earlier = FederatedSetup.Of(then);
-        using FederatedSetup other = FederatedSetup.Of(_bench.Read(change, "clients.round-times=F80"));
-
-        TakesCheckpoint(present, of: earlier).ShouldBeTrue();
-        Should.Throw<InputException>(() => TakesCheckpoint(present, of: other));
-        MemberDigest.Earlier(now).ShouldContain(MemberDigest.Earlier(then).First());
-    }
-
-    private bool TakesCheckpoint(FederatedSetup setup, FederatedSetup of)
-    {
-        Replica replica = new(numbers: 1, dimension: 0, mail: null!);
-        replica.Keep(term: 1, version: 1, [0]);
-        byte[] digest = Running.EarlierClusterDigests.OfFederated(of.Experiment, of.Federation, of.Federation.Method.Local.Rate).First();
-        ServerCheckpoint.Write(_bench["kept"], seat: 0, digest, replica);
-        return ServerCheckpoint.Find(_bench["kept"], seat: 0, setup.Digest.Span, replica, tallySize: 0);
-    }
 }

@@ -13,7 +13,7 @@ using ParquetSharp;
 
 namespace Gossip.Experiments.Tests;
 
-/// <summary>The reference is edition 7, which reads the whole file.</summary>
+/// <summary>The reference fills gaps with medians, and so reads the whole file.</summary>
 public sealed class Embeddings_that_stay_in_their_file : IDisposable
 {
     private const int Rows = 8200;
@@ -25,6 +25,7 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
 
         """;
 
+    private const string Whole = "problem.missing=median";
     private const string OnGraph = "graph: ring:4\nrecord: { optimum: never, every: 5 }\n";
     private const string Adaptive = OnGraph + "method: { name: dadao, constants: adaptive }";
     private const string Tuned = OnGraph + "method: { name: dadao, constants: tuned }";
@@ -43,7 +44,7 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         Write("train.parquet", Draw(Rows, seed: 1), classes);
         Write("test.parquet", Draw(100, seed: 2), classes);
 
-        Summary whole = _bench.Run([.. keys, "reading=7"]);
+        Summary whole = _bench.Run([.. keys, Whole]);
         double[] expected = Scores();
         Summary inParts = _bench.Run(keys);
 
@@ -101,14 +102,14 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         File.WriteAllBytes(bench["y.npy"], Labels(rows.Length));
         keys = [.. keys, "problem.data=X.npy"];
 
-        ShouldBeAlike(bench.Run(keys), bench.Run([.. keys, "reading=7", "problem.whiten=" + (width == Width ? "true" : "false")]), width);
+        ShouldBeAlike(bench.Run(keys), bench.Run([.. keys, Whole, "problem.whiten=" + (width == Width ? "true" : "false")]), width);
 
         List<long> kept = [];
         NodeSetup.Of(bench.Read(keys), "1", "--nodes", new() { AdmitNodes = need => kept.Add(need.Bytes) }).Release();
         long ofTriangles = 4 * (width + 1L) * (width + 1) / 2;
         kept[0].ShouldBeInRange(1, (rows.Length / 4 * (width + 1L) + ofTriangles) * sizeof(double));
 
-        // A fit of edition 7 ignores the whitening, and so meets the other only at the optimum.
+        // The fit of the whole file is not whitened, and so meets the other only at the optimum.
         static void ShouldBeAlike(Summary found, Summary whole, int width)
         {
             double tolerance = width == Width ? 1e-9 : 1e-3;
@@ -134,7 +135,7 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         }
         string[] keys = [$"problem.data={data}", $"problem.test={test}"];
 
-        Summary whole = _bench.Run([.. keys, "reading=7"]);
+        Summary whole = _bench.Run([.. keys, Whole]);
         Summary inParts = _bench.Run(keys);
 
         inParts.Loss!.Value.ShouldBe(whole.Loss!.Value, 1e-9);

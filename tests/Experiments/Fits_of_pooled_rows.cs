@@ -340,8 +340,6 @@ public sealed class Fits_of_pooled_rows : IDisposable
         double best = Fit(offset: -43_200).Loss!.Value;
 
         Fit(offset: 1.7e9).Loss!.Value.ShouldBe(best, 1e-4);
-        using Setup earlier = Setup.Of(_bench.Read($"{Keys(loss)};reading=7".Split(';')));
-        earlier.Warnings.ShouldContain(note => note.Contains("does not centre x1") && note.Contains("gives wrong results"));
 
         static string Keys(string loss) =>
             $"problem={{ data: times.svm, loss: {loss}, l2: 0.01, bias: true, free-intercept: true }};method=lbfgs";

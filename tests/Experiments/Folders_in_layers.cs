@@ -67,7 +67,6 @@ public partial class Folders_in_layers
             "Config/Yaml",
             "Config",
             "Support/Contracts",
-            "Config/Earlier",
             "Drawing",
             "Results",
             "Inputs",
@@ -233,7 +232,7 @@ public partial class Folders_in_layers
 
     internal static string NameOf(Type type) => type.Name.Split('`')[0];
 
-    /// <summary>The folder of each type by its full name.</summary>
+    /// <summary>The folder of each type by its full name. The migrations of stored data stand outside the layers.</summary>
     internal static Dictionary<string, string> FoldersOfTypes(string project)
     {
         string root = Path.Combine(Repository.Root, "src", project);
@@ -241,7 +240,7 @@ public partial class Folders_in_layers
         foreach (string file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories))
         {
             string folder = Path.GetRelativePath(root, Path.GetDirectoryName(file)!).Replace('\\', '/');
-            if (folder.Split('/')[0] is "obj" or "bin")
+            if (folder.Split('/')[0] is "obj" or "bin" or "Stored")
                 continue;
             string text = File.ReadAllText(file);
             foreach (Match type in Declaration().Matches(text))

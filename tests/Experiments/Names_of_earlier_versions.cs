@@ -4,10 +4,11 @@ using Gossip.Experiments.Sweeps;
 
 namespace Gossip.Experiments.Tests;
 
-/// <summary>Keys and words that files had before go on to mean what they meant.</summary>
+/// <summary>Keys and words that files had before keep their meaning in stored files. Users are told the names of today.</summary>
 public sealed class Names_of_earlier_versions : IDisposable
 {
     private const string Parabolas = "problem: { loss: quadratic, data: q.csv }\nstop: { time: 30 }\n", Rounds = "stop: { rounds: 40 }\n";
+    private const string Stored = "folder: .\nreading: 9\ncluster: { float32: false }\n";
     private readonly TempFolder _temp = new();
 
     public Names_of_earlier_versions()
@@ -27,62 +28,48 @@ public sealed class Names_of_earlier_versions : IDisposable
     [InlineData(Rounds + "problem: { stream: { kind: shift, par: 4 } }\ngraph: ring:3\nmethod: { name: ogd, pace: poisson, mixing: tracked }",
         Rounds + "problem: { stream: { kind: shift, segments: 4 } }\ngraph: ring:3\nmethod: { name: ogd, schedule: asynchronous, mixing: gradient-tracking }")]
     [InlineData(Rounds + "problem: { stream: { file: q.csv, loss: least-squares, turns: 0.5, label-shift: 1 }, label-column: y }\nmethod: ogd", Rounds + "problem: { stream: { file: q.csv, loss: least-squares, feature-rotation: 0.5, label-shift-periods: 1 }, target: y }\nmethod: ogd")]
-    public void Come_to_the_same_bits(string then, string now)
+    public void Come_to_the_same_bits_in_a_stored_file(string then, string now)
     {
         if (then.Contains("label-column", StringComparison.Ordinal)) File.WriteAllText(_temp["q.csv"], "a,b,y\n1,0,1\n1,2,0\n2,1,3\n");
-        (Summary old, Summary today) = (Run(then, "then"), Run(now, "now"));
+        (Summary old, Summary today) = (Run(Stored + then, "then"), Run(now, "now"));
         old.Digest.ShouldBe(today.Digest);
         File.ReadAllText(_temp["then/experiment.yaml"]).ShouldBe(File.ReadAllText(_temp["now/experiment.yaml"]), "the resolved file has the names of today");
     }
 
-    [Fact]
-    public void Change_a_key_that_has_its_new_name_in_the_file() =>
-        Read("graph: ring:3\nmethod: { name: extra, step-size: 0.2 }", "method.rate=0.1", "rates.total=5").Settings().ShouldBe(Read("graph: ring:3\nmethod: { name: extra, step-size: 0.1 }\nedge-rates: { total: 5 }").Settings());
-
-    /// <summary>Whichever name a file, a change and a later change have: the last one holds.</summary>
     [Theory]
-    [InlineData("par: 4", "segments=2")]
-    [InlineData("segments: 4", "par=2")]
-    [InlineData("par: 4", "par=2")]
-    [InlineData("segments: 4", "par=3", "segments=2")]
-    [InlineData("segments: 4", "segments=3", "par=2")]
-    [InlineData("segments: null, par: 2")]
-    [InlineData("segments: 2, par: null")]
-    public void Change_each_other(string keys, params string[] changes) =>
-        Experiment.Parse($"problem: {{ stream: {{ kind: shift, {keys} }} }}\nmethod: ogd", _temp["run.yaml"], changes.Select(change => $"problem.stream.{change}")).Settings()["problem.stream.segments"].ShouldBe("2");
+    [InlineData("graph: ring:3\nrates: optimal", "run.yaml:3: rates: unknown key 'rates'; it is now edge-rates")]
+    [InlineData("graph: ring:3\nmethod: { name: extra, rate: 0.1 }", "method.rate: unknown key 'rate'; it is now step-size")]
+    [InlineData("graph: ring:3\ncluster: { float32: true }", "unknown key 'float32'; it is now messages: float32")]
+    [InlineData("method: { name: fedavg, sampling: md, sample: 2 }", "found 'md', expected multinomial, as it is now called")]
+    public void Get_one_line_with_the_name_of_today(string keys, string expected) =>
+        Should.Throw<InputException>(() => Read(keys)).Message.ShouldEndWith(expected);
 
     [Fact]
-    public void Wait_for_the_choice_that_they_belong_to() =>
-        Experiment.Parse("problem: { stream: { kind: alternating } }\nmethod: ogd", _temp["run.yaml"], ["problem.stream.par=2", "problem.stream.kind=shift"]).Settings()["problem.stream.segments"].ShouldBe("2");
-
-    [Theory]
-    [InlineData("sweep: { method.rate: [0.1, 0.2], method.step-size: [0.3] }", "sweep.method.step-size: found 'method.step-size', which method.rate changes too by another name, expected each key in one place")]
-    [InlineData("sweep: { method.rate: [0.1, 0.2] }\nvariants: { how: { a: { method.step-size: 0.3 } } }", "variants.how.a: method.step-size: found 'method.step-size', which method.rate changes too by another name")]
-    [InlineData("variants: { how: { a: { method.rate: 0.1, method.step-size: 0.3 } } }", "found 'method.step-size' with method.rate, expected one of them: they mean the same")]
-    [InlineData("sweep: { problem.stream.par: [2, 3], problem.stream.segments: [4] }", "found 'problem.stream.segments', which problem.stream.par changes too by another name")]
-    public void Are_one_key_of_a_sweep(string keys, string expected) =>
-        Should.Throw<InputException>(() => Sweep.Parse($"experiment: {{ problem: {{ loss: quadratic, data: q.csv }}, graph: ring:3, method: extra }}\n{keys}", _temp["sweep.yaml"])).Message.ShouldContain(expected);
-
-    [Theory]
-    [InlineData("method.rate", "method.step-size")]
-    [InlineData("method.step-size", "method.rate")]
-    public void Are_compared_with_by_either(string swept, string compared)
+    public void Stay_in_their_order_in_a_stored_sweep()
     {
-        string text = $"experiment: {{ problem: {{ loss: quadratic, data: q.csv }}, graph: ring:3, method: extra }}\nsweep: {{ {swept}: [0.1, 0.2] }}\npair: {{ {compared}: 0.2 }}";
-        Sweep.Parse(text, _temp["sweep.yaml"]).Pair.ShouldBe((0, 1));
-        Should.Throw<InputException>(() => Sweep.Parse(text, _temp["sweep.yaml"], [$"{compared}=1"])).Message.ShouldContain("a key that is swept");
-    }
+        const string Text = """
+            experiment: { problem: { loss: quadratic, data: q.csv }, graph: ring:3, folder: . }
+            sweep: { method.rate: [0.1, 0.2], stop.time: [1] }
+            variants: { how: { a: { method: d-sgd, nodes: { times: fixed } } } }
+            pair: { method.rate: 0.2 }
+            seeds: [1]
+            measure: auto
+            band: quantiles
+            confidence: 0.95
+            """;
 
-    [Fact]
-    public void May_be_swept()
-    {
-        Sweep sweep = Sweep.Parse($"experiment: {{ problem: {{ loss: quadratic, data: q.csv }}, graph: ring:3 }}\nsweep: {{ method.rate: [0.1, 0.2] }}\nvariants: {{ how: {{ a: {{ method: {{ name: extra, rate: 0.3 }} }} }} }}", _temp["sweep.yaml"]);
+        Sweep sweep = Sweep.Parse(Text, _temp["sweep.yaml"]);
+
+        sweep.Axes.Select(axis => axis.Name).ShouldBe(["method.step-size", "stop.time", "how"]);
         sweep.Experiments.Select(experiment => experiment!.Settings()["method.step-size"]).ShouldBe(["0.1", "0.2"]);
+        sweep.Experiments[0]!.Method.Name.ShouldBe("dgd");
+        sweep.Pair.ShouldBe((0, 1));
     }
 
-    [Fact]
-    public void Are_refused_beside_the_new_ones() =>
-        Should.Throw<InputException>(() => Read("graph: ring:3\nmethod: { name: extra, rate: 0.1, step-size: 0.2 }")).Message.ShouldEndWith("method.step-size: found '0.1', expected either step-size or rate: they mean the same");
+    [Theory]
+    [InlineData("runtime: cluster", true), InlineData("runtime: actors", false)]
+    public void Ask_for_float32_messages_only_where_they_did(string runtime, bool isSingle) =>
+        (Read($"graph: ring:3\n{runtime}\nfolder: .\ncluster: {{ float32: true }}").Messages is not null).ShouldBe(isSingle);
 
     /// <summary>tests/data/earlier has what version 0.1.0 left when it was interrupted.</summary>
     [FullFact]

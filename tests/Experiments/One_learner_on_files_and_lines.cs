@@ -69,8 +69,8 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         LossOf(inMemory.Model!, "next.csv").ShouldBe(ofLearner, 1e-4 * (1 + ofLearner));
     }
 
-    [Theory, InlineData(8), InlineData(9)]
-    public void Is_not_called_far_from_a_fit_of_faulty_numbers_unless_its_edition_forgets_the_cuts(int edition)
+    [Fact]
+    public void Is_not_called_far_from_a_fit_of_faulty_numbers()
     {
         Dice dice = new(1);
         IEnumerable<string> rows =
@@ -79,10 +79,10 @@ public sealed class One_learner_on_files_and_lines : IDisposable
             select $"{Key.Text(r % 1000 == 500 ? 5503 : 1016 + 8 * a)},{Key.Text(a + 2 * dice.Normal())}";
         _bench.Write("rows.csv", string.Join('\n', rows.Prepend("pressure,y")));
 
-        Summary run = RunFirst("rows.csv", "", $"reading={edition}");
+        Summary run = RunFirst("rows.csv", "");
 
-        (run.Advice is null).ShouldBe(edition == 9, run.Advice);
-        File.ReadAllText(_bench["out/model.json"]).Contains("cut_to").ShouldBe(edition == 9);
+        run.Advice.ShouldBeNull();
+        File.ReadAllText(_bench["out/model.json"]).ShouldContain("cut_to");
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
             select $"{Key.Text(r % 1000 == 500 ? 1e7 : 1016 + 8 * a)},{Key.Text(a + dice.Normal())}";
         _bench.Write("rows.csv", string.Join('\n', rows.Prepend("pressure,y")));
 
-        RunFirst("rows.csv", "", "reading=9");
+        RunFirst("rows.csv", "");
 
         ModelFile.Read(_bench["out/model.json"]).Features.SpareFills["pressure"].ShouldBe(1016, tolerance: 2);
     }
@@ -366,7 +366,6 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         _bench.Write("rows.csv", string.Join('\n', Enumerable.Range(0, 300).Select(r => $"{r % 7},{2 * (r % 7)}").Prepend("a,y")));
         string[] keys = ["problem={ stream: { file: rows.csv, loss: least-squares } }", key];
 
-        _bench.Run([.. keys, "reading=7"]).Regret.ShouldBeNull();
         Summary asked = _bench.Run(keys);
 
         // The best fixed point pays nothing.
@@ -444,18 +443,6 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         }
 
         IEnumerable<int> Words() => Enumerable.Range(0, 40).Select(_ => (int)dice.Scale(20, 1000)).Append(1000).Distinct().Order();
-    }
-
-    [Fact]
-    public void Warns_on_a_wide_file_while_it_trusts_its_scores_fully()
-    {
-        _bench.Write("rows.svm", "1 5:1\n0 900:1");
-
-        foreach (int edition in (int[])[7, 8])
-        {
-            using Setup setup = Setup.Of(_bench.Read("problem={ stream: { file: rows.svm, loss: logistic } }", $"reading={edition}"));
-            setup.Warnings.Any(note => note.Contains("which gives wrong results")).ShouldBe(edition == 7);
-        }
     }
 
     [Theory, InlineData("seed=1"), InlineData("graph=ring:3")]

@@ -63,7 +63,8 @@ public sealed class Proximal_methods : IDisposable
     [InlineData("method=dadao", "exchange.bits=4")]
     [InlineData("method={ name: nids, largest-step-size: 0.3 }")]
     public void Give_the_same_bits_on_actors(params string[] changes) =>
-        _bench.Run([s_terms["local"], "stop.time=9", .. changes, "runtime=actors", "actors.nodes-each=3"]).Digest.ShouldBe(_bench.Run([s_terms["local"], "stop.time=9", .. changes]).Digest);
+        _bench.Run([s_terms["local"], "stop.time=9", .. changes, "runtime=actors", "actors.nodes-per-actor=3"])
+            .Digest.ShouldBe(_bench.Run([s_terms["local"], "stop.time=9", .. changes]).Digest);
 
     /// <summary>One node is a hundred times as curved along the first axis, which makes a common step crawl along the second.</summary>
     [Fact]

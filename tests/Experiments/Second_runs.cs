@@ -138,7 +138,7 @@ public sealed class Second_runs : IDisposable
 
     private static IEnumerable<string> Changes(Way way, Place place)
     {
-        IReadOnlyDictionary<string, string> usual = place.Read([]).Settings();
+        IReadOnlyDictionary<string, string> usual = Support.OpenKeys.AllValues(place.Read([]));
         string[] keys = [.. Every_key_counts.s_all.Select(pair => $"{pair.Key}={pair.Value.Split('|')[0]}").Where(Applies)];
         keys.Length.ShouldBeGreaterThan(20);
         int every = Effort.IsLong || way == Way.Simulation ? 1 : 25;
@@ -158,7 +158,7 @@ public sealed class Second_runs : IDisposable
                 Support.SupportTable.Require(changed, way == Way.Sites ? RunsOn.Sites : Support.SupportTable.PlaceOf(changed), isNew: true);
                 // Two sites would wait for the further ones of another graph, and their own tables replace problem.data.
                 bool isIdle = way == Way.Sites && (change.StartsWith("graph") || change.StartsWith("problem.data="));
-                return !isIdle && (change.StartsWith("reading") || !changed.Settings().SequenceEqual(usual));
+                return !isIdle && !Support.OpenKeys.AllValues(changed).SequenceEqual(usual);
             }
             catch (InputException)
             {

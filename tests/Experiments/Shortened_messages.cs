@@ -22,19 +22,6 @@ public sealed class Shortened_messages : IDisposable
         halved.ProvenRate.ShouldBeNull("nothing is proven about rounded messages");
     }
 
-    /// <summary>It belongs to clusters in real time, whose settings may change when a run is resumed: in virtual time they change no bit.</summary>
-    [Fact]
-    public void The_earlier_word_acts_in_real_time_only()
-    {
-        Run(OnAGraph, "cluster.float32=true").Digest.ShouldBe(Run(OnAGraph).Digest);
-        Run(OnAGraph, "cluster.float32=true", "runtime=actors").Digest.ShouldBe(Run(OnAGraph).Digest);
-        Read("runtime=cluster").Messages.ShouldBeOfType<Methods.Messages.SinglePrecision>();
-        Should.Throw<InputException>(() => Processes.NodeSetup.Of(Read("runtime=cluster", "runtime.time=virtual"), "0", "--nodes")).Message
-            .ShouldEndWith("cluster.float32: found 'true', expected messages: float32, which also applies in virtual time");
-
-        Experiment Read(params string[] changes) => Experiment.Parse(OnAGraph, _temp["run.yaml"], ["cluster.float32=true", .. changes]);
-    }
-
     [Fact]
     public void Clients_send_a_byte_a_number_and_get_whole_models()
     {
@@ -51,9 +38,6 @@ public sealed class Shortened_messages : IDisposable
     [InlineData(AtAServer, "messages=float32", "messages does not apply: in real time, fedavg sends full vectors")]
     public void In_real_time_only_nodes_on_a_graph_send_floats(string text, string messages, string expected) =>
         Should.Throw<InputException>(() => Processes.NodeSetup.Of(Experiment.Parse(text, _temp["run.yaml"], ["runtime=cluster", messages]), "0", "--nodes")).Message.ShouldContain(expected);
-
-    [Fact]
-    public void Both_words_at_once_are_refused() => Should.Throw<InputException>(() => Run(OnAGraph, "messages=dither", "cluster.float32=true")).Message.ShouldContain("only messages, which replaces it");
 
     public void Dispose() => _temp.Dispose();
 

@@ -19,7 +19,7 @@ public sealed class The_resolved_file_means_the_same
                 """);
             Experiment first = Experiment.Parse(yaml, "a.yaml"), second = Experiment.Parse(first.Source.Resolved(), "b.yaml");
             second.Source.Values().ShouldBe(first.Source.Values());
-            (second.Problem with { Targets = null }).ShouldBe(first.Problem with { Targets = null, Edition = first.Reading });
+            (second.Problem with { Targets = null }).ShouldBe(first.Problem with { Targets = null });
             second.Problem.Target.ShouldBe(first.Problem.Target);
             second.Seed.ShouldBe(seed);
             second.Graph.Specs.ShouldBe([data, "ring:4"]);

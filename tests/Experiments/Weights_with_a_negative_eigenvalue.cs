@@ -39,8 +39,7 @@ public sealed class Weights_with_a_negative_eigenvalue : IDisposable
     [Theory]
     [InlineData("method.step-size=0.00001")]
     [InlineData("method=nids")]
-    [InlineData("reading=3")]
-    public void Stay_as_they_are_with_a_given_step_or_in_an_earlier_run(string change) =>
+    public void Stay_as_they_are_with_a_given_step_or_with_nids(string change) =>
         Notes(change).ShouldNotContain(note => note.Contains("lazy"));
 
     private string[] Notes(string change)

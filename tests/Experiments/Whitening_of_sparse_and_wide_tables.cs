@@ -39,20 +39,8 @@ public sealed class Whitening_of_sparse_and_wide_tables : IDisposable
         run.Loss!.Value.ShouldBe(LeastLoss(rows, isLogistic: false), 1e-6);
     }
 
-    [Theory]
-    [InlineData(5000, "reading: 7", "has no effect on more than 4096 columns; reading: 8 scales them")]
-    [InlineData(5000, "", "reading: 7 takes the whole Gram matrix")]
-    public void Is_named_to_a_file_that_may_be_older(int width, string edition, string words)
-    {
-        Write(width, 3e7);
-        string file = Text("dadao", "logistic").Replace($"reading: {Editions.Latest}", edition);
-
-        Train(Read(file, "stop.time=1")).Warnings.ShouldContain(note => note.Contains(words));
-    }
-
-    /// <summary>The file is written by hand, as for release 0.6.0.</summary>
     [Fact]
-    public void Takes_the_whole_matrix_of_a_narrow_table_unless_a_key_or_the_eighth_edition_only_scales_it()
+    public void Takes_the_whole_matrix_of_a_narrow_table_unless_a_key_only_scales_it()
     {
         double[][] rows = Write(400, 3e7);
         const string File = """
@@ -68,24 +56,6 @@ public sealed class Whitening_of_sparse_and_wide_tables : IDisposable
 
         whole.Loss!.Value.ShouldBe(LeastLoss(rows, isLogistic: true), 1e-8);
         whole.Time.ShouldBeLessThan(scaled.Time);
-        Run("reading=9").Digest.ShouldBe(whole.Digest);
-        Run("reading=8").Digest.ShouldBe(scaled.Digest);
-    }
-
-    /// <summary>Nodes with different whitenings would pull towards no optimum.</summary>
-    [Theory, InlineData(400, false), InlineData(5000, true)]
-    public void Lets_members_of_two_editions_meet_only_if_it_is_the_same(int width, bool mayMeet)
-    {
-        Write(width, 3e7);
-        string file = Text("dadao", "logistic").Replace("decorrelate: false", "");
-
-        DigestOf(8).SequenceEqual(DigestOf(9)).ShouldBe(mayMeet);
-
-        byte[] DigestOf(int edition)
-        {
-            using Setup setup = Setup.Of(Read(file, $"reading={edition}"));
-            return setup.Digest.ToArray();
-        }
     }
 
     /// <summary>Each row has 20 of 320 words, so only a tall table has far more entries than its matrix.</summary>

@@ -23,9 +23,7 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
 
     [Theory]
     [InlineData("seed=1", "peers")]
-    [InlineData("reading=7", "peers")]
     [InlineData("runtime=cluster", "peers")]
-    [InlineData("reading=6", "ad-psgd")]
     [InlineData("problem.module=mlp.pt", "ad-psgd")]
     [InlineData("problem.module=traced.pt", "ad-psgd")]
     [InlineData("problem.module=recurrent.pt", "ad-psgd")]
@@ -47,13 +45,9 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
 
         run.Accuracy!.Value.ShouldBeGreaterThan(0.95);
         Objectives.Safetensors.Read(_lab["out/model.safetensors"], [new("norm.running_var", [40])]).ShouldAllBe(variance => variance < 0.9);
-        notes.ShouldContain(note => note.StartsWith("no method is given: peers") && note.Contains("reading: 6 runs ad-psgd"));
-        Experiment.Read(_lab["out/experiment.yaml"], ["reading=6"]).Method.Name.ShouldBe("peers");
+        notes.ShouldContain(note => note.StartsWith("no method is given: peers"));
+        Experiment.Read(_lab["out/experiment.yaml"]).Method.Name.ShouldBe("peers");
     }
-
-    [Fact]
-    public void Keeps_the_method_of_a_stored_run() =>
-        StoredEdition.Keep(Read(), edition: 6, notice: null)!.Settings().ShouldBe(Read("reading=6").Settings());
 
     [Theory]
     [InlineData(true, "peers")]

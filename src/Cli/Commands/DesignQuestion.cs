@@ -46,7 +46,7 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
         string? among = Options.Word(parsed, Among);
         if (!graph.Edges.IsEmpty && !hasPlaces && among is null) Connectivity.Require(graph, graph.Name, "links that connect all nodes, --part largest, or a header x,y above places");
         GraphFile? built = parsed.GetValue(DesignLimits.Keep) is { } path
-            ? GraphFile.Read(path, new() { Edition = Options.EditionOf(parsed) }, isPart: true)
+            ? GraphFile.Read(path, new(), isPart: true)
             : null;
         ImmutableArray<Edge> kept = built is null ? [] : [.. built.Graph.Edges.Select(link => Edge.Between(Node(link.I), Node(link.J)))];
         List<string> notes = [.. file.Notes.Union(built?.Notes ?? [])];

@@ -171,7 +171,7 @@ internal static class JoinCommand
     {
         if (!InvitationFiles.HasPlugins(invitation.Experiment))
             return new InvitedProcess(invitation, file, options).Open(folder);
-        InvitationFiles.RefuseLocal(invitation.Experiment, file);
+        _ = Invitations.Checked(invitation, file);
         Invitation without = invitation with { Experiment = new(invitation.Experiment.Where(key => $"{key.Key}" != PluginKey.Name)) };
         try
         {

@@ -117,7 +117,7 @@ internal static class NewCommand
             );
         return ExitCode.Done;
 
-        string? Given(string key) => changes.Where(change => change.Key == key).Select(change => change.Value.Trim()).LastOrDefault();
+        string? Given(string key) => changes.Where(change => change.Path == key).Select(change => change.Value.Trim()).LastOrDefault();
 
         FirstProblem Describe() =>
             ProgressView.Watch("new", "reading the data", (told, stop) => first.Describe(path, new(told, stop) { Cache = tables }));
@@ -165,7 +165,7 @@ internal static class NewCommand
     private static string ColumnsOf(string data, Change[] changes)
     {
         IReadOnlyList<FileColumn> columns = DataInspection
-            .Of(data, changes.Where(change => change.Key is "problem.sheet" or "problem.header" or "problem.encoding"), new())
+            .Of(data, changes.Where(change => change.Path is "problem.sheet" or "problem.header" or "problem.encoding"), new())
             .Columns;
         return string.Join(", ", columns.OrderBy(column => column.Role == "target" ? 0 : 1).Select(column => column.Name));
     }

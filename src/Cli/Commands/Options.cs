@@ -17,12 +17,6 @@ internal static class Options
         DefaultValueFactory = _ => "1",
     };
 
-    private static readonly Option<string?> Edition = new("--reading")
-    {
-        Description = "The edition of the rules by which the file is read, as the key reading of an experiment. Default: the latest.",
-        HelpName = "N",
-    };
-
     /// <summary>How a file's network becomes a graph, as the keys of an experiment's section <c>graph</c> say it too.</summary>
     public static readonly Option<string?>[] Reading =
     [
@@ -33,7 +27,6 @@ internal static class Options
                 Description = Sentence(key.Facts.Meaning),
                 HelpName = string.Join('|', key.Options ?? [IsList(key) ? "NAME,NAME" : "NAME"]),
             }),
-        Edition,
     ];
 
     public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object." };
@@ -49,17 +42,10 @@ internal static class Options
             spec,
             SeedOf(parsed),
             Environment.CurrentDirectory,
-            reading: (GraphReading)Catalogue.Section(typeof(GraphReading)).Make(key => Word(parsed, key)) with
-            {
-                Edition = EditionOf(parsed),
-            },
+            reading: (GraphReading)Catalogue.Section(typeof(GraphReading)).Make(key => Word(parsed, key)),
             isPart: isPart
         );
     }
-
-    /// <summary>What <c>--reading</c> was given, or null.</summary>
-    public static int? EditionOf(ParseResult parsed) => Whole(parsed, Edition) is var edition and not > Editions.Latest ? edition
-        : throw InputException.At(Edition.Name, $"'{parsed.GetValue(Edition)}'", $"an edition from 1 to {Editions.Latest}");
 
     /// <summary>What <see cref="Seed"/> was given.</summary>
     public static ulong SeedOf(ParseResult parsed) => ulong.TryParse(parsed.GetValue(Seed), NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed) ? seed

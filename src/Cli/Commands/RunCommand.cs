@@ -46,10 +46,8 @@ internal static class RunCommand
         if (resume is not null && output is not null && Path.GetFullPath(resume) != Path.GetFullPath(output))
             throw InputException.At("--out", $"'{output}' with --resume {resume}", "one of them: a run resumes in its own folder");
 
-        IEnumerable<string> rules =
-            file is not null && resume is not null && !ReadingRules.IsNamedIn(file) ? ReadingRules.ToContinue(resume) : [];
         file ??= Path.Combine(resume!, RunFolder.Experiment);
-        string[] changes = [.. rules, .. parsed.GetValue(Execution.Set) ?? [], .. ThreadsAsChange(parsed.GetValue(Threads))];
+        string[] changes = [.. parsed.GetValue(Execution.Set) ?? [], .. ThreadsAsChange(parsed.GetValue(Threads))];
         if (LearnerComparison.Read(file, changes) is { } several)
             return ComparisonText.Run(several, resume ?? output ?? Path.Combine("runs", several.Name), resume is not null, parsed.GetValue(Execution.Json));
         Experiment experiment = Experiment.Read(file, changes);

@@ -25,12 +25,12 @@ internal static class TimeOptions
     /// <summary>What they say.</summary>
     public static ExchangeTimes Of(ParseResult parsed) => new(Milliseconds(parsed, Gradient), Milliseconds(parsed, Exchange) ?? 1, Milliseconds(parsed, Distance)) { Bytes = (long)sizeof(double) * Options.Whole(parsed, Parameters) };
 
-    /// <summary>Refuses a file whose unread numbers may be times. An earlier edition gets a warning among the file's notes.</summary>
-    public static GraphFile WithClearTimes(GraphFile file) =>
-        file with
-        {
-            Notes = [.. file.Notes, .. file.RequireClearTimes(Topology.Files.ReadingKeys.Options)],
-        };
+    /// <summary>Refuses a file whose unread numbers may be times.</summary>
+    public static GraphFile WithClearTimes(GraphFile file)
+    {
+        file.RequireClearTimes(Topology.Files.ReadingKeys.Options);
+        return file;
+    }
 
     /// <summary>The notes of a file, and those on how its links become times.</summary>
     public static IReadOnlyList<string> NotesOf(ParseResult parsed, GraphFile file) => [.. file.Notes, .. Of(parsed).RuleOf(file).Notes()];

@@ -34,10 +34,6 @@ public sealed record Key(string Name, Type Type, KeyAttribute Facts, object? Def
         : Choices.Count > 0 || Facts.Words is not null || Facts.NamesOf is not null
             ? [.. Choices.Select(choice => choice.Name), .. Facts.Words?.Split(" | ") ?? [], .. (Facts.NamesOf is { } named ? Catalogue.Of(named) : []).Select(choice => choice.Name)] : null;
 
-    /// <summary>Words of earlier versions with those that took their place.</summary>
-    public IEnumerable<(string Then, string Now)> Renamed =>
-        Type.IsEnum ? Type.GetFields().Select(word => (word.GetCustomAttribute<AlsoAttribute>()?.Word!, Words(word.Name))).Where(pair => pair.Item1 is not null) : [];
-
     /// <summary>The default as files write it; null where there is none.</summary>
     public string? Usual => Default is null ? Facts.None : IsSimple ? Text(Default) : Choices.Count > 0 ? Catalogue.NameOf(Default) : null;
 

@@ -11,7 +11,7 @@ public sealed class KeyAttribute(string meaning) : Attribute
     /// <summary>The word in files, where it is not the name in the code: MinRate is min-rate.</summary>
     public string? Name { get; init; }
 
-    /// <summary>The word in files of earlier versions, which are still read.</summary>
+    /// <summary>Another name that users may try. A file with that name is refused, and told the right one.</summary>
     public string? Also { get; init; }
 
     /// <summary>Numbers have to be above this.</summary>

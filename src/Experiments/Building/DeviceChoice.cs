@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
-using Gossip.Experiments.Config.Earlier;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
@@ -50,8 +49,6 @@ internal static class DeviceChoice
     {
         if (table is null || OfLinear(experiment, own) is not { } devices)
             return table;
-        if (table.Loss is HalvedLoss)
-            throw experiment.Refusal("problem.device", "cpu: this file is of the first release, whose loss was halved");
         // The first rows make the choice and the notes. They would be uploaded only if they were used.
         devices.Hold(new(table.Table, experiment.Problem.Stream!.OfRows!, table.Loss.DimensionFor(1)), own?[0] ?? 0);
         return table with { Devices = devices, Notes = [.. table.Notes, .. devices.Notes] };

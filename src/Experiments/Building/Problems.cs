@@ -161,7 +161,7 @@ internal static class Problems
             Given = (settings.Means ?? settings.Deviations) is null ? null : new(settings.Means ?? [], settings.Deviations ?? []),
             Bias = settings.Bias,
             FreeIntercept = settings.FreeIntercept == true,
-            SuitsMeanStart = StartingPoints.SuitMean(experiment),
+            StartsAtMean = StartingPoints.AreAtMean(experiment),
             Gates = settings.Features?.Gates,
             GateDirections = settings.Features?.Directions,
             Batch = experiment.Profile.Local?.Batch ?? settings.Batch,

@@ -37,10 +37,8 @@ internal static class StartingPoints
     };
 
     /// <summary>Whether a regression on standardised features starts from the mean of its targets, and measures its errors from there.</summary>
-    public static bool AreAtMean(Experiment experiment) => SuitMean(experiment) && experiment.Follows(Editions.StartAtMean);
-
-    /// <summary>The same whatever the edition. A free intercept needs no such start, since its targets are centred. A private run must not use the mean.</summary>
-    public static bool SuitMean(Experiment experiment) =>
+    /// <remarks>A free intercept needs no such start, since its targets are centred. A private run must not use the mean.</remarks>
+    public static bool AreAtMean(Experiment experiment) =>
         experiment is { Privacy: null, Problem: { Standardise: true, Bias: true, FreeIntercept: not true } problem }
         && (problem.Stream?.OfRows ?? problem.OfRows) is { FollowsShifts: true } loss
         && (loss.IsCurved || problem.L2 is null or 0)

@@ -33,7 +33,7 @@ internal static class Whitenings
     /// <param name="whole">Reads the problem of all nodes, for a process that has all files.</param>
     public static Problem For(Experiment experiment, Problem problem, int nodes, SetupOptions options, Func<Problem> whole)
     {
-        if (experiment.Problem.Whiten != true || WhyNot(experiment, problem.Features?.Width) is not null)
+        if (experiment.Problem.Whiten != true || WhyNot(experiment) is not null)
             return problem;
         IRowHessians[] here = RowsOf(experiment, problem);
         // A launcher would have to read all rows for the matrix.
@@ -62,28 +62,18 @@ internal static class Whitenings
     {
         WhitenedModel model = WhitenedModel.Of(here[0]);
         double typical = Whitening.TypicalCurvature(problem.OfRows!.Labels is Labels.Signs or Labels.Classes, model.Outputs);
-        bool skipsEmpty = experiment.Follows(Editions.DiagonalWhitening);
         Whitening whitening = IsDiagonal(experiment, here[0])
             ? new DiagonalWhitening(SiteSums.Total(sites, TopicOfDiagonal, () => DiagonalWhitening.SumsOf(here)), typical / nodes, model)
             : new FullWhitening(
                 SiteSums.Total(sites, Topic, problem.Curvature.InFile?.Gram ?? (() => FullWhitening.GramOf(here))),
                 typical / nodes,
-                model,
-                skipsEmpty
+                model
             );
         // Adaptive constants need no L.
         return (whitening, experiment.Method is AsyncFedAvg ? sites?.Max("L of whitened columns", Steepest) ?? Steepest() : null);
 
         double Steepest() => here.Max(whitening.SmoothnessOf);
     }
-
-    /// <summary>Whether only its edition keeps a run from the whole matrix. Members that differ in this cannot train together.</summary>
-    public static bool IsScaledByEdition(Experiment experiment, Problem problem) =>
-        Editions.DiagonalWhitening.CameWith(experiment.Reading)
-        && experiment.Problem.Decorrelate != false
-        && IsAsked(experiment)
-        && problem.Features?.Width <= FullWhitening.MostColumns
-        && problem.Objectives.Any(objective => WeightedRows.Split(objective).Plain is SparseModel);
 
     /// <summary>Whether this is a launcher that needs no whitening, since it takes no steps and no constant follows from it.</summary>
     public static bool IsLeftToProcesses(Experiment experiment) =>
@@ -96,44 +86,32 @@ internal static class Whitenings
             : plain;
 
     /// <summary>Whitening changes no result, so a run that cannot take it only says so.</summary>
-    public static IEnumerable<string> Notes(Experiment experiment, Problem problem)
-    {
-        if (NoteOfNoEffect(experiment, problem.Features?.Width) is { } note)
-            yield return note;
-        bool isUnasked = problem.Curvature.Whitening is DiagonalWhitening && experiment.Problem.Decorrelate != false;
-        if (isUnasked && experiment.Contrast(Editions.DiagonalWhitening) is [_, ..] contrast)
-            yield return $"problem.whiten only scales the columns of this wide table{contrast}";
-    }
+    public static IEnumerable<string> Notes(Experiment experiment) => NoteOfNoEffect(experiment) is { } note ? [note] : [];
 
-    /// <summary>Says why the key does nothing for so many columns; null where it does, or is not set.</summary>
-    public static string? NoteOfNoEffect(Experiment experiment, int? columns) =>
-        experiment.Problem.Whiten == true && WhyNot(experiment, columns) is { } why ? $"problem.whiten has no effect {why}" : null;
+    /// <summary>Says why the key does nothing; null where it does, or is not set.</summary>
+    public static string? NoteOfNoEffect(Experiment experiment) =>
+        experiment.Problem.Whiten == true && WhyNot(experiment) is { } why ? $"problem.whiten has no effect {why}" : null;
 
     /// <summary>Whether a run sums the products of its columns, unless its table is too wide.</summary>
-    public static bool IsAsked(Experiment experiment) => experiment.Problem.Whiten == true && WhyNot(experiment, columns: null) is null;
+    public static bool IsAsked(Experiment experiment) => experiment.Problem.Whiten == true && WhyNot(experiment) is null;
 
-    /// <summary>Why a run with so many columns cannot be whitened; null where it can.</summary>
-    public static string? WhyNot(Experiment experiment, int? columns) =>
+    /// <summary>Why a run cannot be whitened; null where it can.</summary>
+    public static string? WhyNot(Experiment experiment) =>
         experiment.Method is LbfgsOptions ? WhyNotOfFit(experiment)
         : !(experiment.IsAdaptive || experiment.Method is AsyncFedAvg)
             ? "here; it serves dadao with adaptive constants, async-fedavg and lbfgs"
         : KeyOfLengths(experiment) is { } key ? $"with {key}"
-        : columns > FullWhitening.MostColumns && !experiment.Follows(Editions.DiagonalWhitening)
-            ? $"on more than {FullWhitening.MostColumns} columns; reading: {Editions.DiagonalWhitening.Since} scales them"
         : null;
 
     private static string? WhyNotOfFit(Experiment experiment) =>
-        !experiment.Follows(Editions.WhitenedFits) ? $"on lbfgs before reading: {Editions.WhitenedFits.Since}"
-        : experiment.Problem.Decorrelate == false ? "with problem.decorrelate: false, since lbfgs scales the columns in any case"
+        experiment.Problem.Decorrelate == false ? "with problem.decorrelate: false, since lbfgs scales the columns in any case"
         : experiment.Problem.OfRows is CoxLoss ? "with the loss cox"
         : Terms.KeyOf(experiment) is { } key ? $"with {key}"
         : null;
 
     /// <summary>Whether the columns are only scaled and centred. All sites hold their rows in the same form.</summary>
     private static bool IsDiagonal(Experiment experiment, IRowHessians rows) =>
-        experiment.Problem.Decorrelate == false
-        || rows.Width > FullWhitening.MostColumns
-        || (Editions.DiagonalWhitening.CameWith(experiment.Reading) && !rows.IsInFile && rows.Features is null);
+        experiment.Problem.Decorrelate == false || rows.Width > FullWhitening.MostColumns;
 
     /// <summary>A key that measures lengths or noise in the model's own coordinates; null for none.</summary>
     private static string? KeyOfLengths(Experiment e) =>

@@ -8,10 +8,19 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The section <c>clients</c>: how many there are, how long they take, and what they count.</summary>
 public sealed partial record ClientSettings(
     [Key("the number of clients that share one data file (problem.split)", Least = 1, For = typeof(ServerOptions))] int? Count = null,
-    [Key("the duration of local rounds: F0 to F99 (evenly from 1 down to that many percent less; client 0 is the slowest), a list, or a file of measured times, lines `client,time` | on a cluster also measured: the actual duration, which is the default there for async-fedavg, fedbuff and fedfix with one server", Also = "times", None = "F0", For = typeof(ServerOptions))] IReadOnlyList<string>? RoundTimes = null,
-    [Key("the distribution around those means; default fixed", Name = "distribution", Also = "law", IsFlat = true, Without = "round-times: measured", For = typeof(ServerOptions))] DurationDistribution? Law = null,
-    [Key("the probability that an update is lost and its client starts again; default 0", Also = "drop-out", Least = 0, Below = 1, Without = "round-times: measured", For = typeof(ServerOptions))] double? LostUpdates = null,
-    [Key("the weight of a client's objective, or of a node's on a graph: uniform | samples (by rows) | a list that sums to 1", Also = "importance", None = ClientSettings.Uniform)] IReadOnlyList<string>? Weights = null) : IChecked
+    [Key("the duration of local rounds: F0 to F99 (evenly from 1 down to that many percent less; client 0 is the slowest), a list, or a "
+        + "file of measured times, lines `client,time` | on a cluster also measured: the actual duration, which is the default there for "
+        + "async-fedavg, fedbuff and fedfix with one server", None = "F0", For = typeof(ServerOptions))]
+    IReadOnlyList<string>? RoundTimes = null,
+    [Key("the distribution around those means; default fixed",
+        Name = "distribution", IsFlat = true, Without = "round-times: measured", For = typeof(ServerOptions))]
+    DurationDistribution? Law = null,
+    [Key("the probability that an update is lost and its client starts again; default 0",
+        Least = 0, Below = 1, Without = "round-times: measured", For = typeof(ServerOptions))]
+    double? LostUpdates = null,
+    [Key("the weight of a client's objective, or of a node's on a graph: uniform | samples (by rows) | a list that sums to 1",
+        None = ClientSettings.Uniform)]
+    IReadOnlyList<string>? Weights = null) : IChecked
 {
     /// <summary>Every client counts the same.</summary>
     public const string Uniform = "uniform";

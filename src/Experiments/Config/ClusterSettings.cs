@@ -5,9 +5,8 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>cluster</c>: what processes of a cluster in real time agree on beside the experiment.</summary>
 public sealed record ClusterSettings(
-    [Key("seconds per unit of time at the start; it adapts to the duration of gradients and exchanges", Also = "unit", Above = 0)] double TimeScale = 0.02,
-    [Key("the minimum seconds per unit of time", Also = "least-unit", Above = 0)] double MinTimeScale = 0.002,
-    [Key("replaced by messages: float32, which also applies in virtual time")] bool Float32 = false,
+    [Key("seconds per unit of time at the start; it adapts to the duration of gradients and exchanges", Above = 0)] double TimeScale = 0.02,
+    [Key("the minimum seconds per unit of time", Above = 0)] double MinTimeScale = 0.002,
     [Key("a folder for checkpoints, from which the next start continues")] string? Checkpoint = null,
     [Key("seconds between two checkpoints", Above = 0)] double CheckpointEvery = 2,
     [Key("a file with the cluster's secret, such as from gossip secret")] string? SecretFile = null,

@@ -4,8 +4,8 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>nodes.downtime</c>.</summary>
 public sealed record DowntimeSettings(
-    [Key("the fraction of time that each node is away", Also = "share", Least = 0, Below = 1)] double Fraction = 0,
-    [Key("the mean duration of an absence; durations are exponential", Also = "for", Above = 0, Beside = "fraction")]
+    [Key("the fraction of time that each node is away", Least = 0, Below = 1)] double Fraction = 0,
+    [Key("the mean duration of an absence; durations are exponential", Above = 0, Beside = "fraction")]
     double MeanDuration = 10)
 {
     /// <summary>The file of recorded absences; null for random ones.</summary>

@@ -6,6 +6,7 @@ using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Stored;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Training;
@@ -44,16 +45,6 @@ public sealed record Experiment
     [Key("the base of relative paths in this file, itself relative to this file", Scope = KeyScope.None)]
     public string Folder { get; init; } = ".";
 
-    /// <summary>The edition of the <see cref="ReadingRules"/>.</summary>
-    [Key(
-        "the rules by which data and graph files are read, and defaults are chosen: 9 | 1 to 8, "
-            + "those of earlier releases, which their stored runs keep (docs/how-to/upgrading.md)",
-        Least = ReadingRules.First,
-        Most = ReadingRules.Current,
-        Scope = KeyScope.Member
-    )]
-    public int Reading { get; init; } = ReadingRules.Current;
-
     /// <summary>Files with choices of their own.</summary>
     [Key("files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights (docs/how-to/plug-ins.md)")]
     public IReadOnlyList<string>? Plugins { get; init; }
@@ -83,7 +74,7 @@ public sealed record Experiment
     public GraphSettings Graph { get; init; } = new();
 
     /// <summary>How often.</summary>
-    [Key("the exchange rates of the edges", Name = "edge-rates", Also = "rates", Word = "kind", Not = typeof(ServerOptions))]
+    [Key("the exchange rates of the edges", Name = "edge-rates", Word = "kind", Not = typeof(ServerOptions))]
     public RateSettings Rates { get; init; } = new();
 
     /// <summary>By whom, where the method has a server.</summary>
@@ -127,7 +118,7 @@ public sealed record Experiment
     public LinkSettings Links { get; init; } = new();
 
     /// <summary>Recorded events to be replayed instead of random ones.</summary>
-    [Key("replay the events of a file instead of random ones", Also = "clocks", Word = "file", For = typeof(EventOptions), Scope = KeyScope.Member)]
+    [Key("replay the events of a file instead of random ones", Word = "file", For = typeof(EventOptions), Scope = KeyScope.Member)]
     public ReplaySettings ReplayEvents { get; init; } = new();
 
     /// <summary>Until when.</summary>
@@ -180,9 +171,6 @@ public sealed record Experiment
 
     /// <summary>What the program that hosts this process brings.</summary>
     internal Config.GivenParts Given { get; init; } = new();
-
-    /// <summary>Whether χ₁ and χ₂ are computed exactly however long that takes, as earlier releases did.</summary>
-    internal bool NeedsExactChi { get; init; }
 
     /// <summary>Whether gradients are clipped row by row, and noisy.</summary>
     internal bool ProtectsRows => Privacy?.IsOfRows == true;
@@ -255,12 +243,6 @@ public sealed record Experiment
         return read;
     }
 
-    /// <summary>Whether a rule holds in the edition of <see cref="Reading"/>.</summary>
-    internal bool Follows(EditionRule rule) => rule.HoldsIn(Reading);
-
-    /// <inheritdoc cref="EditionRule.Contrast"/>
-    internal string Contrast(EditionRule rule) => rule.Contrast(Problem.Edition);
-
     /// <summary>The same on actors, if it is for a cluster.</summary>
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
 
@@ -269,25 +251,25 @@ public sealed record Experiment
         Of(Source.With([Source.Default(key, value)]), Source.Name) with
         {
             Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Processes = Processes,
-            Auto = Auto, Kept = Kept, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi, Given = Given,
+            Auto = Auto, Kept = Kept, DeviceNotes = DeviceNotes, Given = Given,
         };
 
     /// <summary>The experiment that its keys give with one more change. The defaults of a network follow from the changed keys.</summary>
     internal Experiment With(Change change) => Of((BeforeDefaults ?? Source).With([change]), Source.Name);
 
+    /// <summary>The experiment that its keys give with the defaults of a stored run.</summary>
+    internal Experiment Keeping(IReadOnlyDictionary<string, string> defaults) =>
+        Of((BeforeDefaults ?? Source).Keeping(defaults), Source.Name);
+
     /// <summary>
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give
     /// the same bits. What it is called, where it lies and what executes it are left out; plug-ins stand there by their contents.
     /// </summary>
-    public IReadOnlyDictionary<string, string> Settings() => SettingsAmong(Source.Values());
-
-    /// <summary>The settings that the digests of earlier releases are made of. A new key changes none of them while it has its default.</summary>
-    internal IReadOnlyDictionary<string, string> HashedSettings() => SettingsAmong(Source.ValuesWithout(LaterKeys.Has));
-
-    private SortedDictionary<string, string> SettingsAmong(SortedDictionary<string, string> values)
+    public IReadOnlyDictionary<string, string> Settings()
     {
+        SortedDictionary<string, string> values = Source.Values();
         foreach (string key in values.Keys.ToList())
-            if (Source.Declared.ScopeOf(key) == KeyScope.None || key is ReadingRules.Key or PluginKey.Name) values.Remove(key);
+            if (Source.Declared.ScopeOf(key) == KeyScope.None || key is PluginKey.Name) values.Remove(key);
         // A run that began with adaptive constants goes on under auto.
         if (IsAdaptiveByAuto) values["method.constants"] = "adaptive";
         // no fingerprint has the files of a schedule
@@ -301,7 +283,7 @@ public sealed record Experiment
     public string ResolvedFor(string folder)
     {
         Source.Root.Fill("folder", Path.GetRelativePath(folder, Folder).Replace('\\', '/'));
-        return Source.ResolvedFor(folder);
+        return Source.ResolvedFor(folder) + StoredFile.EndOf(this);
     }
 
     /// <summary>Where a key of a section stands, for messages.</summary>
@@ -365,7 +347,7 @@ public sealed record Experiment
 
     /// <summary>The files of the training rows that a path stands for.</summary>
     internal DataSource FindData(string path) =>
-        DataSource.Find(Locate(path), Problem.Table).Without(Problem.Test is { } test ? Locate(test) : null, Problem.Table);
+        DataSource.Find(Locate(path), Problem.Table).Without(Problem.Test is { } test ? Locate(test) : null);
 
     /// <summary>Throws <see cref="InputException"/> where a run is to end with a number that it does not have, or to record it.</summary>
     internal void RequireMeasures(Row start)

@@ -9,8 +9,9 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The section <c>nodes</c>: machines that a run in virtual time is imagined on. Speeds and overlap also hold on a real cluster.</summary>
 public sealed record NodeSettings(
     [Key("slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed", Above = 0, Most = 1, For = typeof(IRunsOnNodes), Scope = KeyScope.Member)] IReadOnlyList<KeyValuePair<string?, double>>? Speed = null,
-    [Key("the duration of gradients, for methods in rounds; default fixed", Also = "times", IsFlat = true, For = typeof(RoundOptions))] DurationDistribution? GradientTimes = null,
-    [Key("absences, during which a node does nothing", Also = "away")] DowntimeSettings? Downtime = null)
+    [Key("the duration of gradients, for methods in rounds; default fixed", IsFlat = true, For = typeof(RoundOptions))]
+    DurationDistribution? GradientTimes = null,
+    [Key("absences, during which a node does nothing")] DowntimeSettings? Downtime = null)
 {
     /// <summary>What some nodes do wrong on purpose; null for nothing.</summary>
     [Key("nodes or clients that lie, to test a defence; results then refer to the others (docs/how-to/lying-nodes.md)", Word = "kind", Scope = KeyScope.Member)]

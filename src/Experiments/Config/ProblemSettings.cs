@@ -11,7 +11,9 @@ public sealed record ProblemSettings(
     [Key("a data file to split over the nodes, or a folder or glob with one file per node: CSV, Excel, Parquet, Arrow, JSON lines, ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per node. mu, L and x0 come from a problem.json in the folder, unless set below", Without = "loss: process", Not = typeof(LearnerOptions), Scope = KeyScope.Member)] string Data,
     [Key("optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/constraints.md)", Name = "loss", IsFlat = true, Words = "quadratic | dispatch | torch | process", Not = typeof(LearnerOptions))] RowsLoss? OfRows = null,
     [Key("", Name = "loss", Not = typeof(LearnerOptions))] string? Loss = null,
-    [Key("the target column, by its name or its number from 1; default: y, or else the last. A list names several, for multi-output-least-squares", Name = "target", Also = "label-column", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Targets = null,
+    [Key("the target column, by its name or its number from 1; default: y, or else the last. A list names several, for "
+        + "multi-output-least-squares", Name = "target", Without = "loss: quadratic | loss: dispatch | loss: process")]
+    IReadOnlyList<string>? Targets = null,
     [Key("the column of a single file with the number or name of each row's node or client", Without = "loss: dispatch | loss: process", Not = typeof(LearnerOptions))] string? ClientColumn = null,
     [Key("for softmax and torch: the number of classes, with labels from 0; default: a class per label in the data", Least = 2, Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))] int? Classes = null,
     [Key("for losses with two classes: the label of the positive class; default: the larger, or the last in alphabetical order", Without = "loss: quadratic | loss: dispatch | loss: process")] string? Positive = null,
@@ -135,9 +137,6 @@ public sealed record ProblemSettings(
     /// <summary>Whether a linear loss asks for float32.</summary>
     internal bool IsSingle => Type == "float32";
 
-    /// <summary>The edition of the <see cref="ReadingRules"/>; null where the experiment names none.</summary>
-    internal int? Edition { get; init; }
-
     /// <summary>Whether free intercepts leave the loss without strong convexity, so that μ is only assumed.</summary>
     internal bool AssumesMu => this is { FreeIntercept: true, L2: > 0, OfRows.IsCurved: false };
 
@@ -167,9 +166,7 @@ public sealed record ProblemSettings(
         Encoding = Encoding,
         NotMissing = NotMissing is null ? null : new(NotMissing),
         CodeNames = Codes ?? [],
-        Edition = Edition ?? ReadingRules.Current,
-        IsEditionOpen = Edition is null,
-        Formula = ParsedFormula is { } formula ? formula with { FollowsR = Editions.FactorsOfR.HoldsIn(Edition) } : null,
+        Formula = ParsedFormula,
     };
 
     /// <summary>The share of the rows that no node learns from, or null.</summary>

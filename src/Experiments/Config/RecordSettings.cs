@@ -21,7 +21,7 @@ public sealed record RecordSettings(
     [Key("measure against the exact optimum: always (the default on a graph, unless that would be costly) | auto (the default with a server; where d <= 1000) | never: measure only the loss, as for networks", Words = "auto | always | never", Not = typeof(LearnerOptions))] string? Optimum = null,
     [Key("further measures, each a column of its own, such as [gradient-norm, r2]; gossip list measures shows all", Name = "measures", NamesOf = typeof(Measure), Not = typeof(LearnerOptions))] IReadOnlyList<string>? Asked = null,
     [Key("averaged_model is the mean of the models after this fraction of the rounds; default 2/3, or 0.02 with random times or cohorts",
-        Also = "mean-from", Least = 0, Below = 1, For = typeof(ServerOptions), Scope = KeyScope.Shared)]
+        Least = 0, Below = 1, For = typeof(ServerOptions), Scope = KeyScope.Shared)]
     double? AverageFrom = null,
     [Key("for rows: write predictions.csv; default true for live streams", For = typeof(LearnerOptions))] bool? Predictions = null,
     [Key("the comparators of dynamic regret. For rows: the number of parts, each with its best point; default 10 | a file of points c1..cd, each for an equal part of the rounds, or round,c1..cd, each from that round on", Name = "comparators", For = typeof(LearnerOptions))] string? ComparedWith = null,

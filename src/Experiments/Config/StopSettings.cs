@@ -11,7 +11,7 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>stop</c>: a run ends at the first of these.</summary>
 public sealed record StopSettings(
-    [Key("mean squared distance to the optimum, relative to the start", Also = "relative-squared-distance", Above = 0, Not = typeof(LearnerOptions))] double? Error = null,
+    [Key("mean squared distance to the optimum, relative to the start", Above = 0, Not = typeof(LearnerOptions))] double? Error = null,
     [Key("units of time; 1 is one expected gradient per node", Above = 0, Not = typeof(LearnerOptions))] double? Time = null,
     [Key("rounds of a server or of online learners; default for learners: 2000 with synthetic streams, else until the stream ends", Least = 1, Not = typeof(GossipOptions))] int? Rounds = null,
     [Key("a value to reach", IsFlat = true, Not = typeof(LearnerOptions))] Goals? Goals = null) : IChecked

@@ -17,12 +17,14 @@ public sealed record StreamSettings(
     [Key("draws or rows per round, whose mean is the loss; default 1. A list is repeated", Least = 1, Without = "input | command | kind: random-order")] IReadOnlyList<int>? Batch = null,
     [Key("file | random (shuffled in every pass)", Words = "file | random", Beside = "file")] string Order = "file",
     [Key("passes over the file, unless stop.rounds is set; for random-order, passes over the pool within stop.rounds", Least = 1, Beside = "file | kind: random-order")] int Passes = 1,
-    [Key("periods of rising and falling class fractions, by which rows are drawn", Also = "label-shift", Least = 0, Beside = "file")]
+    [Key("periods of rising and falling class fractions, by which rows are drawn", Least = 0, Beside = "file")]
     double LabelShiftPeriods = 0,
-    [Key("full rotations of feature pairs, as a drift", Also = "turns", Least = 0, Beside = "file")] double FeatureRotation = 0,
+    [Key("full rotations of feature pairs, as a drift", Least = 0, Beside = "file")] double FeatureRotation = 0,
     [Key("the number of features in x, or their names, [age, income], if lines name them: {\"x\": {\"age\": 42}, \"y\": 1}. Without it, sea-omd hashes any names and texts", Name = "features", Beside = "input")] IReadOnlyList<string>? OfLines = null,
     [Key("the number of classes of a live line's y; labels gives their names instead", Least = 2, Beside = "loss: softmax", Without = "file")] int? Classes = null,
-    [Key("an invalid line ends the run (fatal), or is reported and skipped (skip); a service always answers it with an error, and goes on", Also = "malformed", Words = "fatal | skip", Beside = "input")] string OnInvalidLine = "fatal",
+    [Key("an invalid line ends the run (fatal), or is reported and skipped (skip); a service always answers it with an error, and goes on",
+        Words = "fatal | skip", Beside = "input")]
+    string OnInvalidLine = "fatal",
     [Key("of a program that serves the losses", IsFlat = true, Beside = "command", Without = "file | input")] ProgramSettings? Program = null) : IChecked
 {
     /// <summary>Lines of JSON from standard input.</summary>

@@ -65,7 +65,7 @@ internal static class DowntimeFile
     /// <summary>What a run needs to end although a node never returns; null for nothing.</summary>
     private static string? CureOfEndlessRun(Experiment experiment) =>
         experiment.Profile.IsInRounds ? $"a method without rounds, such as dadao: {experiment.Method.Name} would wait for ever"
-        : experiment.IsAdaptive && experiment.Follows(Editions.AwaitedNodes) ? null
+        : experiment.IsAdaptive ? null
         : experiment.Stop.Time is null && !experiment.Stop.Asks("gradients") ? "stop.time: the goal may be out of reach without that node"
         : null;
 

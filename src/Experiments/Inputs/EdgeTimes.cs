@@ -19,13 +19,9 @@ internal static class EdgeTimes
         double gradient = experiment.Links.GradientMs ?? 1;
         if (experiment.Links.PredictsSeconds) return [.. OfMessages(experiment, file, dimension).Select(latency => 2 * Math.Max(latency, ClusterPace.ShortestMessage / experiment.Links.GradientSeconds))];
         if (experiment.Links.HasDelays) return [.. OfMessages(experiment, file, dimension).Select(latency => 2 * latency)];
-        if (KeepsEarlierRule(experiment))
-            file = file with { Bandwidths = null, Times = Whole(file.Times), Latencies = Whole(file.Latencies), Lengths = Whole(file.Lengths) };
         return experiment.Rates.Plan is { Objective: RateObjective.Time, MeasuresCosts: false, Costs: { } costs }
             ? [.. ValueFile.ReadCosts(experiment.Locate(costs), file.Graph).Select(time => time / gradient)]
             : ModelOf(experiment, dimension).Of(file);
-
-        ImmutableArray<double>? Whole(ImmutableArray<double>? column) => file.Weight != LinkWeight.Bandwidth && column?.Any(double.IsNaN) == false ? column : null;
     }
 
     /// <summary>One message over <c>links</c>; no time where nothing is said.</summary>
@@ -33,7 +29,7 @@ internal static class EdgeTimes
     {
         (LinkSettings links, int graphs) = (experiment.Links, experiment.Graph.Specs.Count);
         if (links.Latencies is not null && graphs > 1) throw InputException.At(experiment.Place("links", "latencies"), $"one file for {graphs} graphs", "links.latency, for a time-varying graph");
-        _ = RequireClearTimes(experiment, file);
+        RequireClearTimes(experiment, file);
         IEnumerable<double> own = Enumerable.Repeat(0.0, file.Graph.Edges.Length);
         if (MeasurementsOf(experiment, file) is { } measured)
             own = RuleOf(experiment, measured, dimension).OfMessages()?.Select(time => time / (links.GradientMs ?? measured.Gradient ?? 1))
@@ -50,7 +46,6 @@ internal static class EdgeTimes
     /// <summary>What each further vector adds to a message; empty for nothing.</summary>
     public static ImmutableArray<double> OfVector(Experiment experiment, GraphFile file, int dimension)
     {
-        if (KeepsEarlierRule(experiment)) return [];
         long bytes = experiment.BytesOf(dimension);
         double common = (experiment.Links with { Latency = null }).Delay(bytes);
         return common > 0 ? [.. file.Graph.Edges.Select(_ => common)] : [.. OfByte(experiment, file).Select(time => bytes * time)];
@@ -60,15 +55,13 @@ internal static class EdgeTimes
     public static IEnumerable<string> Notes(Experiment experiment, GraphFile file, int dimension)
     {
         LinkSettings links = experiment.Links;
-        foreach (string warning in RequireClearTimes(experiment, file)) yield return warning;
-        if (KeepsEarlierRule(experiment) || experiment.Runtime.Kind == RuntimeSettings.Cluster) yield break;
+        RequireClearTimes(experiment, file);
+        if (experiment.Runtime.Kind == RuntimeSettings.Cluster) yield break;
         GraphFile? used = MeasurementsOf(experiment, file);
         bool timesExchanges = !(links.HasDelays || links.PredictsSeconds || experiment.Overlaps);
         LinkTimes? rule = timesExchanges ? ModelOf(experiment, dimension).RuleOf(file) : used is null ? null : RuleOf(experiment, used, dimension);
         foreach (string note in rule?.Notes() ?? []) yield return note;
         if (used?.Bandwidths is not null && links.Bandwidth is not null) yield return $"{used.Graph.Name}: the bandwidths are not used, since links.bandwidth replaces them";
-        else if (used is { Bandwidths: not null, HasBandwidthUnit: true } or { HasRoundTrips: true, Latencies: null } && links is { Latencies: LinkSettings.OfGraph, Timing: null } && !experiment.Source.IsGiven(ReadingRules.Key) && (file with { Times = null }).Milliseconds() is not null)
-            yield return $"{file.Graph.Name}: round trips and bandwidths count in the simulated time{experiment.Contrast(Editions.LinkTimes)}";
         if (!timesExchanges && used?.Graph.Name != file.Graph.Name && file.IsMeasured)
             yield return $"{file.Graph.Name}: the simulated time does not use its {string.Join(" and ", LinkTimes.MeasuredColumns(file))}"
                 + (links.HasDelays || experiment.Graph.Specs.Count > 1 || RuleOf(experiment, file, dimension).OfMessages() is null ? ""
@@ -77,30 +70,8 @@ internal static class EdgeTimes
         if (links is { PredictsSeconds: true, Latencies: { } bare } && used is null) yield return $"{bare} has no header, so its times are in gradients; a header such as source,target,rtt_ms makes them milliseconds";
     }
 
-    /// <summary>Says that an earlier edition has changed the times of a run or of its plan; null where they are the right ones.</summary>
-    /// <param name="experiment">The experiment.</param>
-    /// <param name="file">One of its graphs.</param>
-    /// <param name="dimension">The length of a vector.</param>
-    /// <param name="hasFurtherVectors">Whether some message of the method has several vectors.</param>
-    public static string? Warning(Experiment experiment, GraphFile file, int dimension, bool hasFurtherVectors)
-    {
-        if (!KeepsEarlierRule(experiment)) return null;
-        Experiment corrected = experiment with { Reading = Editions.LinkTimes.Since };
-        bool simulates = !experiment.Runtime.IsReal;
-        bool timesExchanges = (simulates && !experiment.Overlaps) || experiment.Rates.Plan?.Objective == RateObjective.Time;
-        string? ignored = (timesExchanges && Differs(OfExchanges)) || (simulates && Differs(OfMessages)) ? $"{file.Graph.Name} has round trips or bandwidths"
-            : simulates && hasFurtherVectors && OfVector(corrected, file, dimension).Any(time => time > 0) ? $"the messages of {experiment.Method.Name} have further vectors"
-            : null;
-        return ignored is null ? null : ignored + Editions.LinkTimes.Warning(experiment.Reading);
-
-        bool Differs(Func<Experiment, GraphFile, int, ImmutableArray<double>> timesOf) =>
-            timesOf(experiment, file, dimension).Zip(timesOf(corrected, file, dimension)).Any(times => Math.Abs(times.First - times.Second) > 1e-9 * times.Second);
-    }
-
-    /// <summary>
-    /// Refuses unread numbers in a graph's file if the run or its plan takes times from it. An earlier edition gets a warning instead.
-    /// </summary>
-    private static IEnumerable<string> RequireClearTimes(Experiment experiment, GraphFile file)
+    /// <summary>Refuses unread numbers in a graph's file if the run or its plan takes times from it.</summary>
+    private static void RequireClearTimes(Experiment experiment, GraphFile file)
     {
         LinkSettings links = experiment.Links;
         bool plansTimes = experiment.Rates.Plan is { Objective: RateObjective.Time, MeasuresCosts: false, Costs: null };
@@ -115,13 +86,13 @@ internal static class EdgeTimes
             links.Latencies == LinkSettings.OfGraph
             || !links.HasDelays
             || links is { PredictsSeconds: true, Latency: null, Latencies: null };
-        return (plansTimes || simulatesTimes) && areOfFile ? file.RequireClearTimes(ReadingKeys.Graph) : [];
+        if ((plansTimes || simulatesTimes) && areOfFile) file.RequireClearTimes(ReadingKeys.Graph);
     }
 
     /// <summary>The measurements that give messages their times, by the edges of a graph; null for none.</summary>
     private static GraphFile? MeasurementsOf(Experiment experiment, GraphFile file) => experiment.Links switch
     {
-        { Latencies: LinkSettings.OfGraph } => KeepsEarlierRule(experiment) ? file with { Times = null, Bandwidths = null, Weight = null, Gradient = null } : file,
+        { Latencies: LinkSettings.OfGraph } => file,
         { Latencies: not null } => file.Table,
         { PredictsSeconds: true, Latency: null, Latencies: null } when file.IsMeasured || file.Milliseconds() is not null => file,
         _ => null,
@@ -131,6 +102,4 @@ internal static class EdgeTimes
 
     private static LinkTimes RuleOf(Experiment experiment, GraphFile measured, int dimension) =>
         new(experiment.Links.Bandwidth is null ? measured : measured with { Bandwidths = null }, experiment.BytesOf(dimension));
-
-    private static bool KeepsEarlierRule(Experiment experiment) => !experiment.Follows(Editions.LinkTimes) && !experiment.Links.PredictsSeconds;
 }

@@ -13,7 +13,7 @@ internal static class GraphDraws
     {
         GraphSettings settings = experiment.Graph;
         IReadOnlyList<string> named = settings.Named;
-        GraphReading reading = (settings.Reading ?? GraphReading.Usual) with { Edition = experiment.Problem.Edition };
+        GraphReading reading = settings.Reading ?? GraphReading.Usual;
         bool isDrawnAnew = settings.Draws is not null;
         GraphFile[] firsts = [.. named.Select((_, turn) => Draw(turn, isDrawnAnew))];
         if (settings.Specs.Count > named.Count)

@@ -40,20 +40,17 @@ internal static class MeasuredNetwork
     public static GraphFile Attach(Experiment experiment, GraphFile file)
     {
         string path = experiment.Locate(experiment.Links.Latencies!);
-        // Earlier editions had no such tables.
-        int? edition = experiment.Problem.Edition is { } given ? Math.Max(given, Editions.LinkTimes.Since) : null;
         GraphFile table = Read(
             path,
             new()
             {
-                Edition = edition,
                 Ends = experiment.Links.Ends,
                 Columns = experiment.Links.Columns,
                 Decimal = experiment.Links.Decimal,
                 HasOnlyRoundTrips = true,
             }
         );
-        table = table with { Notes = [.. table.Notes, .. table.RequireClearTimes(ReadingKeys.Links)] };
+        table.RequireClearTimes(ReadingKeys.Links);
         (Graph graph, Graph measured) = (file.Graph, table.Graph);
         bool isByName = !graph.Names.IsEmpty && (!measured.Names.IsEmpty || graph.Names.All(name => measured.Find(name) >= 0));
         if (!isByName && measured.Nodes != graph.Nodes)
@@ -105,7 +102,7 @@ internal static class MeasuredNetwork
         {
             GraphFile named = GraphFile.Read(path, reading, isPart: true);
             // The caller refuses unread columns, and says which keys would read them.
-            if (named.Unread is { AreRefused: true } unread ? !unread.AreUnnamed : named.IsMeasured || named.Milliseconds() is not null)
+            if (named.Unread is { } unread ? !unread.AreUnnamed : named.IsMeasured || named.Milliseconds() is not null)
                 return named;
             string notes = string.Concat(named.Notes.Select(note => $" ({note})"));
             mistake = InputException.At(path, $"no times of links{notes}", "a column rtt_ms or latency_ms with a number for each link");

@@ -75,10 +75,8 @@ internal static class Networks
     /// </summary>
     private static RatedGraph[] Uniform(Experiment experiment, Graph[] graphs, double kappa)
     {
-        bool isLegacy = !experiment.Follows(Editions.BoundsByWork);
-        bool suits = !isLegacy || (!experiment.Profile.IsInRounds && graphs[0].Nodes > 20_000);
-        bool mayBound = suits && experiment is { Profile.IsOnGraph: true, Runtime.IsReal: false, NeedsExactChi: false };
-        RatedGraph[]? bounded = mayBound ? UniformRates.ByBounds(graphs, kappa, isLegacy) : null;
+        bool mayBound = experiment is { Profile.IsOnGraph: true, Runtime.IsReal: false };
+        RatedGraph[]? bounded = mayBound ? UniformRates.ByBounds(graphs, kappa) : null;
         bool isTooLow = double.IsFinite(experiment.LargestChiProduct) && experiment.Rates.TotalFor(graphs[0].Nodes) < bounded?[0].TotalRate;
         return bounded is null || isTooLow ? UniformRates.Smallest(graphs, kappa) : bounded;
     }
@@ -101,6 +99,6 @@ internal static class Networks
         string path = experiment.Locate(file);
         if (!File.Exists(path))
             throw InputException.At(place, $"'{file}', which is not a file in {experiment.Folder}", $"{string.Join(", ", RateSettings.Words)}, or a file with rates{Nearest.Hint(file, RateSettings.Words)}");
-        return RateFile.Read(path, graphs[0], prefersNames: experiment.Follows(Editions.NumberedLabels));
+        return RateFile.Read(path, graphs[0]);
     }
 }

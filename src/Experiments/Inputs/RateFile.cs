@@ -8,16 +8,14 @@ namespace Gossip.Experiments.Running;
 public static class RateFile
 {
     /// <summary>Reads rates for the edges of <paramref name="graph"/>: exactly these.</summary>
-    public static RatedGraph Read(string path, Graph graph) => Read(path, graph, prefersNames: true);
-
-    /// <summary>The same. Earlier editions go by position wherever the plan or the graph has no names.</summary>
-    internal static RatedGraph Read(string path, Graph graph, bool prefersNames)
+    public static RatedGraph Read(string path, Graph graph)
     {
         if (!IsPlan(path)) return GraphFile.ReadRates(path, graph);
         Plan plan = PlanFile.Read(path);
         Graph planned = plan.Program.Graph;
         bool mayGoByPosition = (planned.Names.IsEmpty || graph.Names.IsEmpty) && planned.Nodes == graph.Nodes && planned.Edges.SequenceEqual(graph.Edges);
-        RatedGraph? found = (planned.Names.IsEmpty || mayGoByPosition && !prefersNames ? null : plan.Rated.On(graph)) ?? (mayGoByPosition ? new(graph, plan.Rated.Rates) : null);
+        RatedGraph? byName = planned.Names.IsEmpty ? null : plan.Rated.On(graph);
+        RatedGraph? found = byName ?? (mayGoByPosition ? new(graph, plan.Rated.Rates) : null);
         return found ?? throw InputException.At(path, $"a plan for another graph ({planned.Name}: {planned.Nodes} nodes, {planned.Edges.Length} edges)",
             $"a plan for {graph.Name} ({graph.Nodes} nodes, {graph.Edges.Length} edges)");
     }

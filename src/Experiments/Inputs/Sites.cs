@@ -18,24 +18,10 @@ internal static class Sites
 
     private const string Separator = Yaml.Binder.SiteSeparator;
 
-    private const int MostShown = 20;
-
-    /// <summary>The keys that may list a number for each site, with their earlier names.</summary>
-    private static readonly string[] s_byPosition =
-    [
-        "clients.weights",
-        "clients.importance",
-        "clients.round-times",
-        "clients.times",
-        "nodes.speed",
-    ];
-
     /// <summary>The experiment with the client column that its file implies: each user of a LEAF data set is a client.</summary>
     public static Experiment WithImpliedClients(Experiment experiment)
     {
-        bool isOpen =
-            experiment.Follows(Editions.UsersOfLeaf)
-            && experiment.Problem is { Data: not null, ClientColumn: null, Split: null, IsOfNodes: false };
+        bool isOpen = experiment.Problem is { Data: not null, ClientColumn: null, Split: null, IsOfNodes: false };
         return isOpen && LeafFile.IsAt(experiment.Locate(experiment.Problem.Data!))
             ? experiment with
             {
@@ -61,21 +47,6 @@ internal static class Sites
         };
     }
 
-    /// <summary>The experiment with a warning of each list by position that went to other sites under <c>reading: 1</c>.</summary>
-    public static Experiment WithMovedLists(Experiment experiment)
-    {
-        if (experiment.Problem is not { Edition: null, Data: not null, IsOfNodes: false })
-            return experiment;
-        (string Key, YamlSequenceNode Entries)[] lists = [.. ListsByPosition(experiment.Source.Given)];
-        if (lists.Length == 0 || MovedSites(experiment) is not { } sites)
-            return experiment;
-        IEnumerable<string> warnings = lists.Select(list =>
-            $"{list.Key} goes by position: {WordList.Of([.. sites.Zip(list.Entries, (site, entry) => $"{site} gets {entry}")], MostShown)}. "
-            + $"Earlier releases sorted the sites letter by letter, as reading: 1 does; set reading, or name the sites: {{ {sites[0]}: … }}"
-        );
-        return experiment with { Choices = [.. experiment.Choices, .. warnings] };
-    }
-
     /// <summary>The names of the nodes in their order: one list from the graph and one from the data, where these have names.</summary>
     public static IReadOnlyList<string>[] NamesOf(Experiment experiment)
     {
@@ -89,44 +60,6 @@ internal static class Sites
         if (names.Length == 0)
             return int.TryParse(site, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : -1;
         return names.Select(list => list.ToList().IndexOf(SameText.Normalise(site))).FirstOrDefault(node => node >= 0, -1);
-    }
-
-    private static IEnumerable<(string Key, YamlSequenceNode Entries)> ListsByPosition(YamlMappingNode given)
-    {
-        foreach (string[] path in s_byPosition.Select(key => key.Split('.')))
-        {
-            if (
-                given.Children.TryGetValue(path[0], out YamlNode? node)
-                && node is YamlMappingNode section
-                && section.Children.TryGetValue(path[1], out YamlNode? value)
-                && value is YamlSequenceNode list
-            )
-                yield return (string.Join('.', path), list);
-        }
-    }
-
-    /// <summary>Commands that need no data must not miss them here; the others will say what is wrong.</summary>
-    private static IReadOnlyList<string>? MovedSites(Experiment experiment)
-    {
-        try
-        {
-            ProblemOptions options = new()
-            {
-                Data = experiment.Locate(experiment.Problem.Data!),
-                Table = experiment.Problem.Table,
-                NodeNames = experiment.Graph.Specs.Count == 0 ? null : Networks.Graphs(experiment)[0].Graph.Names,
-            };
-            DataSource source = options.Find();
-            return SiteOrder.Moved(
-                options,
-                source,
-                options.ClientColumn is null ? [] : TableSet.Read(source, null, options.Table, null).Tables
-            );
-        }
-        catch (InputException)
-        {
-            return null;
-        }
     }
 
     private static bool IsByName(IReadOnlyList<string>? list) =>

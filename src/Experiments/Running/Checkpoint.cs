@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Results;
+using Gossip.Experiments.Stored;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Running;
@@ -17,19 +18,13 @@ namespace Gossip.Experiments.Running;
 internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, int Rows, double Origin, double Seconds)
 {
     private const string Mark = "gossip checkpoint ";
-    private const int Version = 5;
+    private const int Version = 6;
 
-    /// <summary>The run's identity; null in checkpoints of versions 1 and 2.</summary>
-    public RunIdentity? Identity { get; init; }
+    /// <summary>The run's identity.</summary>
+    public required RunIdentity Identity { get; init; }
 
     /// <summary>What versions 1 to 3 knew of the run's inputs besides; null in later ones.</summary>
     public EarlierInputs? Earlier { get; private init; }
-
-    /// <summary>See <see cref="Experiment.NeedsExactChi"/>.</summary>
-    public bool NeedsExactChi { get; init; }
-
-    /// <summary>Whether it knows the contents of the run's files, as all but those of version 1 do.</summary>
-    public bool HasHashes => Identity is not null || Earlier?.Hashes is not null;
 
     /// <summary>Writes it to a run's folder, with what the runtime has to say.</summary>
     public void Save(RunFolder folder, Action<BinaryWriter> runtime) =>
@@ -52,7 +47,7 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     public static void Restore(RunFolder folder, Action<BinaryReader> runtime) => Read(folder, from =>
     {
         Checkpoint fields = ReadFields(from);
-        if (!fields.HasHashes && fields.Settings.ContainsKey("problem.stream.input"))
+        if (fields.Earlier is { IsOfFirstVersion: true } && fields.Settings.ContainsKey("problem.stream.input"))
         {
             // the first release saved less of a live learner, which tells so by the end of its state: there, the checksum must not follow
             long length = from.BaseStream.Length - from.BaseStream.Position - System.Security.Cryptography.SHA256.HashSizeInBytes;
@@ -67,23 +62,13 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     public static SortedDictionary<string, string> SettingsOf(Experiment experiment) =>
         new(experiment.Settings().ToDictionary(pair => pair.Key, pair => PortablePaths.Store(pair.Value, experiment.Folder)), StringComparer.Ordinal);
 
-    /// <summary>Refuses to go on with another experiment than the one that was interrupted.</summary>
-    public void RequireSame(Setup setup, RunFolder folder)
+    /// <summary>The first part by which a setup is another run than the one that was interrupted; null for none.</summary>
+    public Difference? DifferenceOf(Setup setup)
     {
         // the files of a resumed run equal those of one that was never interrupted, so it must also record the same
-        RunIdentity? stored = Identity is null ? null : ImpliedDefaults.Mark(setup.Experiment, Identity);
-        if (stored is not null && (setup.Identity.DifferenceFrom(stored) ?? setup.Identity.ChangesFrom(stored).FirstOrDefault(each => each is { Part.Kind: PartKind.End, IsLaterStop: false })) is { } difference)
-            throw difference.Refusal($"--resume {folder.Path}", "without --resume, a new run begins");
-        Earlier?.RequireSame(this, setup, folder);
-    }
-
-    /// <summary>The value of a key, also where the one word <c>method: dadao</c> stands for the section <c>method: { name: dadao }</c>, or the other way round.</summary>
-    internal static string? Find(IReadOnlyDictionary<string, string> settings, string key)
-    {
-        if (settings.TryGetValue(key, out string? value)) return value;
-        int end = key.LastIndexOf('.');
-        return end > 0 && Section.ShortKeys.Contains(key[(end + 1)..]) && settings.TryGetValue(key[..end], out value) ? value
-            : Section.ShortKeys.Select(word => settings.GetValueOrDefault($"{key}.{word}")).FirstOrDefault(found => found is not null);
+        RunIdentity stored = StoredIdentity.For(setup.Experiment, Identity);
+        return setup.Identity.DifferenceFrom(stored)
+            ?? setup.Identity.ChangesFrom(stored).FirstOrDefault(each => each is { Part.Kind: PartKind.End, IsLaterStop: false });
     }
 
     /// <summary>The rows of metrics.csv that were written by then, as far as the file still has them.</summary>
@@ -128,8 +113,7 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     {
         to.Write($"{Mark}{Version}");
         WritePairs(to, Settings);
-        Identity!.Write(to);
-        to.Write(NeedsExactChi);
+        Identity.Write(to);
         to.Write(Rows);
         to.Write(Origin);
         to.Write(Seconds);
@@ -138,12 +122,14 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     private static Checkpoint ReadFields(BinaryReader from)
     {
         int version = VersionOf(from.ReadString());
-        SortedDictionary<string, string> settings = ReadPairs(from);
+        SortedDictionary<string, string> settings = StoredKeys.Renamed(ReadPairs(from));
         SortedDictionary<string, string>? hashes = version == 2 ? ReadPairs(from) : null;
-        RunIdentity? identity = version >= 3 ? RunIdentity.Read(from) : null;
-        EarlierInputs? earlier = version <= 3 ? new(hashes, new(from.ReadString(), from.ReadString(), from.ReadString(), from.ReadString())) : null;
-        bool needsExactChi = earlier is null ? from.ReadBoolean() : !earlier.Fingerprint.IsBounded;
-        return new(OldNames.Of(settings), from.ReadInt32(), from.ReadDouble(), from.ReadDouble()) { Identity = identity, Earlier = earlier, NeedsExactChi = needsExactChi };
+        RunIdentity identity = version >= 3 ? RunIdentity.Read(from) : StoredIdentity.Missing;
+        Fingerprint? fingerprint = version <= 3 ? new(from.ReadString(), from.ReadString(), from.ReadString(), from.ReadString()) : null;
+        EarlierInputs? earlier = fingerprint is null ? null : new(version < 3 ? settings : null, hashes, fingerprint);
+        // versions 4 and 5 say whether χ₁ and χ₂ were exact
+        if (version is 4 or 5) _ = from.ReadBoolean();
+        return new(settings, from.ReadInt32(), from.ReadDouble(), from.ReadDouble()) { Identity = identity, Earlier = earlier };
     }
 
     private static void WritePairs(BinaryWriter to, IReadOnlyDictionary<string, string> pairs)

@@ -29,45 +29,23 @@ public static class ClusterDigest
     }
 
     /// <summary>The digest of a method on a graph, in real time.</summary>
-    internal static byte[] Of(Experiment experiment, RatedGraph graph, Problem problem)
-    {
-        string constants = Constants(experiment, problem);
-        byte[] digest = With(experiment, Nodes(experiment, graph, problem.Dimension), problem.Features, constants);
-        // some releases hashed the constants of the rows in private runs too
-        AddEarlier(experiment, digest, Earlier(constants).Concat(Earlier(Constants(problem.Mu, problem.L))));
-        return digest;
-
-        IEnumerable<byte[]> Earlier(string facts) => EarlierClusterDigests.OnGraph(experiment, graph, facts, problem.Dimension, isOfLearners: false);
-    }
+    internal static byte[] Of(Experiment experiment, RatedGraph graph, Problem problem) =>
+        With(experiment, Nodes(experiment, graph, problem.Dimension), problem.Features, Constants(experiment, problem));
 
     /// <summary>The digest of a method with a server, whose weights follow from the length of the run.</summary>
-    /// <remarks><paramref name="earlierRate"/> is the local step size that earlier releases chose, where that differs.</remarks>
-    internal static byte[] OfFederated(Experiment experiment, Federation federation, FeatureMap? features, double? earlierRate = null)
+    internal static byte[] OfFederated(Experiment experiment, Federation federation, FeatureMap? features)
     {
         double rate = federation.Method.Local.Rate;
         string constants = Invariant($"{rate:E8} {experiment.Stop.Time} {experiment.Stop.Rounds}");
-        byte[] digest = With(experiment, $"{federation.Clients} {federation.Dimension} {Edges(federation.Graph)}", features, constants);
-        AddEarlier(experiment, digest, Earlier(rate).Concat(Earlier(earlierRate ?? rate)));
-        return digest;
-
-        IEnumerable<byte[]> Earlier(double then) => EarlierClusterDigests.OfFederated(experiment, federation, then);
+        return With(experiment, $"{federation.Clients} {federation.Dimension} {Edges(federation.Graph)}", features, constants);
     }
 
     /// <summary>The digest of learners on a graph, who agree on how many rounds there are, and on their domain.</summary>
     internal static byte[] OfLearners(Experiment experiment, TimeVaryingGraph schedule, int dimension, long? rounds, double diameter, FeatureMap? features = null)
     {
         string facts = Invariant($"virtual={experiment.Runtime.IsVirtualCluster}\nrounds={rounds}\ndiameter={diameter:E8}\n");
-        byte[] digest = With(experiment, Nodes(experiment, schedule.Graphs[0], dimension), features, facts);
-        AddEarlier(experiment, digest, EarlierClusterDigests.OnGraph(experiment, schedule.Graphs[0], facts, dimension, isOfLearners: true));
-        return digest;
+        return With(experiment, Nodes(experiment, schedule.Graphs[0], dimension), features, facts);
     }
-
-    /// <summary>The digests that release 0.4.0 may have had in place of a present one.</summary>
-    internal static IEnumerable<byte[]> AsWritten(Experiment experiment, byte[] digest) =>
-        IdentityParts.TextsAsWritten(experiment).Select(text => SharedDigest.WithSettings(digest, text));
-
-    private static void AddEarlier(Experiment experiment, byte[] digest, IEnumerable<byte[]> earlier) =>
-        EarlierDigests.Add(digest, earlier.Concat(AsWritten(experiment, digest)));
 
     private static byte[] With(Experiment experiment, string nodes, FeatureMap? features, string constants) =>
         SharedDigest.Of(IdentityParts.Text(experiment, KeyScope.Shared), nodes, IdentityParts.Preparation(features), constants);
@@ -75,8 +53,7 @@ public static class ClusterDigest
     /// <summary>With secret noise, nothing that follows from the rows may leave a process.</summary>
     private static string Constants(Experiment experiment, Problem problem) =>
         experiment.HasSecretNoise ? Constants(experiment.Problem.Mu ?? 0, experiment.Problem.L ?? 0)
-        : Constants(problem.Mu, problem.L) + (double.IsFinite(problem.L) ? null : problem.Features?.HashOfRows)
-            + (Building.Whitenings.IsScaledByEdition(experiment, problem) ? "scaled" : null);
+        : Constants(problem.Mu, problem.L) + (double.IsFinite(problem.L) ? null : problem.Features?.HashOfRows);
 
     private static string Constants(double mu, double l) => Invariant($"mu={mu:E8}\nl={l:E8}\n");
 

@@ -37,9 +37,6 @@ public sealed record Fingerprint(string Data, string Start, string Graph, string
             }));
     }
 
-    /// <summary>Whether bounds stood for χ₁ and χ₂.</summary>
-    internal bool IsBounded => Graph.StartsWith(Bounded, StringComparison.Ordinal);
-
     /// <summary>A hash of rated graphs.</summary>
     public static string Of(TimeVaryingGraph schedule) => (schedule.IsBounded ? Bounded : "") + Hash(sha =>
     {

@@ -4,6 +4,7 @@ using Gossip.Core;
 using Gossip.Experiments.Building;
 using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Formats;
@@ -20,8 +21,10 @@ internal static class IdentityParts
     /// <param name="ownFiles">The only files of nodes that the process reads; null for all.</param>
     public static IEnumerable<IdentityPart> OfInputs(Experiment experiment, FileHashes hashes, IReadOnlyList<string>? ownFiles = null)
     {
-        foreach (IdentityPart setting in Settings(experiment, KeyScope.Shared, KeyScope.Member, KeyScope.End))
+        HashSet<string> open = [.. OpenKeys.Of(experiment).Select(each => experiment.Source.Declared.ShortForm(each.Key))];
+        foreach (IdentityPart given in Settings(experiment, KeyScope.Shared, KeyScope.Member, KeyScope.End))
         {
+            IdentityPart setting = open.Contains(given.Key) ? given with { IsDefault = true } : given;
             bool isData = setting.Key is "problem.data" or "problem.stream.file";
             IEnumerable<IdentityPart> parts =
                 isData || (setting.Key == "problem.test" && experiment.Problem.Test is not null)
@@ -66,22 +69,9 @@ internal static class IdentityParts
             new IdentityPart(PartKind.Code, key, ObjectiveProbe.FingerprintAt(f, model), $"node {node}{IdentityPart.AtResult}")
         );
 
-    /// <summary>The settings of a scope that differ from their defaults, as text. A key that a release adds leaves the text as it is.</summary>
-    public static string Text(Experiment experiment, KeyScope scope) => Text(Settings(experiment, scope));
-
-    /// <summary>The texts that the shared settings may have had in release 0.4.0: with any of the <see cref="ImpliedDefaults"/> written out.</summary>
-    public static IEnumerable<string> TextsAsWritten(Experiment experiment)
-    {
-        List<IdentityPart[]> spellings =
-        [
-            [.. Settings(experiment, KeyScope.Shared).Where(part => !part.IsDefault)],
-        ];
-        foreach (string key in ImpliedDefaults.Keys.Except(spellings[0].Select(part => part.Key)))
-            if (experiment.Source.Declared.ScopeOf(key) == KeyScope.Shared && ImpliedDefaults.Of(experiment, key) is { } value)
-                spellings = [.. spellings, .. spellings.Select(parts => parts.Append(new(PartKind.Setting, key, value)).ToArray())];
-        foreach (IdentityPart[] parts in spellings)
-            yield return Text(parts.OrderBy(part => part.Key, StringComparer.Ordinal));
-    }
+    /// <summary>The settings of a scope that differ from their defaults, as text. Only processes of one release compare it.</summary>
+    public static string Text(Experiment experiment, KeyScope scope) =>
+        string.Concat(Settings(experiment, scope).Where(part => !part.IsDefault).Select(part => $"{part.Key}={part.Value}\n"));
 
     /// <summary>A hash of how columns become features. Its numbers are rounded, since sums in another order change their last bits.</summary>
     public static string Preparation(FeatureMap? features)
@@ -108,9 +98,9 @@ internal static class IdentityParts
         new(PartKind.Contents, key, hash is null ? ObjectiveProbe.Unknown : $"#{hash}", item);
 
     /// <summary>The files of a table: its parts, or the table and its file of labels.</summary>
-    public static string[] FilesOf(string table, int edition) =>
+    public static string[] FilesOf(string table) =>
         Directory.Exists(table) ? SiteFiles.Below(table)
-        : LabelFileLocator.Of(table, edition) is { } labels ? [table, labels]
+        : LabelFileLocator.Of(table) is { } labels ? [table, labels]
         : [table];
 
     /// <summary>The key or the option that brings code of the user; null for none.</summary>
@@ -133,33 +123,26 @@ internal static class IdentityParts
 
     /// <summary>Files whose names look like words. Stored identities have such a name as a setting, so the contents are a further part.</summary>
     private static IEnumerable<IdentityPart> OfBareFiles(Experiment experiment) =>
-        from setting in AsWritten(experiment, KeyScope.Shared)
+        from setting in Settings(experiment, KeyScope.Shared)
         where setting is { Key: "graph" or "edge-rates" or "start" or "replay-events" or "nodes.downtime.file", IsDefault: false }
         where !setting.Value.AsSpan().ContainsAny('.', '/') && File.Exists(experiment.Locate(setting.Value))
         select new IdentityPart(PartKind.Built, setting.Key, new FileHashes().Of(experiment.Locate(setting.Value)) ?? "", "its file");
 
-    private static string Text(IEnumerable<IdentityPart> settings) =>
-        string.Concat(settings.Where(part => !part.IsDefault).Select(part => $"{part.Key}={part.Value}\n"));
-
-    private static IEnumerable<IdentityPart> Settings(Experiment experiment, params KeyScope[] scopes) =>
-        AsWritten(experiment, scopes).Select(part => ImpliedDefaults.Mark(experiment, part));
-
-    private static IEnumerable<IdentityPart> AsWritten(Experiment experiment, params KeyScope[] scopes)
+    /// <summary>The settings of some scopes, without the contents of files.</summary>
+    public static List<IdentityPart> Settings(Experiment experiment, params KeyScope[] scopes)
     {
         DeclaredKeys keys = experiment.Source.Declared;
         // Schedules of steps, the noise of privacy and streams are laid out for the length of the run.
         bool isPlanned = experiment is not { StepSchedule: null, Privacy: null, Problem.Stream: null };
         List<IdentityPart> parts = [];
-        foreach ((string path, string value) in experiment.Settings().Append(new(ReadingRules.Key, $"{experiment.Reading}")))
+        foreach ((string path, string value) in OpenKeys.AllValues(experiment))
         {
             KeyScope scope = isPlanned && path is "stop.time" or "stop.rounds" or "stop.epsilon" ? KeyScope.Shared : keys.ScopeOf(path);
             PartKind kind = scope == KeyScope.End ? PartKind.End : PartKind.Setting;
-            // Each release has another default edition, so a named one always counts by its value.
-            bool isDefault = keys.IsDefault(path, value) && !(path == ReadingRules.Key && experiment.Source.IsGiven(path));
             if (scopes.Contains(scope))
-                parts.Add(new(kind, keys.ShortForm(path), value, IsDefault: isDefault));
+                parts.Add(new(kind, path, value, IsDefault: OpenKeys.IsUsual(experiment, path, value)));
         }
-        return parts.OrderBy(part => part.Key, StringComparer.Ordinal);
+        return parts;
     }
 
     /// <summary>A setting that names a file counts by that file's contents. One that has files among its words counts with theirs.</summary>
@@ -195,7 +178,7 @@ internal static class IdentityParts
             List<IdentityPart> parts = [];
             foreach (string table in source.Files)
             {
-                string? hash = read?.Contains(table) == false ? null : hashes.Of(FilesOf(table, experiment.Reading));
+                string? hash = read?.Contains(table) == false ? null : hashes.Of(FilesOf(table));
                 parts.Add(Contents(setting.Key, hash, source.PerNode ? Path.GetRelativePath(source.Folder, table) : ""));
             }
             if (source.PerNode && hashes.Of(Path.Combine(source.Folder, ProblemFacts.FileName)) is { } facts)

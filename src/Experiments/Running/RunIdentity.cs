@@ -89,8 +89,8 @@ internal sealed record RunIdentity(IReadOnlyList<IdentityPart> Parts, IReadOnlyL
         bool Differ(Difference pair) =>
             pair switch
             {
-                // A later release has further keys, and may have other defaults.
-                { Now: null or { IsDefault: true }, Then: null or { IsDefault: true } } => false,
+                // A key that only one of them has is no change while it has its default.
+                { Now: null, Then.IsDefault: true } or { Now.IsDefault: true, Then: null } => false,
                 { Now: { Kind: PartKind.Contents or PartKind.Code } a, Then: { } b } => !ObjectiveProbe.Agree(a.Value, b.Value, tolerance),
                 { Now: { } a, Then: { } b } => a.Value != b.Value,
                 // These parts come with the built nodes, and files may move with their nodes to another process.
@@ -127,7 +127,7 @@ internal enum PartKind
 /// <param name="Key">The key or the option that it comes from.</param>
 /// <param name="Value">Its value, hash or fingerprint.</param>
 /// <param name="Item">The file or the node, where a key has several.</param>
-/// <param name="IsDefault">Whether a setting has its default.</param>
+/// <param name="IsDefault">Whether a setting was left open, or had its default anyway.</param>
 internal sealed record IdentityPart(PartKind Kind, string Key, string Value, string Item = "", bool IsDefault = false)
 {
     /// <summary>The item of code that is not probed, and the end of the items of its answers at a result.</summary>

@@ -204,7 +204,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
 
     private Row Measured(CancellationToken stop) => setup.Account is { } account ? account.Count(run.Releases).AddTo(run.Measure(stop)) : run.Measure(stop);
 
-    private Checkpoint Now() => new(Checkpoint.SettingsOf(_experiment), Points.Count, run.Origin, Seconds) { Identity = setup.Identity, NeedsExactChi = _experiment.NeedsExactChi };
+    private Checkpoint Now() => new(Checkpoint.SettingsOf(_experiment), Points.Count, run.Origin, Seconds) { Identity = setup.Identity };
 
     /// <summary>Whether the last measurement ends the run.</summary>
     private StopReason? Judge()

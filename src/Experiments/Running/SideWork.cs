@@ -64,9 +64,7 @@ internal static class SideWork
 
     /// <summary>The launcher of a cluster in real time does without the optimum only where the nodes have a goal of their own.</summary>
     private static bool IsLimited(Experiment experiment) =>
-        experiment.Runtime.IsReal
-            ? experiment.OnlyMeasures && experiment.Stop.Asks(Columns.ExcessLoss) && experiment.Follows(Editions.CheapLaunchers)
-            : experiment.Follows(Editions.CheapMeasurements);
+        !experiment.Runtime.IsReal || (experiment.OnlyMeasures && experiment.Stop.Asks(Columns.ExcessLoss));
 
     /// <summary>
     /// Only the file counts. A sweep's own measure must not move the measurements, or its cells would end elsewhere than their runs.

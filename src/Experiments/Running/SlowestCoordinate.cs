@@ -11,36 +11,17 @@ internal static class SlowestCoordinate
     /// <summary>Gradients of coordinates that differ by this factor make the condition number a million.</summary>
     private const double UnlikeScales = 1e3;
 
-    /// <summary>The test of the coordinates is cautious, so a goal is in doubt only if that test misses it by this factor.</summary>
-    private const double Leeway = 100;
-
-    /// <summary>The advice of a run, with that coordinate if the goal was missed, or an earlier edition claims it falsely.</summary>
+    /// <summary>The advice of a run, with that coordinate if the goal was missed.</summary>
     public static string? AddTo(string? advice, Setup setup, Outcome run)
     {
         Experiment experiment = setup.Experiment;
         if (experiment.Profile.EndsByItself || experiment.Stop.GoalOf(Column.Of(Columns.ExcessLoss)) is not { } goal)
             return advice;
-        string? own =
-            run.Last[Columns.ExcessLoss] <= goal ? Doubt(run.Lag, goal, setup)
-            : run is { Reason: StopReason.Time or StopReason.Stalled, Lag: { Fraction: > 0 } lag } ? Describe(lag, setup)
-            : null;
+        if (run.Last[Columns.ExcessLoss] <= goal)
+            return advice;
+        string? own = run is { Reason: StopReason.Time or StopReason.Stalled, Lag: { Fraction: > 0 } lag } ? Describe(lag, setup) : null;
         return advice is null || own is null ? advice ?? own : $"{advice}; {own}";
     }
-
-    /// <summary>Null where a goal that is reported can be believed. A result that release 0.6.0 has stored knows no coordinate.</summary>
-    private static string? Doubt(CoordinateLag? lag, double goal, Setup setup)
-    {
-        string warning = Editions.CoordinatesOfGoal.Warning(setup.Experiment.Reading);
-        if (warning == "")
-            return null;
-        if (lag is not null)
-            return lag.Excess > Leeway * goal ? $"the goal may not be reached: {Describe(lag, setup)}{warning}" : null;
-        bool isScaled = IsWhitened(setup) || setup.Experiment.Problem.Standardise;
-        return isScaled ? null : $"the goal may not be reached if the coordinates differ much in scale{warning}";
-    }
-
-    private static bool IsWhitened(Setup setup) =>
-        setup.Experiment.Problem.Whiten == true && Whitenings.WhyNot(setup.Experiment, setup.Features?.Width) is null;
 
     /// <summary>The coordinate, and what would help it.</summary>
     public static string Describe(CoordinateLag lag, Setup setup)
@@ -52,11 +33,11 @@ internal static class SlowestCoordinate
         if (lag.Dependent is { } dependent)
             return $"{slowest}, and {NameOf(dependent, setup)} is almost a combination of the columns before it: "
                 + $"{(isStandardised ? "" : "set problem.standardise: true, or ")}drop a column that repeats others";
-        if (lag.RelativeScale * UnlikeScales > 1 || IsWhitened(setup))
+        if (lag.RelativeScale * UnlikeScales > 1 || Whitenings.IsAsked(setup.Experiment))
             return slowest;
         string cure =
             setup.Features is null ? "give the coordinates similar scales"
-            : Whitenings.WhyNot(setup.Experiment, setup.Features.Width) is null ? "set problem.whiten: true"
+            : Whitenings.WhyNot(setup.Experiment) is null ? "set problem.whiten: true"
             : isStandardised ? "merge or drop rare columns"
             : "set problem.standardise: true";
         return $"{slowest}, and {NameOf(lag.Steepest, setup)} has {NumberFormat.Number(1 / lag.RelativeScale)} times its scale: {cure}";

@@ -29,16 +29,14 @@ internal static class StaleUpdates
         string ofMomentum = experiment.Profile.HasMomentumOfLatestModels ? ", or lower method.momentum" : "";
         if (experiment.Profile.KeepsLatestModels && !stillFalls && !ErrorFalls(run))
             return $"the loss no longer falls, so halve method.local.step-size{ofMomentum}";
-        if (!experiment.Profile.AddsEachUpdate || IsStoredEarlier(experiment) || Cure(experiment) is not { } cure)
+        if (!experiment.Profile.AddsEachUpdate || Cure(experiment) is not { } cure)
             return usual;
         return stillFalls ? $"{usual}; {cure}" : cure;
     }
 
-    /// <summary>Adds why a run has not arrived. A stored run of an earlier release keeps its advice, and hears this among its slowdown causes.</summary>
+    /// <summary>Adds why a run has not arrived.</summary>
     public static Summary AddTo(Summary summary, Experiment experiment, Outcome run) =>
-        Advice(experiment, run) is not { } advice ? summary
-        : IsStoredEarlier(experiment) ? summary with { SlowdownCauses = [.. summary.SlowdownCauses ?? [], advice] }
-        : summary with { Advice = advice };
+        Advice(experiment, run) is { } advice ? summary with { Advice = advice } : summary;
 
     /// <summary>The sentence that names the rule which settles; null where the experiment has that rule, cannot take it, or samples its clients.</summary>
     public static string? Cure(Experiment experiment)
@@ -83,10 +81,6 @@ internal static class StaleUpdates
         int half = errors.Length / 2;
         return half > 0 && errors[half..].Average() < 0.9 * errors[..half].Average();
     }
-
-    /// <summary>A run writes both keys into the experiment that it stores.</summary>
-    private static bool IsStoredEarlier(Experiment experiment) =>
-        !experiment.Follows(Editions.StaleAdvice) && experiment.Source.IsGiven("folder");
 
     /// <summary>The error, or at sites the squared gradient relative to the first one; NaN where neither is measured.</summary>
     private static double ErrorOf(Row start, Row row) =>

@@ -119,7 +119,7 @@ internal static class Tuning
         if (experiment.Profile.IsOfPeers)
         {
             if (experiment.Defaults.Any(usual => usual.Path == NetworkDefaults.MethodKey))
-                yield return $"no method is given: peers, for the module's training mode{experiment.Contrast(Editions.PeersByDefault)}";
+                yield return "no method is given: peers, for the module's training mode";
             if (shown.Length > 0) yield return $"peers on {string.Join(", ", experiment.Graph.Named)}{string.Concat(shown)}";
         }
         else if (experiment.Defaults.Count > 0)

@@ -64,8 +64,10 @@ internal static class AdaptiveRules
     }
 
     /// <summary>Whether a run has adaptive constants, or gets them if its objective has no μ or no L.</summary>
-    public static bool MayApply(Experiment experiment) =>
-        experiment.IsAdaptive || (experiment.Method is Dadao { Constants: null or DadaoConstantSet.Tuned } && Allow(experiment));
+    public static bool MayApply(Experiment experiment) => experiment.IsAdaptive || (AsksNoProof(experiment) && Allow(experiment));
+
+    private static bool AsksNoProof(Experiment experiment) =>
+        experiment.Method is Dadao { Constants: DadaoConstantSet.Tuned } || experiment.Source.IsOpen("method.constants");
 
     /// <summary>Whether the other keys of an experiment with DADAO go with adaptive constants.</summary>
     public static bool Allow(Experiment experiment) => experiment.Method is Dadao && All.All(rule => rule.Ask(Adapted(experiment)) is null);

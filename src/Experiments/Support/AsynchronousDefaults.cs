@@ -33,17 +33,6 @@ internal static class AsynchronousDefaults
             yield return file.Default(Weights, Estimated);
     }
 
-    /// <summary>The settings that releases without these defaults may have had for the same file. Their checkpoints carry hashes of them.</summary>
-    public static IEnumerable<KeyValuePair<string, string>[]> Earlier(IReadOnlyCollection<KeyValuePair<string, string>> settings)
-    {
-        if (!settings.Contains(new(Times, ClientSettings.Measured)))
-            yield break;
-        KeyValuePair<string, string>[] withEqualTimes = Replace(settings, Times, "F0");
-        yield return withEqualTimes;
-        if (settings.Contains(new(Weights, Estimated)))
-            yield return Replace(withEqualTimes, Weights, "unbiased");
-    }
-
     /// <summary>Privacy plans its noise for a number of updates, and an aggregator has no weights that could make up for speed.</summary>
     private static bool NeedsKnownTimes(Experiment experiment, bool hasWeights) =>
         experiment.Clients is not { Law: null, LostUpdates: null, Reweighting: null }
@@ -51,7 +40,4 @@ internal static class AsynchronousDefaults
         || experiment.Privacy is not null
         || experiment.Profile.Aggregator is not null
         || (hasWeights && experiment.Method is ServerOptions { Weights: UnbiasedWeights or GivenWeights });
-
-    private static KeyValuePair<string, string>[] Replace(IEnumerable<KeyValuePair<string, string>> settings, string key, string value) =>
-        [.. settings.Select(setting => setting.Key == key ? new(key, value) : setting)];
 }

@@ -74,17 +74,10 @@ internal static class CompressionRules
                         }
                         : null,
             },
-            new Rule<MethodOptions>("float32-in-virtual-time", Reason.NoEffect)
-            {
-                Where = RunsOn.VirtualCluster,
-                Example = Example.Graph("cluster.float32=true"),
-                Check = (e, _) =>
-                    e.Cluster.Float32 ? new("cluster.float32", "messages: float32, which also applies in virtual time") : null,
-            },
         ];
 
     private static bool SendsWholeVectors(GossipOptions method) =>
         method.Is(Traits.Dual) || method is RoundOptions && !method.Is(Traits.SendsDifferences);
 
-    private static string KeyOfMessages(Experiment e) => e.Source.Has("messages") ? "messages" : "cluster.float32";
+    private static string KeyOfMessages(Experiment e) => e.Source.Has("messages") ? "messages" : "problem.dtype";
 }

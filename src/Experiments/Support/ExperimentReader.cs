@@ -4,6 +4,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Products;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Stored;
 using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Training;
 using Gossip.Experiments.Yaml;
@@ -31,13 +32,16 @@ internal static class ExperimentReader
         Experiment experiment = Bind(document, path);
         if (AsynchronousDefaults.Of(experiment).Concat(LiveDefaults.Of(experiment)).ToArray() is [_, ..] dependent)
             return Read(document.WithDefaults(dependent), path);
+        if (OpenKeys.FirstChanged(experiment, StoredDefaults.Of(document, experiment)) is { } kept)
+            return Read(document.With([kept]), path);
         NoteMistakes(experiment);
         foreach (Objection objection in SupportTable.Objections(experiment, Moment.Keys))
             document.Refuse(objection.Key, objection.Expected);
-        if (IgnoredKeys.Find(experiment) is { } ignored)
-            return Read(document.Without(ignored), path);
+        IdleKeys.Refuse(experiment);
+        if (StoredDefaults.WithoutIgnoredKey(document) is { } migrated)
+            return Read(migrated, path);
         document.Check();
-        experiment = Sites.WithMovedLists(Sites.WithOrderedLists(Sites.WithImpliedClients(experiment)));
+        experiment = Sites.WithOrderedLists(Sites.WithImpliedClients(experiment));
         return SupportTable.Objections(experiment, Moment.File).FirstOrDefault() is { } first ? throw first.For(experiment) : experiment;
     }
 
@@ -51,7 +55,7 @@ internal static class ExperimentReader
     {
         if (experiment is not { BeforeDefaults: { } open, Method: GossipSgd { StepSize: null }, Problem.Network.Module: { } module })
             return experiment;
-        if (!experiment.Follows(Editions.PeersByDefault) || !hasTrainingMode(module))
+        if (!hasTrainingMode(module))
             return experiment;
         try
         {
@@ -94,8 +98,6 @@ internal static class ExperimentReader
             root.Child("method").Fill<double>("server-step-size", rule.UsualRate);
         if (read.Profile.IsFit && read.Problem.Program is null)
             root.Child("clients").Fill("weights", ClientSettings.Samples);
-        if (read.Messages is not null && read.Cluster.Float32)
-            root.Child("cluster").Refuse("float32", "only messages, which replaces it");
         Experiment experiment = read with
         {
             Name = read.Name ?? name,
@@ -126,16 +128,13 @@ internal static class ExperimentReader
             experiment = experiment with { Stop = stop };
             document.Notes.Add(note);
         }
-        return ReadingRules.Apply(experiment, path);
+        return experiment;
     }
 
     /// <summary>Whether another key than <c>messages</c> asks for messages in float32.</summary>
     private static bool SendsFloat32(Experiment read) =>
-        (read.Cluster.Float32 && read.Runtime.IsReal)
-        || (
-            read is { Problem.IsSingle: true, Profile.IsOnGraph: true, Messages: null, Exchange.Bits: null }
-            && !read.Profile.Is(Methods.Traits.SendsDifferences)
-        );
+        read is { Problem.IsSingle: true, Profile.IsOnGraph: true, Messages: null, Exchange.Bits: null }
+        && !read.Profile.Is(Methods.Traits.SendsDifferences);
 
     private static string CureOfList(Document document) =>
         document.IsGiven(LearnerComparison.Input)

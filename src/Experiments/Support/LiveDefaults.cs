@@ -43,7 +43,6 @@ internal static class LiveDefaults
     /// <summary>Whether the rows of a file go through the learner of live lines.</summary>
     public static bool LearnsFile(Experiment experiment) =>
         experiment is { Method: SeaOmd { Map: Distance.Diagonal } method, Problem.Stream.File: not null, Privacy: null }
-        && experiment.Follows(Editions.LiveLearnerOnFiles)
         && SuitsSharing(method);
 
     /// <summary>The same for an experiment as its file has it, before its defaults.</summary>

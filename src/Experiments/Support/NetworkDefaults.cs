@@ -61,7 +61,8 @@ internal sealed class NetworkDefaults(Document file)
     /// <summary>For a method whose step size stands in a section, and which usually takes so many rounds or gradients of a duration.</summary>
     private IEnumerable<(string Key, object Value)> Common(string section, double count, double duration)
     {
-        if (!file.Root.Has("messages") && !Has("exchange.clip", "exchange.secure", "nodes.attack") && Word(At("cluster.float32")) is null or "false") yield return ("exchange.bits", 4);
+        if (!file.Root.Has("messages") && !Has("exchange.clip", "exchange.secure", "nodes.attack"))
+            yield return ("exchange.bits", 4);
         foreach ((string, object) usual in Course(section, count, duration)) yield return usual;
     }
 
@@ -82,7 +83,7 @@ internal sealed class NetworkDefaults(Document file)
 
     private bool Has(params string[] keys) => keys.Any(key => At(key) is not null);
 
-    private YamlNode? At(string key) => key.Split('.').Aggregate((YamlNode?)file.Given, (node, name) => node is YamlMappingNode section && section.Children.TryGetValue(name, out YamlNode? child) ? child : null);
+    private YamlNode? At(string key) => file.Given.At(key);
 
     /// <summary>What a section chooses, in any of its three forms.</summary>
     private YamlNode? Choice(string section, string key = "kind") => At(section) is YamlMappingNode ? At($"{section}.{key}") ?? At($"{section}.{Document.ShortForm}") : At(section);

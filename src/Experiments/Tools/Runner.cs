@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Launch;
+using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Exports;
 using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Measures;
@@ -7,7 +8,9 @@ using Gossip.Experiments.Processes;
 using Gossip.Experiments.Products.Serving;
 using Gossip.Experiments.Products.Studies;
 using Gossip.Experiments.Report;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Stored;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Training;
 using Gossip.Sdp;
@@ -26,12 +29,31 @@ public static class Runner
     /// <summary>The same for a caller whose requests find the learner of a service in <paramref name="services"/>.</summary>
     internal static RunResult Run(Experiment experiment, RunOptions options, ServedNodes? services)
     {
-        Experiment kept = Cluster.Members.StoredEdition.ToContinue(experiment, options);
+        Experiment kept = WithStoredDefaults(experiment, options) ?? experiment;
         bool mustContinue = !options.Resume && !ReferenceEquals(kept, experiment);
         return RunAsGiven(kept, options, services, mustContinue) ?? RunAsGiven(experiment, options, services, mustContinue: false)!;
     }
 
-    /// <summary>Null where it must continue a stored run of a cluster, but would train anew. A new run has the file's edition.</summary>
+    /// <summary>The experiment with the defaults of the run that it continues; null where it has them.</summary>
+    private static Experiment? WithStoredDefaults(Experiment experiment, RunOptions options)
+    {
+        // A copy with other values cannot be read again from its keys.
+        if (!ReferenceEquals(experiment, experiment.Source.AsRead)) return null;
+        RunFolder folder = new(options.Folder);
+        if (!experiment.Runtime.IsReal)
+        {
+            bool continues = (options.Resume || experiment.Serves) && Checkpoint.IsIn(folder);
+            return continues ? KeptDefaults.For(experiment, Checkpoint.Load(folder).Identity, options.Notice) : null;
+        }
+        string? kept = options.Cluster?.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
+        kept ??= options.Resume ? folder[RunFolder.Checkpoints] : null;
+        if (!Directory.Exists(kept) || new MemberCheckpoints(Path.GetFullPath(kept), NodeCheckpoints.Launcher).Identity() is not { } stored)
+            return null;
+        if (StoredIdentity.NoteOn(stored) is { } note) options.Notice?.Invoke(note);
+        return KeptDefaults.For(experiment, stored, options.Notice);
+    }
+
+    /// <summary>Null where it must continue a stored run of a cluster, but would train anew. A new run has today's defaults.</summary>
     private static RunResult? RunAsGiven(Experiment experiment, RunOptions options, ServedNodes? services, bool mustContinue)
     {
         if (experiment.EachModel.Count > 0) return RunEach(experiment, options);
@@ -82,12 +104,13 @@ public static class Runner
             options = options with { Resume = true };
         }
         Checkpoint? checkpoint = options.Resume ? Checkpoint.Load(folder) : null;
-        experiment = experiment with { NeedsExactChi = checkpoint is { NeedsExactChi: true } };
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, SendsRequests = services is not null, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         // a program that has crashed can no longer be asked
         if (experiment.Problem.Program is not null) _ = Interruptible.Run(() => setup.Identity, options.Stop);
         if (checkpoint is null) ExactStatistics.Refuse(setup.Experiment);
-        if (!(experiment.Serves && checkpoint is { IsOfService: true })) checkpoint?.RequireSame(setup, folder);
+        bool isAnyRun = checkpoint is null || (experiment.Serves && checkpoint.IsOfService);
+        if (!isAnyRun && !StoredSimulation.GoesOnExactly(checkpoint!, setup, folder))
+            return RunInVirtualTime(StoredSimulation.Restarted(experiment, folder, options), options with { Resume = false }, services);
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);
         // processes read what they run from the folder
         bool isPrepared = experiment.Runtime.IsVirtualCluster;

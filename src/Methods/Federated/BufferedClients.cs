@@ -6,10 +6,8 @@ namespace Gossip.Methods.Federated;
 public enum BufferedClients
 {
     /// <summary>They wait.</summary>
-    [Also("authors")]
     Wait,
 
     /// <summary>They go on at once.</summary>
-    [Also("nguyen")]
     Continue,
 }

@@ -11,7 +11,7 @@ public sealed record FedBuff : ServerOptions
     public required int Buffer { get; init; }
 
     /// <summary>Whether clients wait for the round's end; null means they do.</summary>
-    [Key("wait (default; until the round ends) | continue (at once, as in the paper)", Also = "variant")]
+    [Key("wait (default; until the round ends) | continue (at once, as in the paper)")]
     public BufferedClients? Clients { get; init; }
 
     /// <summary>See <see cref="BufferTrigger.MaxStaleness"/>.</summary>

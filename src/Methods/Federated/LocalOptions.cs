@@ -14,7 +14,8 @@ public sealed record LocalOptions : IChecked, IScheduled
     public int? Epochs { get; init; }
 
     /// <summary>η_l; null takes 1/(2LK), or less where that could diverge.</summary>
-    [Key("the step size; default 1/(2 L steps), less for small batches or stale models (docs/methods/federated.md)", Name = "step-size", Also = "rate", Above = 0)]
+    [Key("the step size; default 1/(2 L steps), less for small batches or stale models (docs/methods/federated.md)",
+        Name = "step-size", Above = 0)]
     public double? Rate { get; init; }
 
     /// <inheritdoc/>

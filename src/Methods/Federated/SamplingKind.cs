@@ -9,7 +9,6 @@ public enum SamplingKind
     All,
 
     /// <summary>m draws with replacement, with the importances as probabilities; a client drawn twice counts twice.</summary>
-    [Also("md")]
     Multinomial,
 
     /// <summary>m different clients, all equally likely.</summary>

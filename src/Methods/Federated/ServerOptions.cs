@@ -10,11 +10,12 @@ public abstract record ServerOptions : MethodOptions, IChecked
     /// <summary>What an update counts.</summary>
     [Key("the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far; the default with"
         + " measured round times) | identical | normalised (for fedavg: they add up to 1 in each round) | a list of the clients' weights"
-        + " in the result, summing to 1", Name = "aggregation-weights", Also = "weights")]
+        + " in the result, summing to 1", Name = "aggregation-weights")]
     public WeightPolicy Weights { get; init; } = new UnbiasedWeights();
 
     /// <summary>η_g; null takes the usual one of the server's rule.</summary>
-    [Key("the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03; for adam less with stale models", Name = "server-step-size", Also = "server-rate", Above = 0)]
+    [Key("the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03; for "
+        + "adam less with stale models", Name = "server-step-size", Above = 0)]
     public double? ServerRate { get; init; }
 
     /// <summary>What the server does with what a round has gathered.</summary>

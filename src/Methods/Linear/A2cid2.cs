@@ -15,7 +15,10 @@ namespace Gossip.Methods.Linear;
 /// </summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("a2cid2", "stochastic gradients with accelerated gossip (Nabli, Belilovsky and Oyallon, 2023)")]
-public sealed record A2cid2([Key("the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md)", Name = "step-size", Also = "rate", Above = 0)] double? Rate = null) : SgdOptions
+public sealed record A2cid2(
+    [Key("the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md)", Name = "step-size", Above = 0)]
+    double? Rate = null
+) : SgdOptions
 {
     /// <summary>α: right after an exchange both ends hold the mean of their models.</summary>
     public const double Alpha = 0.5;

@@ -8,7 +8,10 @@ namespace Gossip.Methods.Linear;
 /// </summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("ad-psgd", "stochastic gradients with pairwise averaging (Lian et al., 2018)")]
-public sealed record GossipSgd([Key("the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md)", Name = "step-size", Also = "rate", Above = 0)] double? Rate = null) : SgdOptions
+public sealed record GossipSgd(
+    [Key("the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md)", Name = "step-size", Above = 0)]
+    double? Rate = null
+) : SgdOptions
 {
     /// <summary>Whether nodes keep a <see cref="DriftMemory"/>.</summary>
     [Key("nodes remember their drift and reach the exact optimum, with the same bytes; measured, not proven")]

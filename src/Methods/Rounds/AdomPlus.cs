@@ -20,7 +20,7 @@ namespace Gossip.Methods.Rounds;
 [Choice("adom-plus", "accelerated, for time-varying graphs (Kovalev et al., 2021)")]
 public sealed record AdomPlus(
     [Key("use so many gossip steps per round that the graph hardly matters")] bool MultiConsensus = false,
-    [Key("start like the published code (docs/methods/baselines.md)", Name = "as-published", Also = "published")] bool Published = false) : RoundOptions
+    [Key("start like the published code (docs/methods/baselines.md)", Name = "as-published")] bool Published = false) : RoundOptions
 {
     /// <summary>c of <see cref="Linear.Dadao.NoiseTolerance"/>; from second moments on small graphs it is 11 at least.</summary>
     public const double NoiseTolerance = 7.2;

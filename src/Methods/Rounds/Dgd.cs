@@ -8,7 +8,9 @@ namespace Gossip.Methods.Rounds;
 /// </summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("dgd", "gradient descent with neighbour averaging (Nedić and Ozdaglar, 2009)")]
-public sealed record Dgd([Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Also = "rate", Above = 0)] double? Rate = null) : DescentOptions
+public sealed record Dgd(
+    [Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Above = 0)] double? Rate = null
+) : DescentOptions
 {
     /// <inheritdoc/>
     public override Traits Traits => Traits.Biased | Traits.Proximal | Traits.Clips;

@@ -12,7 +12,9 @@ namespace Gossip.Methods.Rounds;
 /// </summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("extra", "exact decentralized gradient descent, with a constant step (Shi et al., 2015)")]
-public sealed record Extra([Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Also = "rate", Above = 0)] double? Rate = null) : RoundOptions
+public sealed record Extra(
+    [Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Above = 0)] double? Rate = null
+) : RoundOptions
 {
     /// <inheritdoc/>
     public override Traits Traits => Traits.OneGraph | Traits.Proximal;

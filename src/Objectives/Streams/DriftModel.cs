@@ -56,7 +56,7 @@ public abstract record DriftModel
     }
 
     [Choice("alternating", "the mean changes sign every round: the worst case for last-gradient hints")]
-    private sealed record Turns([Key("the mean's distance from 0", Name = "amplitude", Also = "par", Least = 0)] double Size) : DriftModel
+    private sealed record Turns([Key("the mean's distance from 0", Name = "amplitude", Least = 0)] double Size) : DriftModel
     {
         public override double Largest => Math.Abs(Size);
 
@@ -74,14 +74,14 @@ public abstract record DriftModel
     }
 
     [Choice("shift", "the mean changes sign a few times")]
-    private sealed record Segments([Key("the number of segments", Name = "segments", Also = "par", Least = 1)] int Count) : DriftModel
+    private sealed record Segments([Key("the number of segments", Name = "segments", Least = 1)] int Count) : DriftModel
     {
         public override void Mean(long t, long rounds, Span<double> mean) => mean[0] = t * Count / rounds % 2 == 0 ? Level : -Level;
     }
 
     [Choice("label-shift", "class fractions rise and fall")]
     private sealed record Labels(
-        [Key("the number of periods of each class's fraction", Also = "par", Above = 0)]
+        [Key("the number of periods of each class's fraction", Above = 0)]
         double Periods) : DriftModel
     {
         private const double Sharpness = 2;
@@ -104,7 +104,7 @@ public abstract record DriftModel
     }
 
     [Choice("corrupt", "the mean has the wrong sign in some rounds")]
-    private sealed record Corrupted([Key("the number of corrupted rounds", Name = "corrupted-rounds", Also = "par", Least = 0)] int Count) : DriftModel
+    private sealed record Corrupted([Key("the number of corrupted rounds", Name = "corrupted-rounds", Least = 0)] int Count) : DriftModel
     {
         public override void Mean(long t, long rounds, Span<double> mean) => mean[0] = t * Count % rounds < Count ? -Level : Level;
     }

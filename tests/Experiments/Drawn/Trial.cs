@@ -48,7 +48,8 @@ internal sealed class Trial(Draft draft)
     private string? OnActors(string file, string whole, TempFolder temp)
     {
         if (!draft.RunsOnActors) return null;
-        string[] changes = ["runtime=actors", $"runtime.threads={draft.Dice.Between(1, 2)}", $"actors.nodes-each={draft.Dice.Pick("auto", "1", "3")}"];
+        string[] changes =
+            ["runtime=actors", $"runtime.threads={draft.Dice.Between(1, 2)}", $"actors.nodes-per-actor={draft.Dice.Pick("auto", "1", "3")}"];
         return Refusal(() => Run(file, temp["actors"], changes)) is { } refusal ? $"refused on actors: {refusal}" : Difference(whole, temp["actors"], "on actors");
     }
 

@@ -1,11 +1,14 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Yaml;
+using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Experiments.Tests;
 
 /// <summary>The first release ran each of these experiments, and gave the same numbers with the key as without.</summary>
 public sealed class Keys_without_effect : IDisposable
 {
+    private const string Stored = "folder: .\ncluster: { float32: false }\n";
     private const string Table = "problem: { data: two.csv, loss: logistic, l2: 0.01 }\nstop: { time: 3 }\n";
     private const string Graph = Table + "graph: ring:4\n";
     private const string Server = Table + "clients: 4\n";
@@ -38,8 +41,8 @@ public sealed class Keys_without_effect : IDisposable
     [InlineData(Synthetic, "record.predictions=true")]
     [InlineData(Synthetic, "record.comparators=2")]
     [InlineData(Rows + "method: sea-omd", "problem.split=sorted")]
-    [InlineData(Rows + "method: ogd", "method.smoothness=2")]
-    [InlineData(Rows + "method: adagrad", "method.gradient-bound=2")]
+    [InlineData(Rows + "method: { name: ogd }", "method.smoothness=2")]
+    [InlineData(Rows + "method: { name: adagrad }", "method.gradient-bound=2")]
     [InlineData(Rows + "method: { name: sea-omd, rate: 0.1 }", "method.diameter=2")]
     [InlineData(Rows + "method: { name: sea-omd, rate: 0.1 }", "method.curvature=strongly-convex", "method.strong-convexity=0.1")]
     [InlineData(Rows + "method: { name: sea-omd, optimism: none }", "method.optimism=hint")]
@@ -54,21 +57,39 @@ public sealed class Keys_without_effect : IDisposable
     [InlineData(Quadratic, "problem.split={ kind: iid, alpha: 0.5 }", "problem.l2=0.1", "problem.standardise=true")]
     [InlineData(Server + "method: { name: fedavg, local: { batch: 4 } }", "problem.batch=2")]
     [InlineData(Server + "method: { name: fedavg, server: { kind: sea-omd, diameter: 2, gradient-bound: 2 } }", "method.server-rate=1")]
-    public void Are_ignored_with_a_note_and_stay_in_the_resolved_file(string file, params string[] changes)
+    public void Are_dropped_from_a_stored_file_and_refused_in_any_other(string file, params string[] changes)
     {
-        Experiment experiment = Read(file, changes);
-        (string digest, List<string> notes) = Run(experiment);
-        notes.Count(note => note.Contains(" is ignored: ", StringComparison.Ordinal)).ShouldBeGreaterThanOrEqualTo(changes.Length);
-        digest.ShouldBe(Run(Read(file)).Digest);
-        Read(experiment.ResolvedFor(_folder)).Settings().ShouldBe(experiment.Settings());
+        YamlMappingNode keys = (YamlMappingNode)Document.Load(file, "a file");
+        foreach (string[] change in changes.Select(change => change.Split('=', 2)))
+            Put(keys, change[0].Split('.'), Document.Load(change[1], "a change"));
+        string today = YamlText.Of(Document.Parse(Stored + YamlText.Of(keys), "a file").Given);
+
+        Experiment stored = Read(Stored + YamlText.Of(keys));
+
+        Run(stored).ShouldBe(Run(Read(Stored + file)));
+        Read(stored.ResolvedFor(_folder)).Settings().ShouldBe(stored.Settings());
+        Should.Throw<InputException>(() => Read(today));
+
+        static void Put(YamlMappingNode section, string[] path, YamlNode value)
+        {
+            if (path.Length > 1)
+                section.Children.TryAdd(path[0], new YamlMappingNode());
+            if (path.Length > 1)
+                Put((YamlMappingNode)section[path[0]], path[1..], value);
+            else
+                section.Children[path[0]] = value;
+        }
     }
 
     [Fact]
-    public void Include_the_classes_of_a_live_regression()
-    {
-        const string Live = "problem: { stream: { input: stdin, loss: least-squares, features: 2 } }\nmethod: adagrad";
-        Read(Live, "problem.stream.classes=3").Choices.ShouldBe(["--set problem.stream.classes is ignored: only softmax uses it"]);
-    }
+    public void Include_the_classes_of_a_live_regression() =>
+        Read(Stored + "problem: { stream: { input: stdin, loss: least-squares, features: 2, classes: 3 } }\nmethod: adagrad")
+            .Settings()
+            .Keys.ShouldNotContain("problem.stream.classes");
+
+    [Fact]
+    public void Are_refused_as_a_change_of_a_stored_file() =>
+        Should.Throw<InputException>(() => Read(Stored + Graph, "problem.classes=2")).Message.ShouldContain("problem.classes");
 
     [Theory]
     [InlineData(Graph, "method.diameter=2")]
@@ -80,18 +101,6 @@ public sealed class Keys_without_effect : IDisposable
 
     private Experiment Read(string file, params string[] changes) => Experiment.Parse(file, Path.Combine(_folder, "run.yaml"), changes);
 
-    private (string Digest, List<string> Notes) Run(Experiment experiment)
-    {
-        List<string> notes = [];
-        RunResult result = Runner.Run(
-            experiment,
-            new()
-            {
-                Folder = Path.Combine(_folder, "out"),
-                Predicts = false,
-                Notice = notes.Add,
-            }
-        );
-        return (result.Summary.Digest, notes);
-    }
+    private string Run(Experiment experiment) =>
+        Runner.Run(experiment, new() { Folder = Path.Combine(_folder, "out"), Predicts = false }).Summary.Digest;
 }

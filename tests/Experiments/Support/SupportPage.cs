@@ -71,11 +71,9 @@ internal sealed class SupportPage(Commands commands)
         );
 
     private string Cell(Example example, RunsOn place) =>
-        commands.Refusal(example, place) is not { } message ? (commands.Read(example, place).Choices.Any(IsIgnored) ? "no effect" : "yes")
+        commands.Refusal(example, place) is not { } message ? "yes"
         : commands.RuleOf(message, example, place) is { } rule ? NameOf(rule.Why)
         : "–";
-
-    public static bool IsIgnored(string note) => note.Contains(" is ignored: ", StringComparison.Ordinal);
 
     /// <summary>Methods with equal cells share a row.</summary>
     private void Table(

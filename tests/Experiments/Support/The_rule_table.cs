@@ -22,13 +22,6 @@ public sealed partial class The_rule_table : IDisposable
         RunsOn[] places = [.. Commands.Places.Where(place => rule.Where.HasFlag(place))];
         Objection objection = _commands.Ask(rule, rule.Example, places[0]).ShouldNotBeNull();
         string?[] messages = [.. places.Select(place => _commands.Refusal(rule.Example, place))];
-        if (messages[0] is null)
-        {
-            // The first release accepted this key, so it still runs.
-            _commands.Read(rule.Example, places[0]).Choices.ShouldContain(note => SupportPage.IsIgnored(note));
-            rule.Why.ShouldBe(Reason.NoEffect);
-            return;
-        }
         messages.ShouldAllBe(message => message != null);
         messages.ShouldContain(message => Commands.Says(message!, objection), string.Join('\n', messages));
     }

@@ -52,7 +52,6 @@ public sealed class A_sweep_that_goes_on : IDisposable
     [InlineData("stop.error: found '0.02', expected '0.01', as in the sweep in", "stop.error=0.02")]
     [InlineData("seeds: found '1, 2, 3', expected '1, 2', as in the sweep in", "seeds=3")]
     [InlineData("graph: found 'ring:16', expected 'ring:16, star:16', as in the sweep in", "sweep={graph: [ring:16]}")]
-    [InlineData("reading: found '6', expected '9', as in the sweep in", "reading=6")]
     [InlineData("target: found '0.5', expected nothing, as in the sweep in", "target=0.5")]
     [InlineData("measure: found 'consensus', expected 'auto', as in the sweep in", "measure=consensus")]
     public void Is_refused_where_its_file_says_something_else(string expected, string set)
@@ -61,16 +60,6 @@ public sealed class A_sweep_that_goes_on : IDisposable
         Should.Throw<InputException>(() => SomeSweep.Run(Sweep(set), Out)).Message.ShouldContain(expected);
         Everything().ShouldBe(before);
         SomeSweep.Run(Sweep(set), Out, fresh: true).Failed.ShouldBeEmpty();
-    }
-
-    [Fact]
-    public void Keeps_its_edition_where_the_file_names_none()
-    {
-        SomeSweep.Run(Sweep("reading=6"), Out, fresh: true);
-
-        SomeSweep.Run(Sweep(), Out);
-
-        File.ReadAllText(Path.Combine(Out, "sweep.yaml")).ShouldContain("reading: 6");
     }
 
     [Fact]

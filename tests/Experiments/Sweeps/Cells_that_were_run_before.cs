@@ -26,7 +26,6 @@ public sealed class Cells_that_were_run_before : IDisposable
     [InlineData("graph=path:3", false)]
     [InlineData("method.step-size=0.01", false)]
     [InlineData("seed=2", false)]
-    [InlineData("reading=5", false)]
     [InlineData("record.measures=[gradient-norm]", false)]
     [InlineData("method.decay=0.1", false)]
     [InlineData("stop.time=21", false)]

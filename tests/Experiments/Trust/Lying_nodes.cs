@@ -95,7 +95,7 @@ public sealed class Lying_nodes : IDisposable
     {
         Summary defended = _bench.Run([.. attack.Split(';'), defence]);
         defended.Suboptimality.ShouldBeLessThan(0.01 * _bench.Run(attack.Split(';')).Suboptimality);
-        using Setup setup = Setup.Of(_bench.Read([.. attack.Split(';'), defence, "runtime=actors", "actors.nodes-each=1"]));
+        using Setup setup = Setup.Of(_bench.Read([.. attack.Split(';'), defence, "runtime=actors", "actors.nodes-per-actor=1"]));
         using Runnable first = setup.Begin(), second = setup.Begin();
         using MemoryStream bytes = new();
         first.Advance(defended.Time - 1.3);

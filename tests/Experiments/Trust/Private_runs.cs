@@ -36,7 +36,7 @@ public sealed class Private_runs : IDisposable
         run.Privacy!.Epsilon.ShouldBeInRange(1.5, 2);
         _bench.Column("metrics.csv", "epsilon")[^1].ShouldBe(run.Privacy.Epsilon);
         File.ReadAllText(_bench["out/report.html"]).ShouldNotContain("ran out");
-        _bench.Run([.. changes.Split(';'), "runtime=actors", "actors.nodes-each=1"]).Digest.ShouldBe(run.Digest);
+        _bench.Run([.. changes.Split(';'), "runtime=actors", "actors.nodes-per-actor=1"]).Digest.ShouldBe(run.Digest);
         _bench.Run([.. changes.Split(';'), "privacy.epsilon=3"]).Digest.ShouldNotBe(run.Digest);
     }
 

@@ -114,7 +114,7 @@ public sealed class A_linear_probe : OnTheStandIn
         File.WriteAllText(Lab["probe.yaml"], Probe);
         Processes processes = new(Lab);
 
-        JsonNode ofHost = SummaryOf("run probe.yaml --out host --set reading=7");
+        JsonNode ofHost = SummaryOf("run probe.yaml --out host --set problem.missing=median");
         JsonNode ofCluster = SummaryOf("cluster probe.yaml --out cluster --processes 2 --set problem.device=cuda");
 
         foreach (string measure in (string[])["loss", "test_loss", "accuracy", "test_accuracy"])

@@ -19,7 +19,7 @@ internal sealed class FixedNodes(RunningProcess process, Verdict earlier) : INod
         else if (earlier.StartsAgain)
             process.Plan = process.Asked;
         else
-            process.Plan = InStoredEdition(process) ?? process.Asked;
+            process.Plan = process.Asked.Continuing(StoredIn(process), process.Observer.Tell);
         process.Options ??= process.PlannedOptions();
         FixedNodes source = new(process, earlier);
         return Task.FromResult(new ProcessLoop(process, source, new FixedResult(process), new FixedDeparture(process)));
@@ -54,16 +54,7 @@ internal sealed class FixedNodes(RunningProcess process, Verdict earlier) : INod
         return nodes.Transfer?.FetchOwn() ?? Task.CompletedTask;
     }
 
-    /// <summary>The plan in the earlier edition of a stored run; null where it has none, or the experiment names one.</summary>
-    private static ProcessPlan? InStoredEdition(RunningProcess process)
-    {
-        ProcessPlan plan = process.Asked;
-        if (
-            process.Files.Checkpoints is not { } kept
-            || plan.Experiment.Serves
-            || plan.Experiment.Source.IsGiven(Settings.ReadingRules.Key)
-        )
-            return null;
-        return plan.InEdition(StoredEdition.Of(kept.Read(), plan.Options.Folder), process.Observer.Tell);
-    }
+    /// <summary>The identity of the stored run. A parent decides for its processes, and the nodes of a service store none.</summary>
+    private static Running.RunIdentity? StoredIn(RunningProcess process) =>
+        process.Asked is { Options.WithParent: false, Experiment.Serves: false } ? process.Files.Checkpoints?.Identity() : null;
 }

@@ -52,8 +52,7 @@ internal sealed class PoolStart
         bool isThere = await Insist(Folders.Kept, () => stored = Folders.StoredIdentity(), mayHang: true);
         if (stored is null && Folders.Output is { } output)
             await TryBriefly(output.Folder, () => ofResults = Folders.IdentityOfResults());
-        int? edition = (stored ?? ofResults) is { } identity ? StoredEdition.Of(identity) : null;
-        _process.Plan = Plan.InEdition(edition, _process.Observer.Tell) ?? Plan;
+        _process.Plan = Plan.Continuing(stored ?? ofResults, _process.Observer.Tell);
         Stored = await NewRun();
         string? whyAnew = null;
         if (isThere && await Insist(Folders.Kept, () => whyAnew = Folders.Compare(Stored.Inputs)))

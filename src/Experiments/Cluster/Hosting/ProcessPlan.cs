@@ -3,6 +3,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 using Gossip.Experiments.Trust;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Messages;
@@ -134,16 +135,16 @@ internal sealed record ProcessPlan(
         : Experiment.Serves ? (_, _) => [layout.Replica]
         : NodeSetup.NodesOf(layout, Options.Place("replicas"));
 
-    /// <summary>
-    /// The plan in the earlier edition of a stored run, with a note; null where that is its own, or the experiment names one.
-    /// </summary>
-    public ProcessPlan? InEdition(int? edition, Action<string> tell) =>
-        StoredEdition.Keep(Experiment, edition, note => tell($"note: {note}")) is { } kept
-            ? this with
-            {
-                Experiment = OwnParts.Into(kept, Options),
-            }
-            : null;
+    /// <summary>The plan with the defaults of a stored run, which is null for none. Notes say what it keeps.</summary>
+    public ProcessPlan Continuing(Running.RunIdentity? stored, Action<string> tell)
+    {
+        if (stored is null)
+            return this;
+        if (StoredIdentity.NoteOn(stored) is { } release)
+            tell($"note: {release}");
+        Experiment? kept = Running.KeptDefaults.For(Experiment, stored, note => tell($"note: {note}"));
+        return kept is null ? this : this with { Experiment = OwnParts.Into(kept, Options) };
+    }
 
     /// <summary>The plan of a member of a pool for one assignment. The caller is asked only for the parts of new nodes.</summary>
     public ProcessPlan With(IReadOnlyList<int> nodes, KeptParts kept)
@@ -163,7 +164,7 @@ internal sealed record ProcessPlan(
             Layout = Options.Layout,
             SiteNames = (Invitation is null ? null : NodeCount.GraphOf(Experiment))?.Names ?? [],
             Insecure = Options.IsInsecure,
-            Float32 = !IsVirtual && (Experiment.Cluster.Float32 || Experiment.Messages is SinglePrecision),
+            Float32 = !IsVirtual && Experiment.Messages is SinglePrecision,
             Speeds = NodeSetup.Speeds(Experiment),
             Screening = Experiment.Cluster.Screening ?? new(),
             Epsilon = ofServer => ledger?.Epsilon(ofServer),

@@ -23,7 +23,7 @@ internal sealed class RunningProcess(ProcessPlan asked, ProcessFiles files, Proc
 
     public ProcessPlan Asked { get; } = asked;
 
-    /// <summary>The plan, in the edition of the stored run.</summary>
+    /// <summary>The plan, with the defaults of the stored run.</summary>
     public ProcessPlan Plan { get; set; } = asked;
 
     /// <summary>What it does with the nodes of a plan.</summary>

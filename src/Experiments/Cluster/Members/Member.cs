@@ -41,7 +41,7 @@ internal sealed class Member : IMember, IDisposable
         Folder = request.Out is null ? null : new(request.Out);
         History = request.Checkpoints is null ? null : new(experiment, request);
         _earlier = Past?.Earlier;
-        Id = MemberDigest.IdOf(Digest, request.Invitation);
+        Id = History?.StoredId ?? MemberDigest.IdOf(Digest, request.Invitation);
         Continues = Folder is not null && HasOwnFiles(Folder);
         if (Folder is not null && !request.WithParent)
         {
@@ -116,8 +116,6 @@ internal sealed class Member : IMember, IDisposable
     public AbsenceRegister Register => State.Register!;
 
     public string? SettingsHash => _work?.SettingsHash;
-
-    public MemberEdition Edition => new(Experiment.Reading, StoredEdition.CountSharedRules(Experiment));
 
     public bool HasRunClocks => _work?.Run.HasRunClocks == true;
 
@@ -371,11 +369,7 @@ internal sealed class Member : IMember, IDisposable
         if (_earlier is null || !Directory.Exists(folder.Path))
             return false;
         if (RunFiles.StudyOf(folder) is { } study)
-            return study == Id
-                || ClusterDigest.AsWritten(Experiment, Digest).Any(digest => study == MemberDigest.IdOf(digest, Request.Invitation))
-                || MemberDigest
-                    .Earlier(Experiment)
-                    .Any(digest => study == EarlierClusterDigests.OfEnd(Experiment, Request.Invitation ?? digest));
+            return study == Id || History?.HasUnmarkedFiles == true;
         bool hasResult = _earlier.Log.On(Decision.Result) is not null;
         return RunFiles.IsOwn(folder, RunFolder.Metrics) && (hasResult || !File.Exists(folder[RunFolder.Experiment]));
     }

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Experiments.Cluster.Members;
 
@@ -80,7 +81,13 @@ internal sealed class MemberCheckpoints
         return ReadInTurn();
     }
 
-    /// <summary>The same without a lock, for a caller that has its turn, or whose folder nobody writes in this way any more.</summary>
+    /// <summary>The identity of the run in the folder; null for no run.</summary>
+    public RunIdentity? Identity() =>
+        Read() is { Members: [var first, ..] } run ? (run.Own ?? first).Identity
+        : NodeCheckpoints.AreIn(Folder) || FilesOfMembers(AgreementFile.Ending).Any(HasResult) ? StoredIdentity.Missing
+        : null;
+
+    /// <summary>The same as <see cref="Read"/> without a lock, for a caller that has its turn, or whose folder nobody writes.</summary>
     public StoredRun ReadInTurn()
     {
         StoredMember[] members = [.. FilesOfMembers(NodeCheckpoints.Identity).Select(ReadMember).OfType<StoredMember>()];

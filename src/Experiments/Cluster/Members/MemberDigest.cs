@@ -13,10 +13,6 @@ internal static class MemberDigest
     /// <summary>The hash of all that the set-up depends on; 32 bytes.</summary>
     public static byte[] Of(Experiment experiment) => ClusterDigest.OfStudy(experiment, NodeCount.GraphOf(experiment));
 
-    /// <summary>The hashes that earlier releases had for the same file, in hexadecimal digits.</summary>
-    public static IEnumerable<string> Earlier(Experiment experiment) =>
-        EarlierClusterDigests.OfStudy(experiment, NodeCount.GraphOf(experiment));
-
     /// <summary>What marks the files of a run.</summary>
     public static string IdOf(byte[] digest, string? invitation) => Short($"{Convert.ToHexStringLower(digest)} {invitation}");
 

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
@@ -62,6 +63,12 @@ internal sealed class MemberHistory : IMemberHistory
         MemberDigest.Short(
             string.Join('\n', from part in _identity?.Parts ?? [] where part.Kind is PartKind.Contents or PartKind.Code select part.Value)
         );
+
+    /// <summary>What has marked the files of the stored run, whose digest may differ in another release; null for no such run.</summary>
+    public string? StoredId => HasIdentity && Agreement is { } stored ? MemberDigest.Short(stored.Id) : null;
+
+    /// <summary>Whether the output folder has the files of a stored run without an identity, which were marked otherwise.</summary>
+    public bool HasUnmarkedFiles => Found.Members.Count == 0 && new EarlierRun(_experiment, _request, sites: null).HasOwnFiles;
 
     private StoredRun Found => _start.Found;
 
@@ -146,10 +153,7 @@ internal sealed class MemberHistory : IMemberHistory
     /// <summary>Stores the state of the agreement, as soon as the run that it replaces has made room.</summary>
     public void Store(AgreementState state, byte[] digest)
     {
-        AgreementFile file = new(
-            Agreement is { HasResult: true } ? Agreement.Id : $"{Convert.ToHexStringLower(digest)} {_request.Invitation}",
-            state
-        );
+        AgreementFile file = new(Agreement?.Id ?? $"{Convert.ToHexStringLower(digest)} {_request.Invitation}", state);
         lock (_writing)
         {
             if (_pending is null)

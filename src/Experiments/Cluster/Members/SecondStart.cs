@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Experiments.Cluster.Members;
 
@@ -15,7 +16,7 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
 
     public StoredRun Found { get; } = checkpoints.Read();
 
-    /// <summary>The experiment of this start, which tells the defaults among stored values; null compares these as written.</summary>
+    /// <summary>The experiment of this start, for which stored identities are upgraded; null compares them as written.</summary>
     public Experiment? Experiment { get; init; }
 
     /// <summary>Whether the process is one of several with the same command, so that the others' identities speak for it too.</summary>
@@ -34,6 +35,9 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
     /// <exception cref="InputException">The start is refused.</exception>
     public Verdict Decide(RunIdentity now, bool isBuilt, Func<string?>? earlier = null)
     {
+        // Models that were trained without noise must not become the start of a private run.
+        if (Found.Members.Count == 0 && now.IsPrivate && !IsPrivate && NodeCheckpoints.AreIn(checkpoints.Folder))
+            return Anew("it was not private");
         if (Found.Members.Count == 0)
             return earlier?.Invoke() is { } reason ? Anew(reason) : Verdict.Keep;
         Difference? difference = Related(now).Select(now.DifferenceFrom).FirstOrDefault(found => found is not null);
@@ -98,7 +102,7 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
             return Anew("it had other members");
         // A mere doubt does not hold back the members of an invitation, or those that wait for this one's farewell.
         bool heedsDoubts = !checkpoints.IsInvited && Found.Agreement is { State.IsOver: true };
-        IEnumerable<Difference> all = now.ChangesFrom(Marked(stored));
+        IEnumerable<Difference> all = now.ChangesFrom(Upgraded(stored));
         Difference[] changes = [.. all.Where(change => heedsDoubts || change.Part.Kind >= PartKind.End)];
         if (changes.Length > 0 && changes.All(change => change.IsLaterStop) && NodeCheckpoints.AreIn(checkpoints.Folder))
             return new(Reopens: true);
@@ -113,9 +117,9 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
         Found
             .Members.Where(member => member == Found.Own || IsReplica || Overlap(now.Nodes, member.Identity.Nodes))
             .OrderBy(member => member != Found.Own)
-            .Select(member => Marked(member.Identity));
+            .Select(member => Upgraded(member.Identity));
 
-    private RunIdentity Marked(RunIdentity stored) => Experiment is null ? stored : ImpliedDefaults.Mark(Experiment, stored);
+    private RunIdentity Upgraded(RunIdentity stored) => Experiment is null ? stored : StoredIdentity.For(Experiment, stored);
 
     private bool Overlap(IReadOnlyList<int>? own, IReadOnlyList<int>? other) =>
         own is null ? Found.Own is null : other?.Intersect(own).Any() != false;

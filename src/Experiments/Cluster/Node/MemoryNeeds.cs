@@ -83,7 +83,7 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
             all * (MessageVectors * (experiment.Profile.Local?.Correction is Scaffold ? 2 : 1) + coded) + (long)clients * coded;
         long ofState = MostStateCopies * (MostStateVectors + (experiment.Profile.Aggregator is null ? 0 : all));
         bool hasTerm = Constraints.Terms.KeyOf(experiment) is not null;
-        int? atWork = experiment.Follows(Editions.LatestShares) ? experiment.Profile.Concurrency : null;
+        int? atWork = experiment.Profile.Concurrency;
         long places = SampledClients.AreFew(atWork, all) ? atWork!.Value : all;
         long ofTable = experiment.Profile.KeepsLatestModels ? (places + 1) * LatestModels.VectorsEach(hasTerm) : 0;
         long sure = OfVectors(ofClients + ServerVectors + ofTable, dimension).Bytes;

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -96,18 +97,12 @@ internal sealed class PoolFolders
         Snapshot? finished = null;
         ReadEach(
             files,
-            snapshot => PoolRun.HasResult(snapshot) && IsSameRun(snapshot.Identity, stored) && (finished ??= snapshot) is not null,
+            snapshot => PoolRun.HasResult(snapshot) && inputs.AreSame(snapshot.Identity, stored) && (finished ??= snapshot) is not null,
             onlyResults: true
         );
         if ((inputs.Conflict(stored) ?? (finished is null ? null : inputs.ConflictWithResult(finished.Identity))) is not { } difference)
             return finished is { HasDiverged: true } ? "it has diverged" : null;
         return IsOfNewJob && finished is not null ? $"{difference.Part.Name} has changed" : throw inputs.Refusal(difference, Kept!.Path);
-
-        static bool IsSameRun(RunIdentity one, RunIdentity other) =>
-            new RunIdentity([.. one.Parts.Where(part => !part.IsOfNode)]).DifferenceFrom(
-                new([.. other.Parts.Where(part => !part.IsOfNode)])
-            )
-                is null;
     }
 
     /// <summary>Goes on from the stored run, or begins the next generation <paramref name="anew"/>.</summary>

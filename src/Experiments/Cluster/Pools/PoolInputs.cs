@@ -2,6 +2,8 @@ using Gossip.Core;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
+using Gossip.Experiments.Support;
 
 namespace Gossip.Experiments.Cluster.Pools;
 
@@ -22,13 +24,13 @@ internal sealed class PoolInputs
         Identity = new([.. IdentityParts.OfInputs(experiment, hashes).Where(part => !part.IsOfNode)]);
         IEnumerable<string> settings =
             from part in Identity.Parts
-            where part is { Kind: PartKind.Setting, IsDefault: false } && !MayDiffer(part.Key)
+            where part.Kind == PartKind.Setting && !OpenKeys.IsUsual(experiment, part.Key, part.Value) && !MayDiffer(part.Key)
             select $"{part.Key}={part.Value}";
         Digest = SharedDigest.OfPool(
             MemberDigest.Of(experiment),
             files: string.Join(' ', ValuesOf(PartKind.Contents)),
             others: string.Join('\n', settings.Concat(ValuesOf(PartKind.Script))),
-            end: MemberDigest.OfEnd(experiment, [$"{StoredEdition.CountSharedRules(experiment)}"])
+            end: MemberDigest.OfEnd(experiment, [])
         );
     }
 
@@ -63,14 +65,15 @@ internal sealed class PoolInputs
     /// <summary>Whether it asks for a later stop than a run has had.</summary>
     public bool GoesBeyond(RunIdentity stored) => ChangesOfEnd(stored).Any(change => change.IsLaterStop);
 
+    /// <summary>Whether two stored identities have the same inputs.</summary>
+    public bool AreSame(RunIdentity one, RunIdentity other) => InputsOf(one).DifferenceFrom(InputsOf(other)) is null;
+
     public InputException Refusal(Difference difference, string folder) =>
         difference.Refusal(folder, $"undo the change; {_anew ?? MemberCheckpoints.Anew}", run: "the pool's run");
 
-    /// <summary>Machines may have their programs in other places, other speeds, and editions that change nothing.</summary>
+    /// <summary>Machines may have their programs in other places, and other speeds.</summary>
     private static bool MayDiffer(string key) =>
-        key is Settings.ReadingRules.Key
-        || key.EndsWith(".command", StringComparison.Ordinal)
-        || key.StartsWith("nodes.speed", StringComparison.Ordinal);
+        key.EndsWith(".command", StringComparison.Ordinal) || key.StartsWith("nodes.speed", StringComparison.Ordinal);
 
     private static IEnumerable<string> Readable(IEnumerable<IdentityPart> parts) =>
         parts.Where(part => part.Kind is PartKind.Contents or PartKind.Script && part.Value.StartsWith('#')).Select(part => part.Name);
@@ -80,6 +83,9 @@ internal sealed class PoolInputs
     private IEnumerable<Difference> ChangesOfEnd(RunIdentity stored) =>
         Identity.ChangesFrom(InputsOf(stored)).Where(change => change.Part.Kind >= PartKind.Script);
 
-    private RunIdentity InputsOf(RunIdentity stored) =>
-        _experiment is null ? stored : ImpliedDefaults.Mark(_experiment, new RunIdentity([.. stored.Parts.Where(part => !part.IsOfNode)]));
+    private RunIdentity InputsOf(RunIdentity stored)
+    {
+        RunIdentity inputs = new([.. stored.Parts.Where(part => !part.IsOfNode)]);
+        return _experiment is null ? inputs : StoredIdentity.For(_experiment, inputs);
+    }
 }

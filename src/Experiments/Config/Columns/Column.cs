@@ -18,7 +18,7 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
         new("simulated_time", "simulated time"),
         new("simulated_seconds", "simulated seconds"),
         new("gradients", "gradients", MeasureKind.Count, true),
-        new("exchanges", "exchanges", MeasureKind.Count, true) { Also = "communications" },
+        new("exchanges", "exchanges", MeasureKind.Count, true),
         new("round", "rounds", MeasureKind.Count),
         new("rounds", "rounds", MeasureKind.Count),
         new("updates", "updates", MeasureKind.Count, true),
@@ -59,9 +59,6 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
     /// <summary>Its name in experiment files.</summary>
     public string Key { get; private init; } = Name.Replace('_', '-');
 
-    /// <summary>Another name that they may have for it, or null.</summary>
-    public string? Also { get; private init; }
-
     /// <summary>Whether it has whole numbers, which grow.</summary>
     public bool IsCount => Kind == MeasureKind.Count;
 
@@ -94,7 +91,6 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
     /// <summary>What a run can be asked to reach.</summary>
     internal KeyAttribute Goal => new(Kind == MeasureKind.Budget ? $"the most {Title} to spend" : $"{Title} to reach")
     {
-        Also = Also,
         Above = IsCount || IsLog || Kind == MeasureKind.Budget ? 0 : double.NegativeInfinity,
         Most = Kind == MeasureKind.Quality ? 1 : double.PositiveInfinity,
     };

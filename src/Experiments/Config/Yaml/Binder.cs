@@ -31,7 +31,8 @@ internal static class Binder
     {
         IReadOnlyList<Entry> choices = key.Choices;
         string[] names = [.. key.Options!];
-        if (key.Type == typeof(Methods.MethodOptions)) section.Respell(word, name => MethodNames.InFile(name, section.Document));
+        section.Applying.Add(word);
+        if (key.Type == typeof(Methods.MethodOptions)) section.Respell(word, MethodNames.Usual);
         // a set may be named by its own key: { ball: 2 }
         string? usual = section.Has(word) ? key.Usual : names.FirstOrDefault(section.Has) ?? key.Usual;
         string? misplaced = section.Word(word) is { } given && !names.Contains(given) ? Elsewhere(given) : null;
@@ -97,6 +98,7 @@ internal static class Binder
     private static object? Value(Section section, Key key)
     {
         (string name, KeyAttribute facts, Type type) = (key.Name, key.Facts, key.Type);
+        section.Applying.Add(name);
         if (key.Choices.Count > 0)
             return facts.IsFlat ? Pick(section, name, key) : section.IsList(name) ? OfList(section, key) : Pick(section.Child(name, facts.Word ?? "name"), facts.Word ?? "name", key);
         if (!key.IsSimple)

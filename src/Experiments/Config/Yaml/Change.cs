@@ -10,17 +10,11 @@ namespace Gossip.Experiments.Yaml;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Change(string Path, string Value, string Place)
 {
-    /// <summary>The key by its name of today.</summary>
-    public string Key => OldNames.Path(Path);
-
     /// <summary>Whether somebody typed it on the command line.</summary>
     internal bool IsTyped => Place.StartsWith("--", StringComparison.Ordinal);
 
-    /// <summary>Whether both may change the same key, whichever of its names they have.</summary>
-    internal bool Meets(string path) => OldNames.Meanings(Path).Intersect(OldNames.Meanings(path)).Any();
-
     /// <summary>Whether it may change a key, or one below it.</summary>
-    internal bool IsWithin(string path) => OldNames.Meanings(Path).Any(own => OldNames.Meanings(path).Any(outer => $"{own}.".StartsWith($"{outer}.", StringComparison.Ordinal)));
+    internal bool IsWithin(string path) => $"{Path}.".StartsWith($"{path}.", StringComparison.Ordinal);
 
     /// <summary>What <c>--set</c> was given: <c>key.path=value</c>.</summary>
     public static Change OfOption(string assignment)

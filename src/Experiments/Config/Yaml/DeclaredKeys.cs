@@ -21,11 +21,16 @@ internal sealed class DeclaredKeys(IReadOnlyList<Section> sections)
 
     public bool IsDefault(string path, string value) => _keys[LongForm(path)].Concat(_keys[ShortForm(path)]).Any(key => key.Usual == value);
 
+    /// <summary>Whether a key belongs beside the other keys of the document, given or not.</summary>
+    public bool Applies(string path) =>
+        sections.Any(section => section.Path == SectionOf(path) && section.Applying.Contains(path.Split('.')[^1]));
+
     /// <summary>The one path of a key that has two: <c>method</c> also for <c>method.name</c>.</summary>
     public string ShortForm(string path) => LongForm(SectionOf(path)) == path ? SectionOf(path) : path;
 
-    private static string SectionOf(string path) => path[..Math.Max(0, path.LastIndexOf('.'))];
-
-    private string LongForm(string path) =>
+    /// <summary>The other path of such a key: <c>method.name</c> also for <c>method</c>.</summary>
+    public string LongForm(string path) =>
         sections.FirstOrDefault(section => section.Path == path)?.ShortKey is { } word ? $"{path}.{word}" : path;
+
+    private static string SectionOf(string path) => path[..Math.Max(0, path.LastIndexOf('.'))];
 }

@@ -5,7 +5,7 @@ namespace Gossip.Experiments.Config.Yaml;
 
 /// <summary>
 /// The defaults that a run has computed from its data, such as a step size. They end its stored file, in a section that readers skip:
-/// the edition fixes how they are computed, so that file stays the same run, and follows a change of other keys.
+/// that file so stays the same run, and follows a change of other keys.
 /// </summary>
 internal sealed class DerivedValues
 {

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Plugins;
+using Gossip.Experiments.Stored;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
@@ -47,8 +48,11 @@ public sealed partial class Document
     /// <summary>The experiment that was read from it, which tells copies with other values from it; null before that.</summary>
     internal object? AsRead { get; set; }
 
-    /// <summary>Tells that the edition has made another method of the method's name; else null.</summary>
-    internal string? NoteOnMethod { get; set; }
+    /// <summary>What the user should know of the keys, a sentence each.</summary>
+    internal List<string> Notes { get; } = [];
+
+    /// <summary>The keys whose values are wrong, each with what was expected.</summary>
+    internal List<(string Path, string Expected)> Refusals { get; } = [];
 
     /// <summary>The defaults that were computed when the experiment was set up.</summary>
     internal DerivedValues Derived { get; } = new();
@@ -80,22 +84,22 @@ public sealed partial class Document
     {
         YamlNode root = Load(text, name);
         if (text.Contains(PortablePaths.Here, StringComparison.Ordinal)) PortablePaths.Restore(root, Path.GetDirectoryName(Path.GetFullPath(name))!);
-        if (inside is not null && root is YamlMappingNode around && around.Children.TryGetValue(inside, out YamlNode? section)) root = section;
+        if (inside is not null && root is YamlMappingNode around && around.At(inside) is { } section)
+        {
+            _ = StoredFile.Open(around, name);
+            root = section;
+        }
         if (root is YamlScalarNode { Value: null or "" }) root = new YamlMappingNode();
         if (root is not YamlMappingNode tree)
             throw InputException.At($"{name}:{root.Start.Line}", Describe(root), "keys with values, such as 'graph: ring:16'");
         tree.Children.Remove(DerivedValues.Section);
         Document document = new(name, tree) { With = more => Parse(text, name, [.. changes, .. more], inside) };
-        document.IsResolvedByFirstRelease = HasDefaultsOfFirstRelease(tree);
-        OldNames.Replace(document, tree, isWhole: false);
+        document.Stored = StoredFile.Open(tree, name);
+        document.Kept = StoredFile.ValuesIn(document.Stored.Defaults);
         IEnumerable<Change> given = Plugin.Given.Select(path => new Change(PluginKey.Name, JsonSerializer.Serialize(path), "--plugin"));
-        foreach ((int k, Change change) in given.Concat(changes).Index())
-        {
-            document.Set(change, k + 1);
-            OldNames.Replace(document, tree, isWhole: false);
-        }
+        foreach (Change change in given.Concat(changes)) document.Set(change);
+        document.Stored.DropEarlierKey(document);
         document.Plugins = PluginKey.Load(document, tree);
-        OldNames.Replace(document, tree, isWhole: true);
         return document;
     }
 
@@ -104,8 +108,6 @@ public sealed partial class Document
     {
         foreach (Section section in _sections) section.NoteUnknownKeys();
         foreach (string message in _unknown.Concat(_wrong).Concat(_missing)) throw new InputException(message);
-        KeepIgnored();
-        KeepMarksOfFirstRelease();
         foreach (Section section in Enumerable.Reverse(_sections)) section.Collapse();
     }
 
@@ -122,15 +124,11 @@ public sealed partial class Document
     internal YamlNode Understood(string key) => _resolved.Children[key];
 
     /// <summary>Puts one item of a key's list in the place of the list.</summary>
-    internal void Choose(string key, int item)
-    {
-        _tree.Children[key] = ((YamlSequenceNode)_tree.Children[key]).Children[item];
-        Repeat(fresh => fresh.Choose(key, item));
-        OldNames.Replace(this, _tree, isWhole: true);
-    }
+    internal void Choose(string key, int item) =>
+        Edit(document => document._tree.Children[key] = ((YamlSequenceNode)document._tree.Children[key]).Children[item]);
 
     /// <summary>Whether the user gave a key a value; else it has its default.</summary>
-    internal bool IsGiven(string path) => Find(_tree, path) is not null;
+    internal bool IsGiven(string path) => Find(_tree, path) is not null && !IsKept(path);
 
     /// <summary>A value that the user has not written.</summary>
     internal Change Default(string key, object value) => new(key, Key.Text(value), PlaceOfDefault(key));
@@ -184,14 +182,6 @@ public sealed partial class Document
     /// <summary>What the code declares of the keys that have been read.</summary>
     internal DeclaredKeys Declared => field ??= new(_sections);
 
-    /// <summary>The same without some keys where they have their defaults.</summary>
-    internal SortedDictionary<string, string> ValuesWithout(Func<Entry, Key, bool> isOmitted)
-    {
-        SortedDictionary<string, string> values = Values();
-        foreach (Section section in Enumerable.Reverse(_sections)) section.OmitDefaults(isOmitted, values);
-        return values;
-    }
-
     internal Section Open(string path, YamlMappingNode source, YamlMappingNode resolved, string? shortKey = null)
     {
         Section section = new(this, path, source, resolved, shortKey);
@@ -203,7 +193,7 @@ public sealed partial class Document
 
     internal void Wrong(YamlNode node, string path, string expected)
     {
-        _refusals.Add((path, expected));
+        Refusals.Add((path, expected));
         _wrong.Add(InputException.At(Place(node, path), Describe(node), expected).Message);
     }
 
@@ -213,11 +203,9 @@ public sealed partial class Document
     internal string Place(YamlNode? node, string path) =>
         node is null ? $"{Name}: {path}"
         : !_changed.TryGetValue(node, out Origin? origin) ? $"{Name}:{node.Start.Line}: {path}"
-        : !ReferenceEquals(node, origin.Value) && path.StartsWith($"{origin.Change.Key}.", StringComparison.Ordinal) ? origin.Change.Place + path[origin.Change.Key.Length..]
+        : !ReferenceEquals(node, origin.Value) && path.StartsWith($"{origin.Change.Path}.", StringComparison.Ordinal)
+            ? origin.Change.Place + path[origin.Change.Path.Length..]
         : origin.Change.Place;
-
-    /// <summary>The number of the change that a value came with, from 1 on; 0 of the file's own.</summary>
-    internal int ChangeOf(YamlNode value) => _changed.TryGetValue(value, out Origin? origin) ? origin.Number : 0;
 
     internal static string Describe(YamlNode node) => node switch
     {
@@ -249,17 +237,17 @@ public sealed partial class Document
 
     private static string OneLine(string message) => message.ReplaceLineEndings(" ").Trim();
 
-    private void Set(Change change, int number)
+    private void Set(Change change)
     {
-        string[] keys = change.Key.Split('.');
+        string[] keys = change.Path.Split('.');
         YamlNode value = Load(change.Value, change.Place);
         if (change.IsTyped) foreach (YamlScalarNode word in value.AllNodes.OfType<YamlScalarNode>()) word.Value = FromHere(word.Value);
-        Origin origin = new(change, number, value);
+        Origin origin = new(change, value);
         foreach (YamlNode node in value.AllNodes) _changed[node] = origin;
 
         YamlMappingNode at = _tree;
         foreach (string key in keys[..^1]) at = Descend(at, key, origin);
-        Put(at, keys[^1], change.Key == PluginKey.Name ? PluginKey.With(at, value) : value, origin);
+        Put(at, keys[^1], change.Path == PluginKey.Name ? PluginKey.With(at, value) : value, origin);
     }
 
     /// <summary>A path that somebody typed begins where they are, if there is something; all others begin at the file, as in the file itself.</summary>
@@ -289,6 +277,6 @@ public sealed partial class Document
         at.Children.Add(name, value);
     }
 
-    /// <summary>Where a node that does not stand in the file came from: a change, its number, and the whole value that it brought.</summary>
-    private sealed record Origin(Change Change, int Number, YamlNode Value);
+    /// <summary>Where a node that does not stand in the file came from: a change, and the whole value that it brought.</summary>
+    private sealed record Origin(Change Change, YamlNode Value);
 }

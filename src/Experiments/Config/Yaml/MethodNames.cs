@@ -25,18 +25,6 @@ internal static class MethodNames
         return Array.Find(names, name => Plain(name) == Plain(word)) ?? s_synonyms.GetValueOrDefault(Plain(word), word);
     }
 
-    /// <summary>The same in a file, whose edition may be from before D-SGD was a method of its own.</summary>
-    public static string InFile(string word, Document file)
-    {
-        string usual = Usual(word);
-        bool isEarlier = int.TryParse(file.Root.Word(ReadingRules.Key), out int edition) && !Editions.OwnDSgd.HoldsIn(edition);
-        if (usual != "d-sgd" || !isEarlier)
-            return usual;
-        EditionRule rule = Editions.OwnDSgd;
-        file.NoteOnMethod = $"the method is dgd, since reading: {edition} takes the name d-sgd for it; reading: {rule.Since} {rule.After}";
-        return "dgd";
-    }
-
     private static string Plain(string name) =>
         string.Concat(name.Replace("+", "plus", StringComparison.Ordinal).Where(c => c is not ('-' or '_' or ' '))).ToLowerInvariant();
 }

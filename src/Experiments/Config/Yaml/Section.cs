@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Stored;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 using YamlDotNet.RepresentationModel;
@@ -43,6 +44,9 @@ public sealed class Section
 
     /// <summary>The types that were made of its keys.</summary>
     internal List<Entry> Owners { get; } = [];
+
+    /// <summary>The keys of these types that belong beside the other keys, given or not.</summary>
+    internal HashSet<string> Applying { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Where it stands in the file: <c>problem.split</c>; empty for the whole file.</summary>
     public string Path { get; }
@@ -184,7 +188,9 @@ public sealed class Section
         {
             string key = (name as YamlScalarNode)?.Value ?? name.ToString();
             if (_asked.Contains(key) || _ofOthers.Contains(key)) continue;
-            string hint = Nearest.Hint(key, _asked, KnownKey.Paths);
+            string? now = StoredKeys.InsteadOf(PathOf(key))
+                ?? Owners.SelectMany(owner => owner.Keys).FirstOrDefault(own => own.Facts.Also == key)?.Name;
+            string hint = now is null ? Nearest.Hint(key, _asked, KnownKey.Paths) : $"; it is now {now}";
             _document.Unknown(name, PathOf(key), $"unknown key '{key}'{(hint != "" ? hint : $", expected one of {string.Join(", ", _asked)}")}");
         }
     }
@@ -198,23 +204,16 @@ public sealed class Section
             parent.Children[place.Key] = only;
     }
 
-    /// <summary>Takes some keys out of the file's values where they have their defaults, as if these keys did not exist.</summary>
-    internal void OmitDefaults(Func<Entry, Key, bool> isOmitted, SortedDictionary<string, string> values)
-    {
-        foreach (Key key in Owners.SelectMany(owner => owner.Keys.Where(key => isOmitted(owner, key))))
-            if (values.GetValueOrDefault(PathOf(key.Name)) == key.Usual) values.Remove(PathOf(key.Name));
-        bool isOneWord = _shortKey is not null && _resolved.Children.Count > 1 && values.Keys.Count(key => key.StartsWith($"{Path}.", StringComparison.Ordinal)) == 1;
-        if (isOneWord && values.Remove(PathOf(_shortKey!), out string? word)) values[Path] = word;
-    }
-
     private string PathOf(string key) => Path == "" ? key : $"{Path}.{key}";
 
     private object? Read(YamlNode node, string key, in ValueFormat format)
     {
         string? text = node is YamlScalarNode scalar && !IsNull(node) ? scalar.Value : null;
         object? value = text is null ? null : format.Read(text);
-        if (value is null) _document.Wrong(node, PathOf(key), format.Instead(text));
-        return value;
+        if (value is not null) return value;
+        string? now = StoredKeys.InsteadOf(PathOf(key), text);
+        _document.Wrong(node, PathOf(key), now is null ? format.Instead(text) : $"{now}, as it is now called");
+        return null;
     }
 
     private YamlScalarNode? Scalar(string key, string expected)

@@ -17,15 +17,7 @@ internal static class FederatedMethods
         ServerOptions options = ((ServerOptions)experiment.Method).For(clients);
         foreach (Mistake mistake in options.Mistakes(clients, graph is not null)) throw Wrong(mistake.Key, mistake.Expected);
         if (options.Weights is GivenWeights given) Clients.Fitting(experiment, "method.aggregation-weights", given.Shares, clients);
-        if (graph is null)
-        {
-            FederatedMethod ofOneServer = options.Build(options.Trigger) with
-            {
-                KeepsAllShares = !experiment.Follows(Editions.LatestShares),
-                MakesUpForSlowness = experiment.Follows(Editions.SlowClients),
-            };
-            return Checked(experiment, ofOneServer, clients);
-        }
+        if (graph is null) return Checked(experiment, options.Build(options.Trigger), clients);
         if (options.Weights is GivenWeights) throw Wrong("aggregation-weights", "unbiased, estimated or identical: on a graph, Metropolis weights apply");
         if (options.Server is not PlainServer) throw Wrong("server", "plain: servers on a graph average their models, but not an optimizer's state");
         return options.Build(options.OnGraph(times) ?? throw Wrong("name", times.IsRandom && options is FedAvg

@@ -66,9 +66,6 @@ public sealed class FederatedSetup : Setup
     /// <inheritdoc/>
     internal override IEnumerable<int> UnheardNodes => Federation.ShutOut;
 
-    /// <inheritdoc cref="LocalUpdates.EarlierRate"/>
-    private double? EarlierRate { get; init; }
-
     /// <inheritdoc/>
     internal override double StepSize => Federation.Method is { Local: { Optimizer: Sgd } local, Protocol: null, KeepsLatestModels: false, Server: PlainServer, ServerRate: var η } && (η == 1 || local.Steps == 1) ? η * local.Rate : double.NaN;
 
@@ -136,7 +133,6 @@ public sealed class FederatedSetup : Setup
             ? federation with { AverageFrom = Math.Max(1, (long)(left * rounds + 1e-9)) }
             : federation with { Averaged = new(left, horizon, method, times, federation.Importance, experiment.Seed, graph) };
         double[]? point = StartingPoints.OfServer(experiment, problem);
-        double? earlierRate = LocalUpdates.EarlierRate(experiment, problem, federation, point, options.Sites);
         federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point, options.Sites), Distrust = experiment.Distrust } };
         RecordDefaults(experiment, federation.Method);
         federation = federation with { Method = Protocols.In(experiment, federation) };
@@ -147,7 +143,10 @@ public sealed class FederatedSetup : Setup
         federation = federation with { Objectives = Whitenings.ObjectivesOf(federation.Objectives, problem.Curvature) };
         problem = Liars.Without(experiment, problem);
         if (own is null) options.Begin("computing the optimum");
-        FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? []) { Account = account, EarlierRate = earlierRate };
+        FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? [])
+        {
+            Account = account,
+        };
         if (own is not null) return setup;
         if (setup.KnowsOptimum) _ = problem.Optimum;
         return setup;
@@ -271,7 +270,7 @@ public sealed class FederatedSetup : Setup
         Start = Point,
         Secure = Experiment.Exchange.SecureAggregation,
         IsMeasured = Experiment.Clients.IsMeasured,
-        Digest = ClusterDigest.OfFederated(Experiment, Federation, Problem.Features, EarlierRate),
+        Digest = ClusterDigest.OfFederated(Experiment, Federation, Problem.Features),
     };
 
     /// <summary>|x̃* − x*| for the optimum x̃* of Σ q̃ᵢ fᵢ; NaN where it is not known.</summary>
@@ -323,7 +322,7 @@ public sealed class FederatedSetup : Setup
 
     private IEnumerable<string> WarningsOf()
     {
-        foreach (string note in Whitenings.Notes(Experiment, Problem)) yield return note;
+        foreach (string note in Whitenings.Notes(Experiment)) yield return note;
         foreach (string note in _isWhole && KnowsOptimum ? Problems.OptimumNotes(Problem) : []) yield return note;
         if (_isWhole && Experiment.Stop.Error is not null && !KnowsOptimum)
             yield return "the optimum is not computed (record.optimum): stop.error has no effect";
@@ -333,10 +332,8 @@ public sealed class FederatedSetup : Setup
             yield return "simulated_time is an estimate: links stretch all local rounds as much as the slowest, and do not change who arrives first";
         if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;
         if (Liars.NoteOnWeights(Federation.Method.Aggregator, Federation.Importance, Federation.Method.MostUpdates(Nodes)) is { } cut) yield return cut;
-        if (LocalUpdates.NoteOnEdition(Experiment, Problem, Federation) is { } changed) yield return changed;
         if (LocalUpdates.NoteOnSteps(Experiment, Problem) is { } divided) yield return divided;
         if (LatestModelsAdvice.OfSample(Experiment, Federation) is { } sampled) yield return sampled;
-        if (LatestModelsAdvice.OfEdition(Experiment, Federation) is { } unequal) yield return unequal;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (OvershootCheck.Note(Experiment, Federation, Problem.L) is { } tooLong) yield return tooLong;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)

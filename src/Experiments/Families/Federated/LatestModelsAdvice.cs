@@ -18,18 +18,7 @@ internal static class LatestModelsAdvice
         federation.SamplesLatestModels && !federation.Method.Local.Correction.HasControls
             ? $"with {experiment.Profile.Concurrency} of {federation.Clients} clients at work, the model swings about FedAvg's, "
                 + "widely if their data differ; method.local.correction: scaffold or method.local.decay lets it settle"
-                + experiment.Contrast(Editions.LatestShares)
             : null;
-
-    /// <summary>A note for a file without an edition whose clients' rounds or weights differ; else null.</summary>
-    public static string? OfEdition(Experiment experiment, Federation federation)
-    {
-        if (!federation.Method.KeepsLatestModels || experiment.Contrast(Editions.SlowClients) is not (not "" and var earlier))
-            return null;
-        bool areUnequal =
-            federation.Times.IsRandom || Enumerable.Range(0, federation.Clients).DistinctBy(federation.Times.Mean).Count() > 1;
-        return areUnequal || federation.SamplesLatestModels ? $"latest models make up for unequal clients{earlier}" : null;
-    }
 
     /// <summary>Names the silent clients of a simulation or its slowest one, and says whether the model is far from the optimum.</summary>
     public static string? After(FederatedSetup setup, Outcome run, Summary summary, ServerState server, CancellationToken stop)

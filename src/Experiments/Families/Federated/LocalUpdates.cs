@@ -63,25 +63,6 @@ internal static class LocalUpdates
         return update with { Rate = rate };
     }
 
-    /// <summary>The default step size of earlier releases, which their checkpoints hash; null where it was the same.</summary>
-    public static double? EarlierRate(Experiment experiment, Problem problem, Federation federation, double[]? start, ISites? sites)
-    {
-        if (!experiment.Runtime.IsReal || experiment.Profile.Local!.Rate is not null) return null;
-        if (BearsMomentum(experiment, problem, federation)) return Of(BeforeMomentum(experiment), problem, federation, start, sites).Rate;
-        if (!federation.ShutOut.Any()) return null;
-        double[] uncapped = Weighting.Of(federation.Method, federation.Importance, federation.UpdatesPerRound[0]);
-        return Of(experiment, problem, federation with { Weights = [uncapped], AppliedShares = null }, start, sites).Rate;
-    }
-
-    /// <summary>Tells a file without an edition that its default step size is longer than in earlier releases; else null.</summary>
-    public static string? NoteOnEdition(Experiment experiment, Problem problem, Federation federation)
-    {
-        string contrast = experiment.Contrast(Editions.MomentumStep);
-        if (contrast == "" || !BearsMomentum(experiment, problem, federation)) return null;
-        double rate = Of(experiment, problem, federation, null).Rate, earlier = Of(BeforeMomentum(experiment), problem, federation, null).Rate;
-        return rate == earlier ? null : $"the default method.local.step-size is {NumberFormat.Number(rate)}, as for plain fedavg{contrast}";
-    }
-
     /// <summary>Tells that several exact local steps of the default size go no further than one; else null.</summary>
     public static string? NoteOnSteps(Experiment experiment, Problem problem)
     {
@@ -94,12 +75,9 @@ internal static class LocalUpdates
             : null;
     }
 
-    private static Experiment BeforeMomentum(Experiment experiment) => experiment with { Reading = Editions.MomentumStep.Since - 1 };
-
     /// <summary>Whether every round is an exact gradient step of all clients. Momentum is then stable at the plain step size.</summary>
     private static bool BearsMomentum(Experiment experiment, Problem problem, Federation federation) =>
-        experiment.Follows(Editions.MomentumStep)
-        && experiment is { Privacy: null, Compression: null, Messages: null or Methods.Messages.SinglePrecision }
+        experiment is { Privacy: null, Compression: null, Messages: null or Methods.Messages.SinglePrecision }
         && experiment.Method is FedAvg { Protocol: null, Aggregator: null, Local: { Rate: null, Optimizer: Sgd, Correction: not FedSpeed } }
         && federation.Method is { Server: ServerMomentum or ServerNesterov, Trigger: CohortTrigger { Sampling.Kind: SamplingKind.All } }
         && problem.Curvature.Batch == 0;

@@ -29,7 +29,7 @@ internal sealed class AwaitedNodes
     /// <exception cref="InputException">Random absences hardly ever leave all nodes there.</exception>
     public static AwaitedNodes? Of(Experiment experiment, Machines machines)
     {
-        if (!machines.HasAbsences || !experiment.IsAdaptive || !experiment.Follows(Editions.AwaitedNodes))
+        if (!machines.HasAbsences || !experiment.IsAdaptive)
             return null;
         int nodes = machines.Speeds.Count;
         double most = 1 - Math.Pow(LeastPresence, 1.0 / nodes);
@@ -38,7 +38,6 @@ internal sealed class AwaitedNodes
                 "nodes.downtime.fraction",
                 $"less than {NumberFormat.Number(most)}, or method.constants: tuned: "
                     + $"adaptive constants wait for all {nodes} nodes, which would hardly ever be there at once"
-                    + experiment.Contrast(Editions.AwaitedNodes)
             )
             : new(machines);
     }

@@ -20,7 +20,8 @@ internal static class BaselineProblems
     }
 
     /// <summary>The optimum of each node's own objective.</summary>
-    public static double[][] OwnOptima(Problem problem) => [.. problem.Objectives.Select(f => new Problem([f]) { IsLegacy = problem.IsLegacy }.Optimum.Point[..problem.Dimension])];
+    public static double[][] OwnOptima(Problem problem) =>
+        [.. problem.Objectives.Select(f => new Problem([f]).Optimum.Point[..problem.Dimension])];
 
     /// <summary>The problem itself, or for averaging that of the vectors' mean: fᵢ(x) = ½|x − cᵢ|².</summary>
     public static Problem Of(Experiment experiment, Problem problem, double[][]? points) => Is(experiment, Traits.Averages)

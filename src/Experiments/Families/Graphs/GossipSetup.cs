@@ -50,8 +50,7 @@ public sealed class GossipSetup : Setup
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        bool hasFurtherVectors = rounds?.Method.Rounds.SelectMany(round => round).Any(step => step.Takes.Length > 1) == true;
-        Warnings = [.. parts.Notes(rounds?.Notes ?? [], Theories.Warnings(this), ClipAdvice.Note(experiment, problem), hasFurtherVectors)];
+        Warnings = [.. parts.Notes(rounds?.Notes ?? [], Theories.Warnings(this), ClipAdvice.Note(experiment, problem))];
     }
 
     /// <summary>What the file says of the method.</summary>
@@ -322,15 +321,11 @@ public sealed class GossipSetup : Setup
     {
         (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
         LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = experiment.Compression } : options.Build(facts);
-        bool isSingle = experiment.Problem.IsSingle || experiment.Cluster.Float32 || experiment.Messages is not null;
+        bool isSingle = experiment.Problem.IsSingle || experiment.Messages is not null || curvature.IsSingle;
         double mu = curvature.Mu > 0 ? curvature.Mu : 0;
         if (method.Adaptation is { } adaptation)
         {
-            bool testsCoordinates = experiment.Follows(Editions.CoordinatesOfGoal);
-            // Only the test of the coordinates needs to know that a program rounds, so earlier editions keep their steps.
-            isSingle |= testsCoordinates && curvature.IsSingle;
-            adaptation = adaptation with { TestsCoordinates = testsCoordinates, IsMuGuessed = experiment.Problem.AssumesMu };
-            adaptation = adaptation with { LeastScales = curvature.LeastScales };
+            adaptation = adaptation with { IsMuGuessed = experiment.Problem.AssumesMu, LeastScales = curvature.LeastScales };
             method = method with { Adaptation = adaptation with { Mu = mu, Whitening = curvature.Whitening, IsSingle = isSingle } };
         }
         facts.RecordStep(options is Methods.Linear.GossipSgd sgd ? sgd.Damping : 1);

@@ -37,7 +37,7 @@ internal sealed class GraphParts
         problem = problem.With(Intersection.Of(terms));
         // A site's guards go by the file, so constants that turn adaptive only here bring no whitening.
         problem = Whitenings.For(experiment, problem, graph.Nodes, options, Whole);
-        _ofWhitening = [.. Whitenings.Notes(experiment, problem)];
+        _ofWhitening = [.. Whitenings.Notes(experiment)];
         Experiment = experiment = WithConstantsFor(experiment, problem, options);
         _separation = Separation.Of(experiment, problem, graph.Nodes, options, Whole);
         if (_separation?.Start is { } far)
@@ -147,12 +147,7 @@ internal sealed class GraphParts
     }
 
     /// <summary>What the user should know, whichever command runs it. The arguments are notes that need more than these parts.</summary>
-    public IEnumerable<string> Notes(
-        IEnumerable<string> ofMethod,
-        IEnumerable<string> ofTheory,
-        IEnumerable<string> ofClip,
-        bool hasFurtherVectors = false
-    ) =>
+    public IEnumerable<string> Notes(IEnumerable<string> ofMethod, IEnumerable<string> ofTheory, IEnumerable<string> ofClip) =>
         [
             .. Experiment.Choices,
             .. Graphs.SelectMany(graph => graph.Notes).Distinct(),
@@ -163,11 +158,6 @@ internal sealed class GraphParts
             .. _separation is null ? [] : (string[])[_separation.Note],
             .. Optimal?.Notes ?? [],
             .. Graphs.Distinct().SelectMany(graph => EdgeTimes.Notes(Experiment, graph, Problem.Dimension)).Distinct(),
-            .. Graphs
-                .Distinct()
-                .Select(graph => EdgeTimes.Warning(Experiment, graph, Problem.Dimension, hasFurtherVectors))
-                .OfType<string>()
-                .Distinct(),
             .. Networks.Notes(Schedule),
             .. Terms.Notes(Experiment),
             .. ofTheory,

@@ -41,7 +41,7 @@ internal static class RoundMethods
 
     private static FittedRounds Fitted(Experiment experiment, RoundOptions options, IGossipFacts facts, MixingRounds given)
     {
-        FittedRounds fitted = FittedRounds.Of(options, facts, given, experiment.Source.Root.Place("graph"), experiment.Follows(Editions.LazyWeights) ? experiment.Contrast(Editions.LazyWeights) : null);
+        FittedRounds fitted = FittedRounds.Of(options, facts, given, experiment.Source.Root.Place("graph"));
         if (fitted.Hops == 1) return fitted;
         string why = $"on this graph, a gossip step of {options.Name} takes {fitted.Hops} rounds of messages";
         if (experiment.Exchange.Bits is not null) throw experiment.Refusal("exchange.bits", $"no bits, or a fixed graph: {why}");

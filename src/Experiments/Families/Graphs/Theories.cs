@@ -69,9 +69,7 @@ internal static class Theories
         if (setup.Machines.IsUneven) yield return "nodes are slow or away: the convergence proof does not apply";
         else if (setup.Machines.TimesGradients) yield return "gradients take time: the convergence proof does not apply";
         if (dadao.IsAdaptive && setup.Machines.HasAbsences)
-            yield return $"a cluster would wait for absent nodes{Editions.AwaitedNodes.Warning(setup.Experiment.Reading)}";
-        if (setup.Awaited is not null && setup.Experiment.Contrast(Editions.AwaitedNodes) is [_, ..] contrast)
-            yield return $"adaptive constants wait while any node is away, which counts in the simulated time{contrast}";
+            yield return "adaptive constants wait while any node is away, which counts in the simulated time";
         if (setup.Machines.Stretch is > 1 and var stretch)
             yield return $"{constants} may diverge beside a node below {(dadao.IsTuned ? "half" : "four fifths of")} the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
         if (dadao.IsCertified && setup.Machines.AwayShare > MostCertifiedDowntime) yield return "certified constants may diverge where nodes are away for more than a quarter of the time; take method.constants: tuned or paper";
@@ -95,11 +93,6 @@ internal static class Theories
             yield return $"with a free intercept, this loss is not strongly convex{Remarks.Unproven}";
         else if (experiment.Method is Dadao { Constants: DadaoConstantSet.Tuned })
             yield return $"tuned constants{Remarks.Unproven}; method.constants: certified has a proof";
-        if (experiment.Source.NoteOnMethod is { } renamed) yield return renamed;
-        // a file with none of its own keys may have been written for an earlier release
-        if (experiment.Method is DecentralizedSgd { Rate: not 0, Momentum: 0, LocalSteps: 1 }
-            && experiment.Contrast(Editions.OwnDSgd) is [_, ..] contrast)
-            yield return $"d-sgd steps before it averages{contrast}";
         List<string> ofAbsences = [];
         if (Inputs.DowntimeFile.Read(experiment, graph, ofAbsences)?.Means(experiment.Stop.Time) is (0, _))
             yield return "nodes.downtime has no absence before stop.time; its times count gradients from the start of the run";

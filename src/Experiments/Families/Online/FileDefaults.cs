@@ -15,18 +15,12 @@ namespace Gossip.Experiments.Families.Online;
 
 /// <summary>
 /// Chooses the learner where <c>sea-omd</c> reads a file, and nothing is said of its domain or steps. No fixed ball suits all tables, so it
-/// is the learner of live lines, or a box that grows in earlier editions. Private runs keep the ball, since both look at the rows.
+/// is the learner of live lines. Private runs keep the ball, since that learner looks at the rows.
 /// </summary>
 internal static class FileDefaults
 {
     /// <summary>Rows that may drift keep their full steps on clocks, except in this last fraction of the rounds.</summary>
     private const double LateFading = 0.25;
-
-    /// <summary>With so many rows for each column, the noise of new weights hardly counts.</summary>
-    private const int RowsToTrustColumn = 20;
-
-    /// <summary>Nor does the noise of so few weights.</summary>
-    private const int FewColumns = 10;
 
     /// <summary>The experiment with that default, which also goes into its resolved file.</summary>
     public static Experiment Applied(Experiment experiment)
@@ -36,28 +30,17 @@ internal static class FileDefaults
         Section section = experiment.Source.Root.Child("method");
         section.Fill("domain", Catalogue.NameOf(growing.Domain));
         section.Fill("map", Key.Text(growing.Map));
-        string earlier = experiment.Graph.Specs.Count == 0 ? experiment.Contrast(Editions.GrowingDomain) : "";
-        string[] notes = earlier == "" ? [] : [$"the model of sea-omd may have any size{earlier}"];
-        return experiment with { Method = growing, Choices = [.. experiment.Choices, .. notes] };
+        return experiment with { Method = growing };
     }
 
     /// <summary>Whether the steps of that learner on a graph go by the size of the targets.</summary>
     public static bool NeedsTargetScale(Experiment experiment) => experiment.Problem.Stream?.OfRows is Huber or { Labels: Labels.Counts };
 
     /// <summary>What the user should know of a file that the learner of live lines reads, a sentence each.</summary>
-    public static IEnumerable<string> Notes(Experiment experiment, TableReader? table)
-    {
-        if (!LiveDefaults.LearnsFile(experiment))
-            yield break;
-        if (experiment.Contrast(Editions.LiveLearnerOnFiles) is not "" and var earlier)
-            yield return $"sea-omd learns the rows as it does live lines{earlier}";
-        bool isWide = table!.Table.Width > FewColumns && table.Table.Rows < RowsToTrustColumn * (long)table.Table.Width;
-        bool isConcerned = isWide && experiment.Graph.Specs.Count == 0 && experiment.Problem.Stream!.OfRows is not SquaredHinge;
-        if (isConcerned && Editions.TrustedScores.Warning(experiment.Reading) is not "" and var warning)
-            yield return $"the table has few rows for its columns{warning}";
-        if (experiment.Problem.Device is not (null or DeviceChoice.Cpu))
-            yield return "sea-omd learns row by row on the CPU; it uses problem.device only with a method.domain";
-    }
+    public static IEnumerable<string> Notes(Experiment experiment) =>
+        LiveDefaults.LearnsFile(experiment) && experiment.Problem.Device is not (null or DeviceChoice.Cpu)
+            ? ["sea-omd learns row by row on the CPU; it uses problem.device only with a method.domain"]
+            : [];
 
     /// <summary>The learner of live lines for the rows of a file.</summary>
     /// <param name="experiment">The experiment.</param>
@@ -86,7 +69,6 @@ internal static class FileDefaults
             Options = method,
             StartsAtMean = needsMean || StartingPoints.AreAtMean(experiment),
             IsShared = isShared,
-            LearnsTrust = experiment.Follows(Editions.TrustedScores),
             ExpectsDrift = !cannotDrift,
             Fading =
                 cannotDrift ? 1
@@ -120,15 +102,13 @@ internal static class FileDefaults
         derived.Add("box.centre", method.Centre);
     }
 
-    /// <summary>The method in all space; null where the file or its edition asks for another.</summary>
+    /// <summary>The method in all space; null where the file asks for another.</summary>
     private static SeaOmd? DefaultOf(Experiment experiment)
     {
         if (experiment is not { Method: SeaOmd method, Problem.Stream.File: not null, Privacy: null })
             return null;
-        bool suits = experiment.Follows(Editions.LiveLearnerOnFiles)
-            ? LiveDefaults.SuitsSharing(method)
-            : experiment.Follows(Editions.GrowingDomain) && experiment.Graph.Specs.Count == 0 && method.Deviation is null;
-        return suits && LiveDefaults.IsPlain(experiment, method) ? method with { Domain = new AllSpace(), Map = Distance.Diagonal } : null;
+        bool suits = LiveDefaults.SuitsSharing(method) && LiveDefaults.IsPlain(experiment, method);
+        return suits ? method with { Domain = new AllSpace(), Map = Distance.Diagonal } : null;
     }
 
     /// <summary>

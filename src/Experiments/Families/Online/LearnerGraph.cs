@@ -33,7 +33,7 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
         TimeVaryingGraph schedule = isOnClocks
             ? Networks.Rate(experiment, files, double.PositiveInfinity, optimal)
             : new([RatedGraph.Uniform(files[0].Graph, files[0].Graph.Edges.Length)], double.PositiveInfinity) { Rounds = files[0].Rounds };
-        bool needsTracking = LearnerRules.NeedTracking(experiment) && experiment.Follows(Editions.TrackedLearners);
+        bool needsTracking = LearnerRules.NeedTracking(experiment);
         // Tracking would add up the errors of compressed messages.
         bool tracks = needsTracking && experiment.Messages is null;
         NetworkMixing mixing = method.Mixing switch
@@ -43,11 +43,9 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
             Sharing.CombineThenAdapt => NetworkMixing.CombineThenAdapt,
             _ => NetworkMixing.AdaptThenCombine,
         };
-        string earlier = tracks ? experiment.Contrast(Editions.TrackedLearners) : "";
         string[] notes =
         [
             .. files[0].Notes, .. optimal?.Notes ?? [], .. SimulatedMachines.BiasNotes(experiment, files[0].Graph),
-            .. earlier == "" ? [] : (string[])[$"method.mixing is gradient-tracking, which sends two vectors{earlier}"],
             .. needsTracking && !tracks ? [Untracked] : Array.Empty<string>(),
         ];
         return new(schedule, mixing, isOnClocks, optimal?.Plans ?? [], notes);

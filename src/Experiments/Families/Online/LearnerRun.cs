@@ -136,7 +136,7 @@ internal sealed class LearnerRun : Runnable
 
     public override string? LastNote =>
         _run.Learner is TableLearner { Sparse.Outliers: > 0 }
-            ? SparseLearner.OutlierNote + Editions.SavedCuts.Warning(_setup.Experiment.Reading)
+            ? SparseLearner.OutlierNote
             : DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]);
 
     public override void Leave(RunFolder folder)

@@ -2,7 +2,6 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Experiments.Building;
-using Gossip.Experiments.Config.Earlier;
 using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Processes;
@@ -41,8 +40,6 @@ internal sealed class OnlineSetup : Setup
 
     private const string Spared = "regret is not measured: finding the best fixed point would take longer than the learning; record.comparators: 1 finds it";
 
-    private const string Unasked = "regret is not measured in this edition, unless record.comparators: 1 asks for it";
-
     private const string Recounted =
         "each pass counts the new rows again, which may harm the model of start.from; problem.stream.passes: 1 counts them once";
 
@@ -64,7 +61,7 @@ internal sealed class OnlineSetup : Setup
         Method = OnlineMethods.Of(experiment, Facts);
         _model = ModelStart.Of(experiment);
         Start = StartOf(experiment, _model);
-        if (table is not null && experiment.Follows(Editions.LiveLearnerOnFiles)) _model?.RequireTexts(table.Features);
+        if (table is not null) _model?.RequireTexts(table.Features);
         if (LiveDefaults.LearnsFile(experiment)) Method = FileDefaults.LiveLearner(experiment, table!, tables?.All, Start, sites);
         if (Method is GrowingMethod growing && account is null && table is not null)
             Method = FileDefaults.Fitted(growing, experiment, table);
@@ -73,18 +70,17 @@ internal sealed class OnlineSetup : Setup
         bool isSweptByRegret = experiment.Record.Measures.Any(measure => measure is "regret" or "dynamic-regret");
         bool isUnasked = experiment.Record.ComparedWith is null && !isSweptByRegret;
         double allowance = SideWork.Allowance / (Method is TableMethod ? SlownessWithoutDomain : 1);
-        bool isCostly = table is not null && isUnasked && experiment.Follows(Editions.CheapMeasurements)
+        SparesComparators = table is not null && isUnasked
             && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > allowance;
-        SparesComparators = isCostly || (Method is TableMethod && isUnasked && !experiment.Follows(Editions.RegretOnFiles));
         if (Method is TableMethod && SparesComparators && stream is JointStream nodes)
             Stream = new JointStream(nodes.Parts) { IsMeasured = false };
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
         Warnings =
         [
-            .. experiment.Choices, .. FileDefaults.Notes(experiment, table),
-            .. SparesComparators && comparing is not null ? [isCostly ? Spared : Unasked] : Array.Empty<string>(),
+            .. experiment.Choices, .. FileDefaults.Notes(experiment),
+            .. SparesComparators && comparing is not null ? [Spared] : Array.Empty<string>(),
             .. _model is not null && Method is TableMethod && Rounds > 1.5 * RoundsOfPass ? [Recounted] : Array.Empty<string>(),
-            .. HalvedLoss.Notes(experiment), .. _model?.Notes ?? [], .. table?.Notes ?? [],
+            .. _model?.Notes ?? [], .. table?.Notes ?? [],
             .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [],
             .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows),
         ];
@@ -253,7 +249,7 @@ internal sealed class OnlineSetup : Setup
     {
         if (OfRows() is not var (loss, features)) return null;
         double[] weights = x[..Dimension].ToArray();
-        if (_model is not null && _table is not null && Experiment.Follows(Editions.LiveLearnerOnFiles))
+        if (_model is not null && _table is not null)
             (features, weights) = _model.WithUnusedWeights(features, weights);
         return (loss, features, weights);
     }
@@ -327,11 +323,10 @@ internal sealed class OnlineSetup : Setup
         string path = experiment.Locate(s.File!);
         if (!File.Exists(path)) throw InputException.At(experiment.Place("problem", "stream.file"), $"'{s.File}', which is not a file in {experiment.Folder}", "a file of rows");
         TableReader table = TableReader.Read(path, s.OfRows!, experiment.Problem.Table, experiment.Problem.Standardise, experiment.Problem.Bias, experiment.Problem.Scale, reading);
-        table = table with { Loss = HalvedLoss.Of(experiment, table.Loss) };
         if (experiment is { Privacy: null, Problem.Bias: true } && s.OfRows!.FollowsShifts)
         {
-            bool suitsMean = StartingPoints.SuitMean(experiment) && experiment.Method is SeaOmd { Map: Distance.Diagonal };
-            IEnumerable<string> notes = suitsMean ? Intercept.OfMeanStart([table.Table], experiment.Problem.Table) : Intercept.OfFarTargets([table.Table], 0, isStartFar: true);
+            bool suitsMean = StartingPoints.AreAtMean(experiment) && experiment.Method is SeaOmd { Map: Distance.Diagonal };
+            IEnumerable<string> notes = suitsMean ? [] : Intercept.OfFarTargets([table.Table], 0, isStartFar: true);
             table = experiment.Problem.FreeIntercept == true ? table.Centred() : table with { Notes = [.. table.Notes, .. notes] };
         }
         return table.Smoothness > 0 ? table : throw Problems.NothingToLearn(experiment.Place("problem", "stream.file"));
@@ -358,7 +353,7 @@ internal sealed class OnlineSetup : Setup
     private static LiveStream Live(Experiment experiment, SetupOptions options)
     {
         LineOptions lines = LiveLines.OptionsOf(experiment, ModelStart.Of(experiment));
-        return new(options.Lines ?? LinesOf(experiment.Problem.Stream!), HalvedLoss.Of(experiment, LiveLines.LossOf(experiment, lines)), lines);
+        return new(options.Lines ?? LinesOf(experiment.Problem.Stream!), LiveLines.LossOf(experiment, lines), lines);
     }
 
     private static LossStream Synthetic(Experiment experiment, StreamSettings s, int node = 0, int nodes = 1)

@@ -107,7 +107,7 @@ internal static class TableCodings
         FeatureMap map = table.Features;
         if (all is null)
             return FeatureSums.Of(table.Table).Take(map.Columns.Count).Select(sums => (sums.Mean, Math.Sqrt(sums.Squares / sums.Count)));
-        Standardisation ofFile = all.Standard(map, scale: 1, Core.Editions.Latest);
+        Standardisation ofFile = all.Standard(map, scale: 1);
         return ofFile.Factors.Select(
             (factor, k) => ((ofFile.Means[k] - map.Shifts[k]) * map.Factors[k], factor == 0 ? 0 : map.Factors[k] / factor)
         );

@@ -29,9 +29,7 @@ internal sealed class TableExport
 
     /// <summary>The export of a learner with the coefficients x; null where these alone are its model.</summary>
     public static TableExport? Of(OnlineSetup setup, IOnlineLearner learner, double[] x) =>
-        learner is TableLearner { Coding.HasFixedUnits: false } ofRows
-        && setup.Experiment.Follows(Editions.SavedCuts)
-        && Array.TrueForAll(x, double.IsFinite)
+        learner is TableLearner { Coding.HasFixedUnits: false } ofRows && Array.TrueForAll(x, double.IsFinite)
             ? new(setup, ofRows, x)
             : null;
 

@@ -70,11 +70,7 @@ internal static class PeerRules
     private static Rule[] OfRun() =>
         [
             Keys("compressed-peers", Reason.NoEffect, "exchange.bits=4", "none: peers always exchange 8 bits", e =>
-                [
-                    ("exchange.bits", e.Exchange.Bits is not null),
-                    ("cluster.float32", e.Cluster.Float32),
-                    ("messages", e.Messages is not null),
-                ]
+                [("exchange.bits", e.Exchange.Bits is not null), ("messages", e.Messages is not null)]
             ),
             Keys("peers-that-wait", Reason.NotBuilt, "nodes.overlap=false", "none: peers keep one graph, and never pause", e =>
                 [

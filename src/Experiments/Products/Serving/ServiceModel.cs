@@ -83,7 +83,7 @@ internal sealed class ServiceModel
         return InputException.At(
             _experiment.Place("problem", "stream"),
             $"a table of weights that can grow to {bytes >> 20} MiB",
-            $"at most {room >> 20} MiB, a quarter of the memory: more memory, or {cure}{_experiment.Contrast(Editions.RoomOfServices)}"
+            $"at most {room >> 20} MiB, a quarter of the memory: more memory, or {cure}"
         );
     }
 

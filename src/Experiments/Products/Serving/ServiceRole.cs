@@ -32,7 +32,7 @@ internal sealed class ServiceRole(ProcessPlan plan, ProcessFiles files, ProcessO
         // A service that runs may use few of its slots. It must open, and its further replicas must join.
         bool isNew = !areResumed.Contains(true) && parts.Learners.Any(learner => learner.Node == 0);
         if (parts.LackOfRoom is { } lack)
-            options.Notice(isNew && plan.Experiment.Follows(Core.Editions.RoomOfServices) ? throw lack : $"warning: {lack.Message}");
+            options.Notice(isNew ? throw lack : $"warning: {lack.Message}");
         MemberSetup shown = new(setup.Model!, [], ledger: null)
         {
             Study = member?.Id ?? MemberDigest.Short(Convert.ToHexString(parts.Digest)),

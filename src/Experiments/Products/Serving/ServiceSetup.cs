@@ -21,7 +21,7 @@ internal sealed class ServiceSetup : Setup
         (Model, _options) = (new(experiment), options);
         // A stored service may use few of its slots, and must open.
         Warnings = Model.LackOfRoom(learners: 1) is { } lack
-            ? [.. Model.Notes, options.Folder is null && experiment.Follows(Core.Editions.RoomOfServices) ? throw lack : lack.Message]
+            ? [.. Model.Notes, options.Folder is null ? throw lack : lack.Message]
             : Model.Notes;
         Service = Model.Service(node: 0, TimeProvider.System, options.Stop);
         Service.Reader.Notice = line => Notice?.Invoke(line);

@@ -33,11 +33,10 @@ internal sealed class FitCentres
         bool areUnknown = all is not null && (all.OmitsZeros || columns.Features.Matrix is not null);
         if (!isAbsorbed || areUnknown || tables[0].Sparse is { FullColumns: [] })
             return null;
-        (FeatureMap features, int edition) = (columns.Features, columns.Features.Reading.Edition);
+        FeatureMap features = columns.Features;
         double[] means =
-            all is not null
-                ? [.. all.Standard(features, 1, edition).Means.Select((mean, k) => (mean - features.Shifts[k]) * features.Factors[k])]
-            : tables[0].Sparse is null ? DenseScaling.Of(tables, edition).Means
+            all is not null ? [.. all.Standard(features, 1).Means.Select((mean, k) => (mean - features.Shifts[k]) * features.Factors[k])]
+            : tables[0].Sparse is null ? DenseScaling.Of(tables).Means
             : SparseScaling.MomentsOf(tables).Means;
         double[] centres = new double[features.Width];
         // Compressed rows keep their zeros.
@@ -54,7 +53,7 @@ internal sealed class FitCentres
         bool isKnown = all is null || features.Matrix is null;
         if (!HasFreeIntercept(problem) || problem.Penalty.Kinks is not null || tables[0].Sparse is not { } rows || !isKnown)
             return [];
-        Standardisation moments = all?.Standard(features, 1, features.Reading.Edition) ?? SparseScaling.MomentsOf(tables);
+        Standardisation moments = all?.Standard(features, 1) ?? SparseScaling.MomentsOf(tables);
         HashSet<int> centred = [.. rows.FullColumns];
         return
         [

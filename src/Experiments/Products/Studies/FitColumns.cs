@@ -67,7 +67,7 @@ internal sealed class FitColumns
                 "a weight of 0 or more"
             );
         double[]? times = AsInFile(table, Time);
-        if (times is not null && Features.Reading.Follows(Editions.NearTimes))
+        if (times is not null)
             times = NearTimes.Tied(times);
         return new(Design.Of(table, Kept), table.Targets)
         {

@@ -54,12 +54,11 @@ internal sealed class FitParts : IFitNodes
             throw tooWide;
         Problem = new(GlmFamily.Of(Loss)!, shape, tables.Features.HasBias, FitPenalty.Of(experiment, Graph, Columns, outputs));
         bool isLbfgs = experiment.Method is LbfgsOptions;
-        FarColumn[] far = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables.Nodes, sums) : [];
         Problem = Problem with
         {
             // Other tables have the Hessian's diagonal for their scaling.
             Whitens = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape.Width <= FullWhitening.MostColumns,
-            FarColumns = experiment.Follows(Editions.WhitenedFits) ? far : [],
+            FarColumns = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables.Nodes, sums) : [],
         };
         Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables.Nodes, sums);
         Start = ModelStart.Of(experiment, Loss) is { } model ? Columns.ParametersOf(model, outputs, k => Centres?[k] ?? 0) : null;
@@ -77,13 +76,10 @@ internal sealed class FitParts : IFitNodes
 
         IEnumerable<string> NotesOfSteps()
         {
-            if (Whitenings.NoteOfNoEffect(experiment, shape.Width) is { } note)
+            if (Whitenings.NoteOfNoEffect(experiment) is { } note)
                 yield return note;
             else if (Whitenings.IsAsked(experiment) && !Problem.Whitens)
                 yield return "problem.whiten has no effect on this sparse or wide table, whose columns lbfgs scales in any case";
-            if (far is [var column, ..] && Editions.WhitenedFits.Warning(experiment.Reading) is [_, ..] warning)
-                yield return $"lbfgs does not centre {tables.Features.Columns[Columns.Kept[column.Place]]}, "
-                    + $"whose mean is far from 0{warning}";
         }
 
         Likelihood[] NodesOn(ILinearDevices? holders)

@@ -133,7 +133,6 @@ internal static class FitRules
             Fit("compressed-fit", Reason.Unsound, ["exchange.bits=4"], (e, method) =>
                 Rule.FirstGiven(
                     ("exchange.bits", e.Exchange.Bits is not null),
-                    ("cluster.float32", e.Cluster.Float32),
                     ("messages", e.Messages is not null),
                     ("exchange.range", e.Exchange.Range is not null)
                 )

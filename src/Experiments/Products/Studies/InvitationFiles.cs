@@ -143,10 +143,11 @@ internal static class InvitationFiles
 
     private static bool IsCommand(string key) => key.EndsWith(".command", StringComparison.Ordinal) && IsCarried(key);
 
-    /// <summary>All values of a tree, each with its key; the items of a list share their key.</summary>
+    /// <summary>All values of a tree with their keys. The items of a list share their key, and a default has that of its setting.</summary>
     private static IEnumerable<(string Key, YamlScalarNode Word)> Words(YamlNode node, string key = "") =>
         node switch
         {
+            YamlMappingNode defaults when key == Stored.StoredFile.DefaultsKey => Words(defaults),
             YamlMappingNode section => section.Children.SelectMany(child => Words(child.Value, $"{key}.{child.Key}".Trim('.'))),
             YamlSequenceNode list => list.Children.SelectMany(item => Words(item, key)),
             YamlScalarNode { Value.Length: > 0 } word when !Section.IsNull(word) => [(key, word)],

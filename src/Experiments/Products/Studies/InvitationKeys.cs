@@ -26,7 +26,7 @@ internal static class InvitationKeys
 {
     /// <summary>Each line has a section, and some of its keys. A line that begins with a colon has keys of the file itself.</summary>
     private const string Settings = """
-        : name seed reading method problem models local clients actors messages exchange privacy cluster nodes links stop record checkpoint
+        : name seed format method problem models local clients actors messages exchange privacy cluster nodes links stop record checkpoint
         method: name step-size decay warm-up memory kappa outer curvature optimism averaging map diameter gradient-bound smoothness
         method: strong-convexity exp-concavity beta ridge mixing schedule deviation multi-consensus as-published aggregation-weights
         method: server-step-size server aggregator local upper-step-size period warm-start validation shared particles alpha lambda dt
@@ -63,7 +63,7 @@ internal static class InvitationKeys
         messages: name bits codebooks levels
         exchange: bits clip adaptive-clip secure range
         privacy: epsilon noise delta protects clip adaptive-clip generator
-        cluster: time-scale min-time-scale float32 checkpoint-every screening stable-after wait-to-start wait-for-return
+        cluster: time-scale min-time-scale checkpoint-every screening stable-after wait-to-start wait-for-return
         cluster.screening: longest jump exclude
         nodes: speed speed-correction gradient-times sigma downtime attack overlap timed-gradients
         nodes.downtime: fraction mean-duration file
@@ -122,14 +122,13 @@ internal static class InvitationKeys
     /// <summary>The sections whose keys are all listed. Below other keys stand names of sites or columns, and below <c>stop</c> measures.</summary>
     private static HashSet<string> ClosedSections { get; } = [.. Listed.Keys.Select(SectionOf).Except(["stop"])];
 
-    /// <summary>The role of a key, also by an earlier name; null for a key that is not listed.</summary>
+    /// <summary>The role of a key; null for a key that is not listed.</summary>
     public static KeyRole? RoleOf(string key)
     {
-        foreach (string path in OldNames.Meanings(key))
-            if (Listed.TryGetValue(path, out KeyRole role))
-                return role;
+        if (Listed.TryGetValue(key, out KeyRole role))
+            return role;
         string section = SectionOf(key);
-        return OldNames.Meanings(section).Any(ClosedSections.Contains) ? null : RoleOf(section);
+        return ClosedSections.Contains(section) ? null : RoleOf(section);
     }
 
     /// <summary>Whether a plug-in could have added a key: it stands in a section of settings.</summary>

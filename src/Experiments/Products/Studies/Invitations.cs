@@ -4,6 +4,7 @@ using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Stored;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Yaml;
@@ -34,10 +35,10 @@ internal static class Invitations
         Refuse(experiment);
         YamlMappingNode tree = Copy(Document.Parse(text, path, own).Given);
         tree.Children["name"] = experiment.Name;
-        tree.Children[ReadingRules.Key] = $"{experiment.Reading}";
         tree.Children.Remove("runtime");
         InvitationFiles.RemoveLocal(tree);
         Dictionary<string, byte[]> files = InvitationFiles.Collect(tree, experiment.Folder);
+        StoredFile.Close(tree, OpenKeys.Of(experiment));
         InvitationFiles.RefuseLocal(tree, path);
         authority ??= experiment.Cluster.Authority is { } named ? experiment.Locate(named) : null;
         Invitation invitation = new(seeds, tree, files)
@@ -56,17 +57,25 @@ internal static class Invitations
     /// <param name="place">The invitation's file, for messages.</param>
     public static Experiment Open(Invitation invitation, string folder, string? data, IEnumerable<Change> changes, string place)
     {
-        InvitationFiles.RefuseLocal(invitation.Experiment, place);
-        YamlMappingNode tree = Copy(invitation.Experiment);
+        YamlMappingNode tree = Checked(invitation, place);
         InvitationFiles.Unpack(invitation, tree, folder);
         tree.Children["folder"] = Path.GetFullPath(folder);
-        tree.Children.TryAdd(ReadingRules.Key, $"{ReadingRules.OfFirstInvitations}");
         Change[] table = [.. DataChanges(tree, data ?? "", "--data")];
         if (table.Length > 0 && data is null)
             throw InputException.At("--data", "nothing", "this site's table, such as --data patients.csv");
         Experiment experiment = Experiment.Parse(YamlText.Of(tree), place, [ProcessPlan.ToCluster("gossip join"), .. changes, .. table]);
         Refuse(experiment);
         return experiment;
+    }
+
+    /// <summary>A copy of an invitation's experiment, with the keys of today.</summary>
+    /// <exception cref="InputException">It names something of one machine.</exception>
+    public static YamlMappingNode Checked(Invitation invitation, string place)
+    {
+        YamlMappingNode tree = Copy(invitation.Experiment);
+        StoredFile.UpgradeInvitation(tree);
+        InvitationFiles.RefuseLocal(tree, place);
+        return tree;
     }
 
     /// <summary>Opens an invitation as a site will, so that its sender hears first what every site would refuse.</summary>

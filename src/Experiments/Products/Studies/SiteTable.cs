@@ -104,11 +104,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             Refusal = FitParts.CheckWidth(experiment, columns, rows),
             Warnings = guards.MinCount is null ? [.. WarningsOf(rows, [.. SmallCells(nodes[0])])] : [],
             IsExample = nodes.Length > 1,
-            // A study that an earlier release has set up goes on under the guards that it had.
-            Groups =
-                guards.MinCount == 1 || (guards.HasToldRows && !experiment.Follows(Editions.SmallGroups))
-                    ? []
-                    : [.. nodes.Select(GroupsAt)],
+            Groups = guards.MinCount == 1 ? [] : [.. nodes.Select(GroupsAt)],
         };
 
         ModelGroups GroupsAt(int node)

@@ -83,7 +83,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         if (Network == FirstPool.Network)
             return InPool(problem.Source.PerNode ? problem.Source.Files.Count : FirstPool.FewestNodes).Write(problem, path, reading);
         // the lines have these already
-        Change[] changes = [.. Parsed.Where(change => !FirstProblem.IsOfLoss(change) && change.Key != "problem.drop")];
+        Change[] changes = [.. Parsed.Where(change => !FirstProblem.IsOfLoss(change) && change.Path != "problem.drop")];
         Experiment draft = Draft(
             problem,
             path,
@@ -138,7 +138,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                 method = method.InPasses(passes);
         }
         IEnumerable<string> ofPurpose = hasEstimates && !IsRunAtOnce ? purpose.Notes(problem) : [];
-        bool lacksDelta = IsPrivate && loss == "huber" && !Parsed.Any(change => change.Key.EndsWith(".delta", StringComparison.Ordinal));
+        bool lacksDelta = IsPrivate && loss == "huber" && !Parsed.Any(change => change.Path.EndsWith(".delta", StringComparison.Ordinal));
         string?[] others = [lacksDelta ? FirstUnit.NoteOfPrivacy : null, pool?.Note, IsRunAtOnce ? null : CostlyGraph.Note(plain)];
         return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose, .. others.OfType<string>()]);
 
@@ -173,7 +173,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         if (asked is null && draft.Problem.Loss == FirstMethod.Torch)
             return FirstMethod.OfNeuralNetwork(HasUsualTime ? null : Time);
         string[] ofRounds = ["method", "privacy", "exchange", "messages", "nodes", "clients", "stop.rounds"];
-        bool countsOnRounds = Parsed.Any(change => change.Key != "clients.count" && ofRounds.Any(change.IsWithin));
+        bool countsOnRounds = Parsed.Any(change => change.Path != "clients.count" && ofRounds.Any(change.IsWithin));
         return FirstMethod.For(draft, tables, Network, Time, asked, countsOnRounds);
     }
 
@@ -248,7 +248,6 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         return
         [
             ($"name: {Quoted(Path.GetFileNameWithoutExtension(path))}", "results go to runs/<name>"),
-            ($"reading: {ReadingRules.Current}", "later releases will read the data by the same rules"),
             ("problem:", ""),
             isStream
                 ? (

@@ -131,10 +131,10 @@ internal sealed partial class FirstProblem
 
     /// <summary>Whether a change decides how the rows are read and given to the nodes.</summary>
     public static bool IsOfRows(Change change) =>
-        change.IsWithin(ReadingRules.Key) || change.IsWithin("seed") || (change.IsWithin("problem") && !change.IsWithin("problem.stream"));
+        change.IsWithin("seed") || (change.IsWithin("problem") && !change.IsWithin("problem.stream"));
 
     /// <summary>Whether a change names the loss, whose key depends on the method.</summary>
-    public static bool IsOfLoss(Change change) => change.Key is "problem.loss" or "problem.stream.loss";
+    public static bool IsOfLoss(Change change) => change.Path is "problem.loss" or "problem.stream.loss";
 
     /// <summary>The files of the training rows, which are not read.</summary>
     public static DataSource FindFiles(string data, string path, IReadOnlyList<Change> changes) =>
@@ -163,15 +163,14 @@ internal sealed partial class FirstProblem
         return doesHarm ? [] : dates;
     }
 
-    private static bool IsOfTest(Change change) => change.Key == "problem.test";
+    private static bool IsOfTest(Change change) => change.Path == "problem.test";
 
     /// <summary>An experiment with the keys that decide how the rows are read.</summary>
     private static (Document Document, Experiment Keys) Bind(string data, string? target, string path, IReadOnlyList<Change> changes)
     {
         string named = target is null ? "" : $", target: {JsonSerializer.Serialize(target)}";
         string text =
-            $"reading: {ReadingRules.Current}\nmethod: newton\n"
-            + $"problem: {{ data: {JsonSerializer.Serialize(data)}{named}, loss: least-squares, missing: mean }}";
+            "method: newton\n" + $"problem: {{ data: {JsonSerializer.Serialize(data)}{named}, loss: least-squares, missing: mean }}";
         Change[] ofRows = [.. changes.Where(change => IsOfRows(change) && !IsOfLoss(change))];
         Document document = Document.Parse(text, path, ofRows);
         return (document, ExperimentReader.Bind(document, path));
@@ -198,7 +197,7 @@ internal sealed partial class FirstProblem
             string folder = Path.TrimEndingDirectorySeparator(data);
             test = $"{folder}/{(tests is [var one] ? one : PatternOf(tests, "test"))}";
             data = hasSplits ? $"{folder}/{PatternOf(trains, "train")}" : data;
-            found = keys.FindData(data).Without(keys.Locate(test), keys.Problem.Table);
+            found = keys.FindData(data).Without(keys.Locate(test));
         }
         if (found is not { PerNode: true, Files: [var only] })
             return (found, data, test);

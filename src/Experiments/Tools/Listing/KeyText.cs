@@ -51,7 +51,14 @@ internal static class KeyText
         }
     }
 
-    private static string Usual(string path) => Checkpoint.Find(s_usual, path) ?? "null";
+    /// <summary>The default of a key, also where one word stands for its section.</summary>
+    private static string Usual(string path) =>
+        s_usual.GetValueOrDefault(path)
+        ?? Section.ShortKeys.Where(word => path.EndsWith($".{word}", StringComparison.Ordinal))
+            .Select(word => s_usual.GetValueOrDefault(path[..^(word.Length + 1)]))
+            .Concat(Section.ShortKeys.Select(word => s_usual.GetValueOrDefault($"{path}.{word}")))
+            .FirstOrDefault(value => value is not null)
+        ?? "null";
 
     /// <summary>A key with what it means, over several lines where it is long.</summary>
     public static void AddLine(StringBuilder text, string key, string meaning)

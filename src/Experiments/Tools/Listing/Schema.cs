@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Gossip.Core;
+using Gossip.Experiments.Stored;
 using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Yaml;
 
@@ -22,6 +23,11 @@ public static class Schema
         // learners that are compared on one live stream
         experiment["properties"]!["method"]!["anyOf"]!.AsArray().Add(new JsonObject { ["type"] = "array" });
         experiment["properties"]![Config.Yaml.DerivedValues.Section] = new JsonObject { ["description"] = Config.Yaml.DerivedValues.Meaning, ["type"] = "object" };
+        foreach (JsonNode keys in (JsonNode[])[experiment["properties"]!, sweep["properties"]!])
+        {
+            keys[StoredFile.FormatKey] = new JsonObject { ["description"] = "The format of a stored file.", ["type"] = "integer" };
+            keys[StoredFile.DefaultsKey] = new JsonObject { ["description"] = StoredFile.Meaning, ["type"] = "object" };
+        }
         return new JsonObject
         {
             ["$schema"] = "http://json-schema.org/draft-07/schema#",
@@ -32,6 +38,9 @@ public static class Schema
             ["definitions"] = new JsonObject { ["experiment"] = experiment, ["sweep"] = sweep },
         }.ToJsonString(s_readable) + "\n";
     }
+
+    private static JsonArray NamesIn(string word, Entry choice) =>
+        [word, .. choice.Keys.SelectMany(own => own.Names).Distinct().Select(name => (JsonNode)name)];
 
     private static JsonObject Reference(string definition) => new() { ["$ref"] = $"#/definitions/{definition}" };
 
@@ -49,7 +58,6 @@ public static class Schema
             if (!key.Facts.IsFlat) AdmitLeast(properties[key.Name] ??= Described(Value(key), key), key);
             else if (key.Choices.Count > 0) properties[key.Name] = Described(properties[key.Name] is { } other ? Either(other.DeepClone(), Names(key)) : Names(key), key);
             foreach (Entry beside in key.Facts.IsFlat ? key.Inner : []) Add(properties, beside);
-            if (key.Facts.Also is { } old) properties[old] ??= new JsonObject { ["deprecationMessage"] = $"renamed to {key.Name}" };
         }
     }
 
@@ -88,7 +96,7 @@ public static class Schema
         section["allOf"] = new JsonArray([.. key.Choices.Select(choice => (JsonNode)new JsonObject
         {
             ["if"] = new JsonObject { ["properties"] = new JsonObject { [word] = new JsonObject { ["const"] = choice.Name } }, ["required"] = new JsonArray(word) },
-            ["then"] = new JsonObject { ["propertyNames"] = new JsonObject { ["enum"] = new JsonArray([word, .. choice.Keys.SelectMany(own => own.Names.Append(own.Facts.Also)).OfType<string>().Distinct().Select(name => (JsonNode)name)]) } },
+            ["then"] = new JsonObject { ["propertyNames"] = new JsonObject { ["enum"] = NamesIn(word, choice) } },
         })]);
         JsonObject value = Either(Names(key), section);
         if (key.Choices.Any(choice => choice.IsOfNumbers)) value["anyOf"]!.AsArray().Add(new JsonObject { ["type"] = "array" });

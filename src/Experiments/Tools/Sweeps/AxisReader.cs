@@ -56,10 +56,10 @@ internal static class AxisReader
         string own = $"{place}.{label}";
         if (changes is not YamlMappingNode keys) throw InputException.At(own, Document.Describe(changes), "the keys that it changes, such as { method: extra }");
         foreach (YamlNode key in keys.Children.Keys) RefuseKey(key.ToString(), own);
-        Change[] made = [.. keys.Children.Select(pair => new Change(pair.Key.ToString(), YamlText.Flow(pair.Value), $"{own}: {pair.Key}"))];
-        foreach ((int k, Change change) in made.Index())
-            if (made.Take(k).Where(other => change.Meets(other.Path)).Select(other => other.Path).FirstOrDefault() is { } first) throw InputException.At(change.Place, $"'{change.Path}' with {first}", "one of them: they mean the same");
-        return new(label, made);
+        IEnumerable<Change> made =
+            from pair in keys.Children
+            select new Change(pair.Key.ToString(), YamlText.Flow(pair.Value), $"{own}: {pair.Key}");
+        return new(label, [.. made]);
     }
 
     private static void RefuseKey(string key, string place)

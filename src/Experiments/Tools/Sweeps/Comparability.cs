@@ -53,13 +53,13 @@ internal static class Comparability
 
         // A whole section is compared key by key.
         IEnumerable<KeyValuePair<string, string>> SettingsOf(int axis, AxisValue value, Change change) =>
-            change.Key is "problem" or "problem.stream"
+            change.Path is "problem" or "problem.stream"
                 ? sweep
                     .Experiments.Where((experiment, k) => experiment is not null && sweep.Combinations[k][axis] == value)
                     .First()!
                     .Settings()
-                    .Where(each => IsWithin(each.Key, change.Key))
-                : [new(change.Key, change.Value ?? "")];
+                    .Where(each => IsWithin(each.Key, change.Path))
+                : [new(change.Path, change.Value ?? "")];
     }
 
     /// <summary>Tells whether a key decides on which rows a measure is taken, or enters its definition.</summary>

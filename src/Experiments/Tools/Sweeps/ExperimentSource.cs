@@ -12,12 +12,14 @@ namespace Gossip.Experiments.Sweeps;
 /// <param name="Sets">What <c>--set</c> changes in it.</param>
 internal sealed record ExperimentSource(string Text, string Path, string? Inside, IReadOnlyList<Change> Sets)
 {
-    /// <summary>Whether it names its edition, which a stored sweep must then have too.</summary>
-    public bool NamesEdition => Document.Parse(Text, Path, Sets, Inside).IsGiven(ReadingRules.Key);
-
     /// <summary>The experiment with some changes, those of whole sections before those of their keys.</summary>
-    public Experiment Read(IEnumerable<Change> changes) =>
-        Experiment.Of(Document.Parse(Text, Path, Sets.Concat(changes.OrderBy(change => change.Path.Split('.').Length)), Inside), Path);
+    /// <param name="changes">The changes.</param>
+    /// <param name="kept">The defaults that were stored for this combination.</param>
+    public Experiment Read(IEnumerable<Change> changes, IReadOnlyDictionary<string, string>? kept)
+    {
+        Document document = Document.Parse(Text, Path, Sets.Concat(changes.OrderBy(change => change.Path.Split('.').Length)), Inside);
+        return Experiment.Of(kept is null ? document : document.Keeping(kept), Path);
+    }
 
     /// <summary>What was given of it, for a file in another folder.</summary>
     public YamlMappingNode GivenFor(string folder)
@@ -32,8 +34,6 @@ internal sealed record ExperimentSource(string Text, string Path, string? Inside
             // what is swept may be missing here
         }
         YamlMappingNode given = document.Given;
-        if (!document.IsGiven(ReadingRules.Key))
-            given.Children[ReadingRules.Key] = new YamlScalarNode($"{(ReadingRules.IsStoredByEarlierRelease(document, Path) ? ReadingRules.First : ReadingRules.Current)}");
         string home = System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(Path))!;
         string own = given.Children.TryGetValue("folder", out YamlNode? node) && node is YamlScalarNode { Value: { } said } ? said : ".";
         given.Children["folder"] = new YamlScalarNode(System.IO.Path.GetRelativePath(folder, System.IO.Path.GetFullPath(UserPath.Combine(home, own))).Replace('\\', '/'));

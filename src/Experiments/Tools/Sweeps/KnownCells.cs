@@ -10,7 +10,7 @@ namespace Gossip.Experiments.Sweeps;
 
 /// <summary>
 /// Cells that any sweep has run, a file each, named after what they compute (after Gillard et al., "Unified functional hashing", 2023).
-/// The hash is of the settings with their defaults, the edition, the contents of files, the edges, and the program.
+/// The hash is of the settings with their defaults, the contents of files, the edges, and the program.
 /// Names, paths and spellings are not in it. Nothing is run for it, since that would advance the cell's streams.
 /// </summary>
 /// <param name="folder">Where they are kept; one that cannot be used is passed over.</param>
@@ -53,7 +53,7 @@ internal sealed class KnownCells(string folder, IReadOnlyDictionary<string, stri
     private string HashOf(Sweep sweep, Setup setup)
     {
         Experiment experiment = setup.Experiment;
-        List<object?> facts = [s_program.Value, sweep.Measure?.Key, sweep.Target, setup.Fingerprint, experiment.Reading];
+        List<object?> facts = [s_program.Value, sweep.Measure?.Key, sweep.Target, setup.Fingerprint];
         // the fingerprint has the edges and their rates
         GraphFile? graph = experiment.Profile.IsOnGraph && experiment.Graph.Specs.Count == 1 ? Networks.Graphs(experiment)[0] : null;
         if (graph is not null) facts.AddRange([.. graph.Graph.Names, Convert.ToHexString(SHA256.HashData(MemoryMarshal.AsBytes(EdgeTimes.OfExchanges(experiment, graph, setup.Dimension).AsSpan())))]);

@@ -4,6 +4,7 @@ using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Stored;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using YamlDotNet.RepresentationModel;
@@ -95,7 +96,10 @@ public sealed class Sweep
     public static Sweep Read(string path, IEnumerable<string>? changes = null) => Parse(Gossip.Experiments.Experiment.TextOf(path, "a sweep file"), path, changes);
 
     /// <summary>Reads a sweep from its text, as if it stood in the file <paramref name="path"/>.</summary>
-    public static Sweep Parse(string text, string path, IEnumerable<string>? changes = null)
+    public static Sweep Parse(string text, string path, IEnumerable<string>? changes = null) => Parse(text, path, changes, began: null);
+
+    /// <summary>The same with the defaults of a sweep that has begun; null for none.</summary>
+    private static Sweep Parse(string text, string path, IEnumerable<string>? changes, Sweep? began)
     {
         List<Change> own = [], experiments = [];
         foreach (Change change in (changes ?? []).Select(Change.OfOption))
@@ -138,7 +142,8 @@ public sealed class Sweep
             Target = settings.Target,
             IsOfMeans = settings.Band == "t",
             Confidence = settings.Confidence,
-            ReadWith = further => Parse(text, path, [.. further, .. changes ?? []]),
+            Continuing = stored => Parse(text, path, changes, stored),
+            Kept = began is null ? SweepDefaults.StoredIn(document) : SweepDefaults.Of(began),
         };
         RefuseClashes(read, root, sweep, variants, experiments);
         if (baseline.Count > 0) read.Pair = PairOf(read.Axes, pair, baseline);
@@ -150,12 +155,11 @@ public sealed class Sweep
         return read;
     }
 
-    /// <summary>Reads the sweep again, with some changes before its own.</summary>
-    private Func<IEnumerable<string>, Sweep> ReadWith { get; init; } = null!;
+    /// <summary>Reads the sweep again, with the defaults of one that has begun.</summary>
+    internal Func<Sweep, Sweep> Continuing { get; private init; } = null!;
 
-    /// <summary>The sweep in the edition of the one that a folder has, unless it names an edition itself.</summary>
-    internal Sweep ToContinue(string folder) =>
-        !Source.NamesEdition && ReadingRules.ToContinue(folder).ToArray() is [_, ..] rules ? ReadWith(rules) : this;
+    /// <summary>The stored defaults of combinations, by their labels.</summary>
+    private Dictionary<string, Dictionary<string, string>> Kept { get; init; } = [];
 
     /// <summary>All cells in the order of results.csv.</summary>
     internal IEnumerable<SweepCell> AllCells() => Combinations.SelectMany((values, group) =>
@@ -166,7 +170,8 @@ public sealed class Sweep
         Axes.Zip(values).ToDictionary(p => p.First.Name, p => p.Second.Label);
 
     /// <summary>The experiment of a combination.</summary>
-    internal Experiment Experiment(IReadOnlyList<AxisValue> values) => Source.Read(values.SelectMany(v => v.Changes));
+    internal Experiment Experiment(IReadOnlyList<AxisValue> values) =>
+        Source.Read(values.SelectMany(v => v.Changes), Kept.GetValueOrDefault(SweepDefaults.LabelOf(values)));
 
     /// <summary>The experiment of a cell, on one thread.</summary>
     internal Experiment Experiment(SweepCell cell)
@@ -176,14 +181,14 @@ public sealed class Sweep
             .. cell.Values.SelectMany(v => v.Changes),
             new("seed", cell.Seed.ToString(CultureInfo.InvariantCulture), "seeds"),
             new("runtime", Settings.RuntimeSettings.Sequential, "runtime"),
-        ]);
+        ], Kept.GetValueOrDefault(SweepDefaults.LabelOf(cell.Values)));
         return Measure is null ? read : read with { Record = read.Record with { Asked = [.. read.Record.Measures, Measure.Key] } };
     }
 
     /// <summary>The file as it was understood, to stand in another folder.</summary>
     public string ResolvedFor(string folder)
     {
-        _root.Fill("experiment", Source.GivenFor(folder));
+        SweepDefaults.Store(this, Source.GivenFor(folder), _root);
         if (Document.Plugins.Count > 0) _root.Fill(PluginKey.Name, new YamlSequenceNode(Document.Plugins.Select(plugin => new YamlScalarNode(plugin.Path))));
         _root.Fill("seeds", new YamlSequenceNode(Seeds.Select(seed => new YamlScalarNode($"{seed}"))) { Style = YamlDotNet.Core.Events.SequenceStyle.Flow });
         return Document.ResolvedFor(folder);
@@ -230,8 +235,8 @@ public sealed class Sweep
             if (swept.Exists(pair => set.IsWithin(pair.Change.Path)))
                 throw InputException.At(set.Place, "a key that is swept", "another key; or change sweep itself: --set sweep={graph: [ring:8]}");
         foreach ((int k, (Axis axis, Change change)) in swept.Index())
-            if (swept.Take(k).FirstOrDefault(other => other.Axis != axis && change.Meets(other.Change.Path)) is { Axis: { } first } clash)
-                throw InputException.At(change.Place, $"'{change.Path}', which {first.Name} changes too{(clash.Change.Path == change.Path ? "" : " by another name")}", "each key in one place");
+            if (swept.Take(k).FirstOrDefault(other => other.Axis != axis && change.Path == other.Change.Path) is { Axis: { } first })
+                throw InputException.At(change.Place, $"'{change.Path}', which {first.Name} changes too", "each key in one place");
     }
 
     private static (int, int) PairOf(IReadOnlyList<Axis> axes, Section pair, IReadOnlyList<(string Key, YamlNode Value)> baseline)
@@ -239,7 +244,6 @@ public sealed class Sweep
         (string key, YamlNode node) = baseline[0];
         if (baseline.Count > 1) throw InputException.At(pair.Place(baseline[1].Key), "a second key", "one key, with the value to compare with");
         int axis = axes.ToList().FindIndex(a => a.Name == key);
-        if (axis < 0) axis = axes.ToList().FindIndex(a => a.Values[0].Changes is [var only] && only.Path == a.Name && only.Meets(key));
         string[] names = [.. axes.Select(a => a.Name)];
         if (axis < 0) throw InputException.At(pair.Place(key), $"'{key}'", $"a swept key: {string.Join(", ", names)}{Nearest.Hint(key, names)}");
         string[] labels = [.. axes[axis].Values.Select(v => v.Label)];

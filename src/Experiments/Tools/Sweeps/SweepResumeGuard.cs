@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Config.Yaml;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Sweeps;
@@ -9,11 +10,11 @@ internal static class SweepResumeGuard
 {
     /// <summary>Refuses another sweep by the first key that differs.</summary>
     /// <param name="sweep">The sweep that is to go on.</param>
+    /// <param name="began">The sweep that the folder has.</param>
     /// <param name="inputs">What it reads.</param>
     /// <param name="folder">Where it began.</param>
-    public static void Require(Sweep sweep, SortedDictionary<string, string> inputs, SweepFolder folder)
+    public static void Require(Sweep sweep, Sweep began, SortedDictionary<string, string> inputs, SweepFolder folder)
     {
-        Sweep began = Sweep.Read(folder[SweepFolder.Sweep]);
         Compare(ValuesOf(sweep), ValuesOf(began));
         for (int k = 0; k < sweep.Combinations.Count; k++) Compare(SettingsOf(sweep, k), SettingsOf(began, k));
         // earlier releases stored absolute paths as they were
@@ -40,16 +41,13 @@ internal static class SweepResumeGuard
         SortedDictionary<string, string> values = new(StringComparer.Ordinal) { ["seeds"] = string.Join(", ", sweep.Seeds), ["measure"] = sweep.Measure?.Key ?? Sweep.Auto };
         if (sweep.Target is { } target) values["target"] = FormattableString.Invariant($"{target}");
         if (sweep.Penalties is { } path) values["warm-start"] = Key.Text(path.IsWarm);
-        foreach (Axis axis in sweep.Axes) values[OldNames.Path(axis.Name)] = string.Join(", ", axis.Values.Select(v => v.Label));
+        foreach (Axis axis in sweep.Axes) values[axis.Name] = string.Join(", ", axis.Values.Select(v => v.Label));
         return values;
     }
 
     private static SortedDictionary<string, string> SettingsOf(Sweep sweep, int combination)
     {
         if (sweep.Experiments[combination] is not { } experiment) return new() { [string.Join(", ", sweep.Combinations[combination].Select(v => v.Label))] = "an impossible combination" };
-        SortedDictionary<string, string> settings = new(experiment.Settings().ToDictionary(), StringComparer.Ordinal);
-        settings.Remove("seed");
-        settings[Settings.ReadingRules.Key] = $"{experiment.Reading}";
-        return settings;
+        return new(OpenKeys.AllValues(experiment).Where(each => each.Key != "seed").ToDictionary(), StringComparer.Ordinal);
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Stored;
 
 namespace Gossip.Experiments.Sweeps;
 
@@ -21,14 +22,16 @@ public static class SweepRunner
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Experiment, "a run");
         SweepFolder folder = new(options.Folder, options.Stop);
-        sweep = options.Fresh ? sweep : sweep.ToContinue(options.Folder);
+        Sweep? stored = folder.HasSweep && !options.Fresh ? Sweep.Read(folder[SweepFolder.Sweep]) : null;
+        sweep = stored is null ? sweep : sweep.Continuing(stored);
         SortedDictionary<string, string> inputs = Interruptible.Run(() => SweepInputs.Of(sweep.Experiments.OfType<Experiment>()), options.Stop);
         if (options.Resume && !folder.HasSweep) throw InputException.At("--resume", $"no sweep in {options.Folder}", "the folder of one");
-        bool goesOn = folder.HasSweep && !options.Fresh;
-        if (goesOn) SweepResumeGuard.Require(sweep, inputs, folder);
+        if (stored is not null) SweepResumeGuard.Require(sweep, stored, inputs, folder);
+        if (KeptDefaults.NoteOn(sweep.Experiments.OfType<Experiment>()) is { } note) options.Notice?.Invoke(note);
         folder.RefuseToReplace();
+        if (stored is not null) StoredSweep.Check(sweep, stored, folder, options);
         folder.Open();
-        if (!goesOn) folder.Clear();
+        if (stored is null) folder.Clear();
         string resolved = sweep.ResolvedFor(folder.Path);
         folder.Write(SweepFolder.Inputs, text => text.WriteLine(SweepInputs.ToJson(inputs)));
         folder.Write(SweepFolder.Sweep, text => text.Write(resolved));

@@ -9,7 +9,7 @@ public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
     private const double UsualAveraging = 0.9;
 
     /// <summary>A constant η; null takes the method's own steps.</summary>
-    [Key("a constant step size instead of the method's own", Name = "step-size", Also = "rate", Above = 0)]
+    [Key("a constant step size instead of the method's own", Name = "step-size", Above = 0)]
     public double? Rate { get; init; }
 
     /// <summary>What is known of the losses.</summary>
@@ -67,7 +67,8 @@ public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
     public Sharing? Mixing { get; init; }
 
     /// <summary>On a graph: when; null where nothing is said.</summary>
-    [Key("on a graph: synchronous (default; all nodes in every round) | asynchronous (each by its own Poisson clock; also on a cluster)", Name = "schedule", Also = "pace")]
+    [Key("on a graph: synchronous (default; all nodes in every round) | asynchronous (each by its own Poisson clock; also on a cluster)",
+        Name = "schedule")]
     public LearnerSchedule? Pace { get; init; }
 
     /// <summary>On a graph, in step: whose V the steps are by; null where nothing is said.</summary>

@@ -6,10 +6,8 @@ namespace Gossip.Methods.Online;
 public enum LearnerSchedule
 {
     /// <summary>All of them every round.</summary>
-    [Also("in-step")]
     Synchronous,
 
     /// <summary>Each on Poisson clocks of its own.</summary>
-    [Also("poisson")]
     Asynchronous,
 }

@@ -6,14 +6,11 @@ namespace Gossip.Methods.Online;
 public enum Sharing
 {
     /// <summary>What they have come to after their own round.</summary>
-    [Also("plain")]
     AdaptThenCombine,
 
     /// <summary>The same, and what they know of all nodes' gradients.</summary>
-    [Also("tracked")]
     GradientTracking,
 
     /// <summary>What they had come to before their own round.</summary>
-    [Also("combine-first")]
     CombineThenAdapt,
 }

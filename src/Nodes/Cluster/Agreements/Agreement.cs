@@ -132,8 +132,6 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         self.Stand(quorum, PatienceLeft, ends, trainsOn: Policy.Mode == AbsenceMode.TrainOn && hasBegun);
         if (HearTrouble(round, all))
             return false;
-        if (!MayGoOnWithEditions(all, ends))
-            return false;
         if (mayDecide && all[0].Topic is { } topic && all.All(member => member.Topic == topic))
             return await Settle(round, quorum, _asked!.Value.Question);
         _metNodes.UnionWith(all.SelectMany(member => member.MetNodes ?? []));
@@ -244,7 +242,6 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
         {
             Topic = _asked?.Question.Awaited,
             SettingsHash = self.SettingsHash,
-            Edition = self.Edition,
             WantsResult = plan.WantsResult,
             HasTrained = self.HasRunClocks,
             Progress = self.Progress,
@@ -275,29 +272,6 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             throw new InputException($"{difference}; start both from the same file, with the same model");
         self.Tell(ends ? difference : $"{difference}, so the cluster does not measure its model");
         return false;
-    }
-
-    /// <summary>
-    /// Members that train set the run's edition. Among others the earliest one counts, since a member that has lost its checkpoints has
-    /// the latest. A cluster without an end only warns, so that it can still be scaled after an upgrade.
-    /// </summary>
-    private bool MayGoOnWithEditions(MemberStatus[] all, bool ends)
-    {
-        MemberStatus usual = all.MinBy(member => (!member.HasTrained, member.Edition.SharedRules))!;
-        if (all.FirstOrDefault(member => member.Edition.SharedRules != usual.Edition.SharedRules) is not { } other)
-            return true;
-        int edition = usual.Edition.Number;
-        if (ends && self.Edition.SharedRules != usual.Edition.SharedRules)
-            throw InputException.At(
-                "reading",
-                $"'{self.Edition.Number}'",
-                $"'{edition}', as {usual.Name} has; set reading: {edition}, with new checkpoints for this process"
-            );
-        self.Tell(
-            $"warning: {other.Name} has reading: {other.Edition.Number} and {usual.Name} has {edition}, which changes this run; "
-                + $"start {other.Name} with reading: {edition} and new checkpoints"
-        );
-        return !ends;
     }
 
     private bool HearTrouble(SumRound round, MemberStatus[] all)
@@ -345,9 +319,6 @@ internal sealed record MemberStatus(string Name)
 
     /// <summary>A hash of its <c>stop</c>, its measures and its features; null until its nodes are ready to train.</summary>
     public string? SettingsHash { get; init; }
-
-    /// <inheritdoc cref="IMember.Edition"/>
-    public MemberEdition Edition { get; init; }
 
     /// <summary>Whether it wants a result, so that the run has to end.</summary>
     public bool WantsResult { get; init; }

@@ -21,9 +21,6 @@ internal interface IMember
     /// <summary>The time of the run that a member of a pool has reached, with any assignment; 0 outside a pool.</summary>
     double Progress => 0;
 
-    /// <summary>The edition of the rules by which it reads its experiment.</summary>
-    MemberEdition Edition => default;
-
     /// <summary>Waits; tests supply a simulated clock.</summary>
     Task Delay(double seconds, CancellationToken stop);
 
@@ -55,8 +52,3 @@ internal interface IMember
     /// <summary>Writes the result that the members have agreed on.</summary>
     Task Write(byte[] result);
 }
-
-/// <summary>A member's value of the key <c>reading</c>.</summary>
-/// <param name="Number">The edition.</param>
-/// <param name="SharedRules">How many rules hold of those that all members of this run must have in common.</param>
-internal readonly record struct MemberEdition(int Number, int SharedRules);

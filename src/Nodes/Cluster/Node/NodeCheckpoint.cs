@@ -69,7 +69,7 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         }
         string mark = from.ReadString();
         if (!IsKnown(mark)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
-        if (!EarlierDigests.Match(from.ReadBytes(digest.Length), digest))
+        if (!Suits(mark, from.ReadBytes(digest.Length), digest))
             throw InputException.At(path, "a checkpoint of another experiment", "one of this experiment; restore it, or remove the checkpoint to reset the node");
         (int id, uint incarnation, double time, long gradients, int count) =
             (from.ReadInt32(), from.ReadUInt32(), from.ReadDouble(), from.ReadInt64(), from.ReadInt32());
@@ -94,7 +94,8 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     /// <summary>How far the node in a file has come: later checkpoints have larger stamps. Zero for a file of another experiment or version.</summary>
     public static (uint Incarnation, long Gradients) StampOf(BinaryReader from, ReadOnlySpan<byte> digest)
     {
-        if (!IsKnown(from.ReadString()) || !EarlierDigests.Match(from.ReadBytes(digest.Length), digest)) return default;
+        string mark = from.ReadString();
+        if (!IsKnown(mark) || !Suits(mark, from.ReadBytes(digest.Length), digest)) return default;
         (_, uint incarnation, _, long gradients) = (from.ReadInt32(), from.ReadUInt32(), from.ReadDouble(), from.ReadInt64());
         return (incarnation, gradients);
     }
@@ -147,6 +148,10 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     }
 
     private static double ProgressOf(double weight, double time) => weight > 0 ? weight : time;
+
+    /// <summary>Version 3 may have a digest of another form. It holds only an estimate, so its dimension admits it as a start.</summary>
+    private static bool Suits(string mark, byte[] stored, ReadOnlySpan<byte> digest) =>
+        mark == EarlierMark || SharedDigest.Suits(stored, digest);
 
     private static bool IsKnown(string mark) => mark is Mark or UnnamedMark or EarlierMark;
 

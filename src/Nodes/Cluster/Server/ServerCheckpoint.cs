@@ -30,7 +30,8 @@ internal static class ServerCheckpoint
         string mark = from.ReadString();
         if (mark is not (Mark or MarkWithPromise or MarkWithoutPromise))
             throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
-        int length = EarlierDigests.Match(from.ReadBytes(digest.Length), digest) ? from.ReadInt32() : -1;
+        // versions 1 and 2 may have a digest of another form, so only the length of their state can tell
+        int length = SharedDigest.Suits(from.ReadBytes(digest.Length), digest) || mark != Mark ? from.ReadInt32() : -1;
         // earlier releases kept no counts of staleness at the end of the state; these then begin at zero
         if (length != replica.State.Length && length != replica.State.Length - tallySize)
             throw InputException.At(path, "a checkpoint of another experiment", "one of this experiment, or none; remove the checkpoint to begin anew");

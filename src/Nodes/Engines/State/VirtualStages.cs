@@ -131,7 +131,7 @@ internal sealed class VirtualStages(IReadOnlyList<IObjective> objectives, Adapta
         foreach (double[] gradient in gradients)
             Vectors.Add(-1, mean, gradient);
         Gradients += _nodes.Length;
-        VectorsSent += 2L * (_nodes.Length - 1) * (1 + (adaptation.TestsCoordinates ? adaptation.TallyVectors : 0));
+        VectorsSent += 2L * (_nodes.Length - 1) * (1 + adaptation.TallyVectors);
         end.Take(mean, tallies.AsMemory(0, length));
         return gradients;
     }

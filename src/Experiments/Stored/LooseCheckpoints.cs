@@ -1,12 +1,13 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 
-namespace Gossip.Experiments.Cluster.Pools;
+namespace Gossip.Experiments.Stored;
 
 /// <summary>
 /// Reads a folder with a file for each node as a <see cref="Snapshot"/>. Pools of release 0.7.0 and unfinished jobs leave such.

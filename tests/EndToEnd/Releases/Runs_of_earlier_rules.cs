@@ -3,24 +3,23 @@ using System.Text.Json.Nodes;
 using Apache.Arrow;
 using Apache.Arrow.Ipc;
 using Apache.Arrow.Types;
-using Gossip.Experiments.Settings;
 using Array = System.Array;
 
 namespace Gossip.EndToEnd.Tests;
 
-/// <summary>Follows the bold steps of docs/how-to/upgrading.md and CHANGELOG.md in the folders of the release before them.</summary>
+/// <summary>Folders of earlier releases, whose rules gave other results than today's.</summary>
 [Collection(nameof(InsideThisProcess))]
-public sealed class Bold_upgrade_steps : IDisposable
+public sealed class Runs_of_earlier_rules : IDisposable
 {
     private readonly Shell _shell = new();
 
-    public Bold_upgrade_steps() => _shell.CopyAll(Repository.Data("upgrades"));
+    public Runs_of_earlier_rules() => _shell.CopyAll(Repository.Data("upgrades"));
 
     public void Dispose() => _shell.Dispose();
 
     /// <summary>Release 0.4.0 has stopped this job at an R² of −54. Least squares on its rows gives 0.90.</summary>
     [FullFact]
-    public void Train_again_gives_the_right_model_and_no_step_keeps_the_stored_one_with_a_warning()
+    public void A_finished_job_gives_its_result_and_names_its_release_and_another_folder_gets_the_right_model()
     {
         string experiment = _shell.Read("far-target/out/experiment.yaml");
         string model = _shell.Read("far-target/out/model.json");
@@ -28,13 +27,15 @@ public sealed class Bold_upgrade_steps : IDisposable
         string kept = Job();
 
         kept.ShouldContain("stored result");
-        kept.ShouldContain("reading: 5 starts from 0, which gives wrong results");
+        kept.ShouldContain("stored by the rules of release 0.4.0");
         _shell.Read("far-target/out/experiment.yaml").ShouldBe(experiment);
 
-        Job("--set", "reading=6").ShouldContain("reading has changed");
+        Intercept(_shell.Read("far-target/out/model.json")).ShouldBe(Intercept(model), 1e-6);
+
+        Directory.Delete(_shell["far-target/out"], recursive: true);
+        Job();
 
         Number("far-target/out/summary.json", "r2").ShouldBe(0.90, 0.02);
-        Intercept(_shell.Read("far-target/out/earlier/model.json")).ShouldBe(Intercept(model), 1e-6);
 
         static double Intercept(string json) => (double)JsonNode.Parse(json)!["outputs"]![0]!["intercept"]!;
     }
@@ -45,11 +46,12 @@ public sealed class Bold_upgrade_steps : IDisposable
     {
         string[] job = ["node", "time-stamp/run.yaml", "--nodes", "0-2", "--port", "0", "--out", "time-stamp/out"];
 
-        Said(_shell.Gossip(job)).ShouldContain("reading: 7 judges the gradient by its length alone, which gives wrong results");
+        Said(_shell.Gossip(job)).ShouldContain("stored by the rules of release 0.6.0");
         Number("time-stamp/out/summary.json", "r2").ShouldBeLessThan(0.1);
 
-        Said(_shell.Gossip([.. job, "--set", "reading=8"])).ShouldMatch("the column 'dose' holds the run back.*problem.whiten: true");
-        Said(_shell.Gossip([.. job, "--set", "reading=8", "--set", "problem.whiten=true"])).ShouldContain("reached stop.excess-loss");
+        Directory.Delete(_shell["time-stamp/out"], recursive: true);
+        Said(_shell.Gossip(job)).ShouldMatch("the column 'dose' holds the run back.*problem.whiten: true");
+        Said(_shell.Gossip([.. job, "--set", "problem.whiten=true"])).ShouldContain("reached stop.excess-loss");
         Number("time-stamp/out/summary.json", "r2").ShouldBeGreaterThan(0.99);
     }
 
@@ -64,15 +66,12 @@ public sealed class Bold_upgrade_steps : IDisposable
         }
         _shell.Write("coins.yaml", "problem: { data: coins, test: coins/test.libsvm, loss: logistic, l2: 0.01 }\nmethod: lbfgs\n");
 
-        Succeeds("run", "coins.yaml", "--set", "graph=path:3", "--set", "reading=7").ShouldContain("which gives wrong results");
-        Number("runs/coins/summary.json", "test_accuracy").ShouldBe(1);
-
-        Succeeds("run", "coins.yaml", "--set", "graph=path:2", "--set", "reading=8");
+        Succeeds("run", "coins.yaml", "--set", "graph=path:2", "--set", "reading=7");
         Number("runs/coins/summary.json", "test_accuracy").ShouldBe(0.5);
     }
 
-    [Theory, InlineData(8, "store"), InlineData(9, "store=10 store=20 store=30")]
-    public void Train_again_gives_a_category_of_numbers_its_levels(int edition, string features)
+    [Theory, InlineData(8), InlineData(9)]
+    public void Train_again_gives_a_category_of_numbers_its_levels(int edition)
     {
         DictionaryType type = new(Int32Type.Default, Int64Type.Default, ordered: false);
         Int32Array places = new Int32Array.Builder().AppendRange([0, 1, 2, 1]).Build();
@@ -86,12 +85,12 @@ public sealed class Bold_upgrade_steps : IDisposable
         string notes = Succeeds("run", "t.yaml", "--out", "out");
 
         JsonObject coefficients = JsonNode.Parse(_shell.Read("out/model.json"))!["outputs"]![0]!["coefficients"]!.AsObject();
-        string.Join(' ', coefficients.Select(each => each.Key)).ShouldBe(features);
-        notes.Contains("which gives wrong results").ShouldBe(edition < 9, notes);
+        string.Join(' ', coefficients.Select(each => each.Key)).ShouldBe("store=10 store=20 store=30");
+        notes.Contains("reading: 8 has no effect").ShouldBe(edition < 9, notes);
     }
 
-    [Theory, InlineData(8, 20), InlineData(9, 120)]
-    public void Run_again_counts_the_wait_for_an_absent_node(int edition, double simulatedTime)
+    [Theory, InlineData(8), InlineData(9)]
+    public void Run_again_counts_the_wait_for_an_absent_node(int edition)
     {
         _shell.Write("t.csv", "a,y\n1,2\n2,5\n3,5\n4,9\n");
         _shell.Write("away.csv", "node,start,end\n0,5,105\n");
@@ -103,8 +102,8 @@ public sealed class Bold_upgrade_steps : IDisposable
 
         string notes = Succeeds("run", "t.yaml", "--out", "out");
 
-        Number("out/summary.json", "simulated_time").ShouldBe(simulatedTime);
-        notes.Contains("which gives wrong results").ShouldBe(edition < 9, notes);
+        Number("out/summary.json", "simulated_time").ShouldBe(120);
+        notes.Contains("reading: 8 has no effect").ShouldBe(edition < 9, notes);
     }
 
     /// <summary>The target is the feature, but for one faulty cell.</summary>
@@ -119,64 +118,17 @@ public sealed class Bold_upgrade_steps : IDisposable
         Succeeds("score", "out", "new.csv", "--out", "scores.csv");
 
         double prediction = Reference.Number(Reference.Rows(_shell["."], "scores.csv").Single()["prediction"]);
-        (prediction < 30).ShouldBe(edition == 9, $"{prediction}");
-        notes.Contains("which gives wrong results").ShouldBe(edition < 9, notes);
+        prediction.ShouldBeLessThan(30);
+        notes.Contains("reading: 8 has no effect").ShouldBe(edition < 9, notes);
     }
 
     [FullFact]
-    public void A_job_that_trains_anew_for_another_reason_gets_the_latest_edition()
+    public void A_job_that_trains_anew_for_another_reason_gets_the_rules_of_today()
     {
         Job("--set", "stop.error=0.002");
 
         Number("far-target/out/summary.json", "r2").ShouldBe(0.90, 0.02);
-        _shell.Read("far-target/out/experiment.yaml").ShouldContain($"reading: {ReadingRules.Current}");
-    }
-
-    [FullFact]
-    public void A_launched_cluster_that_trains_anew_gets_the_latest_edition_too()
-    {
-        Launch("--set", "reading=5");
-
-        Launch().ShouldContain("keeps its reading: 5");
-        _shell.Read("launched/experiment.yaml").ShouldContain("reading: 5");
-
-        Launch("--set", "problem.l2=0.01").ShouldContain("trains anew");
-        _shell.Read("launched/experiment.yaml").ShouldContain($"reading: {ReadingRules.Current}");
-
-        string Launch(params string[] options)
-        {
-            string[] command = ["cluster", "far-target/run.yaml", "--processes", "1", "--checkpoint", "kept", "--out", "launched"];
-            return Said(_shell.Gossip([.. command, "--set", "cluster.min-time-scale=0.02", "--set", "stop.time=3", .. options]));
-        }
-    }
-
-    [FullFact]
-    public void A_member_without_the_edition_of_its_job_is_refused_until_it_names_it()
-    {
-        int port = Ports.Reserve();
-        using Process earlier = Member("0-1", $"{port}", "first", "--set", "reading=5");
-        try
-        {
-            using Process latest = Member("2", "0", "second");
-            Finished refused = Shell.Wait(latest);
-
-            refused.Code.ShouldBe(2, refused.Error);
-            refused.Error.ShouldContain($"reading: found '{ReadingRules.Current}', expected '5'");
-
-            using Process mended = Member("2", "0", "third", "--set", "reading=5");
-            Said(Shell.Wait(mended));
-            Said(Shell.Wait(earlier));
-        }
-        finally
-        {
-            earlier.Kill();
-        }
-
-        Process Member(string nodes, string own, string folder, params string[] options)
-        {
-            string[] command = ["node", "far-target/run.yaml", "--nodes", nodes, "--port", own, "--seeds", $"127.0.0.1:{port}"];
-            return _shell.Start([.. command, "--out", folder, "--set", "cluster.min-time-scale=0.02", .. options]);
-        }
+        _shell.Read("far-target/out/experiment.yaml").ShouldNotContain("reading");
     }
 
     [FullFact]
@@ -194,11 +146,9 @@ public sealed class Bold_upgrade_steps : IDisposable
     {
         double stored = Number("pings/out/summary.json", "simulated_seconds");
 
-        Succeeds("run", "pings/run.yaml", "--out", "kept").ShouldContain("takes the fastest, which gives wrong results");
-        Succeeds("run", "pings/run.yaml", "--set", "reading=7", "--out", "pings/out");
+        Succeeds("run", "pings/run.yaml", "--out", "pings/out");
         Succeeds("run", "pings/run.yaml", "--set", "graph=medians.csv", "--out", "medians");
 
-        Number("kept/summary.json", "simulated_seconds").ShouldBe(stored, 0.25 * stored);
         Number("pings/out/summary.json", "simulated_seconds").ShouldBe(Number("medians/summary.json", "simulated_seconds"));
         Number("pings/out/summary.json", "simulated_seconds").ShouldBeGreaterThan(3 * stored);
     }
@@ -216,18 +166,19 @@ public sealed class Bold_upgrade_steps : IDisposable
     }
 
     [Fact]
-    public void An_interrupted_run_keeps_its_edition_and_refuses_a_later_one()
+    public void An_interrupted_run_with_another_state_goes_on_from_its_model_and_keeps_its_files()
     {
         _shell.CopyAll(Repository.Data("releases", Runs_of_the_seventh_release.Commit));
         const string Run = "stored/late-interrupted";
-        string stored = _shell.Read($"{Run}/experiment.yaml");
-        string open = _shell.Write("stored/own/open.yaml", stored.Replace("reading: 6\n", ""));
-        string later = _shell.Write("stored/own/later.yaml", stored.Replace("reading: 6", "reading: 7"));
+        byte[] checkpoint = File.ReadAllBytes(_shell[$"{Run}/checkpoint.bin"]);
+        double loss = Number($"{Run}/summary.json", "loss");
 
-        _shell.ShouldRefuse("reading: found '7', expected '6'", _shell.Inside, "run", later, "--resume", Run);
-        Succeeds("run", open, "--resume", Run);
+        Succeeds("run", "--resume", Run).ShouldContain("it goes on from its model");
 
-        _shell.Read($"{Run}/experiment.yaml").ShouldContain("reading: 6");
+        File.ReadAllBytes(_shell[$"{Run}/earlier/checkpoint.bin"]).ShouldBe(checkpoint);
+        Reference.Number(Reference.Rows(_shell[Run], "metrics.csv").First()["loss"]).ShouldBe(loss, 1e-9);
+        Succeeds("run", $"{Run}/experiment.yaml", "--out", "again");
+        Number("again/summary.json", "loss").ShouldBe(Number($"{Run}/summary.json", "loss"));
     }
 
     /// <summary>Release 0.5.0 has played nine of the ten rounds.</summary>
@@ -238,7 +189,6 @@ public sealed class Bold_upgrade_steps : IDisposable
         Succeeds(sweep).ShouldContain("1 of 1 cells were already done");
         Rounds().ShouldBe("9");
 
-        _shell.ShouldRefuse("reading: found '7', expected '6'", _shell.Inside, [.. sweep, "--set", "reading=7"]);
         Succeeds([.. sweep, "--fresh"]);
 
         Rounds().ShouldBe("10");

@@ -1,18 +1,20 @@
 using System.Security.Cryptography;
 using System.Text;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Config;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Shares;
 
-namespace Gossip.Experiments.Cluster.Members;
+namespace Gossip.Experiments.Stored;
 
 /// <summary>
-/// Compares a start with checkpoints that have no identity. Releases up to 0.3.0 stored a digest of the settings in the run's state,
+/// Compares a start with checkpoints that have no identity. Releases up to 0.3.0 left their settings in the output folder,
 /// and some of them hashes of the data in a file for each member.
 /// </summary>
 internal sealed class EarlierRun(Experiment experiment, MemberRequest request, ISites? sites)
@@ -22,6 +24,29 @@ internal sealed class EarlierRun(Experiment experiment, MemberRequest request, I
     private static readonly FileMark s_hash = new("hash", @"[0-9a-fA-F]{64}(\s*\z| (node|table|test)\b)");
 
     private readonly MemberCheckpoints _checkpoints = request.Checkpoints!;
+
+    /// <summary>The keys that say how a table is read.</summary>
+    private static readonly string[] s_ofTable = ["sheet", "encoding", "decimal", "header", "drop", "codes"];
+
+    /// <summary>Whether the output folder has the files of this run.</summary>
+    public bool HasOwnFiles => Stored is { } stored && Changes(stored).All(change => change.Part.Kind == PartKind.End);
+
+    /// <summary>The experiment that an earlier release has left in the output folder; null for none.</summary>
+    private Experiment? Stored
+    {
+        get
+        {
+            try
+            {
+                Experiment? stored = request.Out is null ? null : Experiment.Read(Path.Combine(request.Out, RunFolder.Experiment));
+                return stored?.Source.Stored.Edition is null ? null : stored;
+            }
+            catch (InputException)
+            {
+                return null;
+            }
+        }
+    }
 
     /// <summary>The members' files of hashes, the own one first.</summary>
     public static IEnumerable<string> HashFiles(MemberCheckpoints checkpoints) =>
@@ -43,18 +68,48 @@ internal sealed class EarlierRun(Experiment experiment, MemberRequest request, I
 
     private string? DifferenceOfStudy(AgreementFile? study)
     {
-        if (study is not { State.Log.Decisions.IsEmpty: false } || study.Id.Split(' ') is not [var digest, var invitation, .. var end])
+        if (study is not { State.Log.Decisions.IsEmpty: false } || study.Id.Split(' ') is not [_, var invitation, ..])
             return null;
-        IEnumerable<string> digests = MemberDigest.Earlier(experiment).Prepend(Convert.ToHexStringLower(MemberDigest.Of(experiment)));
-        if (!digests.Contains(digest) || invitation != (request.Invitation ?? ""))
+        // An invitation fixes the settings.
+        Difference[]? changes =
+            _checkpoints.IsInvited ? []
+            : Stored is { } stored ? [.. Changes(stored)]
+            : null;
+        if (invitation != (request.Invitation ?? "") || changes?.Any(change => change.Part.Kind != PartKind.End) == true)
             return "the settings have changed";
         if (!study.HasResult)
             return null;
-        if (!_checkpoints.IsInvited && request.Out is { } results && Settings.ReadingRules.EditionIn(results) < experiment.Reading)
-            return "reading has changed";
+        if (changes is null)
+            return "nothing shows that the settings are the same";
         if (request.Out is { } folder && FileMark.Head(Path.Combine(folder, RunFolder.Summary)).Contains("\"stop_reason\": \"diverged\""))
             return "it has diverged";
-        return request.Ends && end.All(hash => hash == EarlierClusterDigests.OfEnd(experiment)) ? null : "stop or record has changed";
+        return request.Ends && changes is [] ? null : "stop or record has changed";
+    }
+
+    /// <summary>The shared settings that differ. A stored experiment also has what its set-up chose for open keys.</summary>
+    private IEnumerable<Difference> Changes(Experiment stored)
+    {
+        return Of(experiment).ChangesFrom(StoredIdentity.For(experiment, Of(stored))).Where(change => !IsChosen(change.Part.Key));
+
+        static RunIdentity Of(Experiment each) => new(IdentityParts.Settings(each, KeyScope.Shared, KeyScope.End));
+
+        bool IsChosen(string key) =>
+            experiment.Source.IsOpen(experiment.Source.Declared.LongForm(key))
+            && (
+                experiment.Problem.Network is not null
+                || key is "clients.round-times" or "method.aggregation-weights" or "method.map"
+                || key.StartsWith("method.domain", StringComparison.Ordinal)
+            );
+    }
+
+    /// <summary>The hash of a table's bytes, with the keys that say how it is read.</summary>
+    private string HashOfTable(string bytes)
+    {
+        IEnumerable<string> keys =
+            from setting in experiment.Settings()
+            where s_ofTable.Any(key => setting.Key == $"problem.{key}")
+            select $"{setting.Key}={setting.Value}";
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', keys.Prepend(bytes)))));
     }
 
     private string? DifferenceOfWhole(string hash)
@@ -74,8 +129,8 @@ internal sealed class EarlierRun(Experiment experiment, MemberRequest request, I
         List<(string Role, string File)> files = Files();
         foreach ((string role, string file) in stored.Count > 0 || needsProof ? files : [])
         {
-            string[] parts = IdentityParts.FilesOf(file, experiment.Reading);
-            string hash = EarlierClusterDigests.OfTable(experiment, request.Hashes.Of(parts) ?? "");
+            string[] parts = IdentityParts.FilesOf(file);
+            string hash = HashOfTable(request.Hashes.Of(parts) ?? "");
             if (stored.GetValueOrDefault(role, hash) != hash)
                 return $"{Path.GetFileName(file)} has changed";
             if (needsProof && !stored.ContainsKey(role))
