@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Gossip.Core;
 
 /// <summary>A zeroed block of doubles outside the garbage collector's heap, aligned to 64 bytes.</summary>
-public sealed unsafe class AlignedBuffer : IDisposable
+internal sealed unsafe class AlignedBuffer : IDisposable
 {
     private const int HugePages = 14; // MADV_HUGEPAGE
     private const nuint LargePage = 2 << 20;

@@ -4,7 +4,7 @@ using System.Text;
 namespace Gossip.Core;
 
 /// <summary>Files that are either there as a whole or not at all.</summary>
-public static class AtomicFile
+internal static class AtomicFile
 {
     /// <summary>ENOSYS and EOPNOTSUPP of Linux.</summary>
     private const int NotImplemented = 38, NotSupported = 95;

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Gossip.Core;
 
 /// <summary>What one file may take of this machine's memory: a quarter, since most methods copy their data.</summary>
-public static class Capacity
+internal static class Capacity
 {
     /// <summary>The most bytes.</summary>
     public static long Bytes { get; private set; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;

@@ -7,7 +7,7 @@ namespace Gossip.Core;
 /// Binary files that survive a kill at any moment: written beside the old one with a SHA-256 over all of it, flushed to
 /// disk and moved into place, with the one before kept as the previous.
 /// </summary>
-public static class ChecksummedFile
+internal static class ChecksummedFile
 {
     /// <summary>Writes a file; the one that was there becomes <paramref name="previous"/>.</summary>
     public static void Write(string path, string previous, Action<BinaryWriter> write)

@@ -8,7 +8,7 @@ namespace Gossip.Core;
 /// Starts programs that hear the keys of a terminal, Ctrl-C and Ctrl-\. A shell makes what it starts in the background ignore both, and
 /// children would inherit that.
 /// </summary>
-public static unsafe class ChildProcess
+internal static unsafe class ChildProcess
 {
     private const nint Default = 0, Ignored = 1;
 

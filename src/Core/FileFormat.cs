@@ -3,7 +3,7 @@ namespace Gossip.Core;
 /// <summary>
 /// The number of a file's format, which grows when earlier programs would misread the file. Files without one have the first. Later programs read them all.
 /// </summary>
-public static class FileFormat
+internal static class FileFormat
 {
     /// <summary>Refuses a file that a later version of the program has written in a format of its own.</summary>
     /// <param name="path">The file.</param>

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Gossip.Core;
 
 /// <summary>Arrays of numbers in binary files, as they lie in memory and without their lengths: the reader knows them.</summary>
-public static class NumberArrays
+internal static class NumberArrays
 {
     /// <summary>Writes arrays one after another.</summary>
     public static void WriteNumbers(this BinaryWriter to, params ReadOnlySpan<double[]> arrays)

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace Gossip.Core;
 
 /// <summary>How many files, connections among them, this process may have open. The runtime keeps some for each of its libraries.</summary>
-public static class OpenFiles
+internal static class OpenFiles
 {
     /// <summary>With fewer a command may fail anywhere, or a process of a cluster listen and take nobody in.</summary>
     public const int Needed = 512;

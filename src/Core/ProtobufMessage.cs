@@ -4,7 +4,7 @@ using System.Text;
 namespace Gossip.Core;
 
 /// <summary>A message of protocol buffers in the making: fields by their numbers, in the order in which they are added.</summary>
-public sealed class ProtobufMessage
+internal sealed class ProtobufMessage
 {
     private const int Varint = 0, Eight = 1, Bytes = 2, Four = 5;
     private readonly ArrayBufferWriter<byte> _to = new();

@@ -5,7 +5,7 @@ using SharpCompress.Compressors.Xz;
 namespace Gossip.Core;
 
 /// <summary>Compressed files, known by the end of their names.</summary>
-public static class Unpacking
+internal static class Unpacking
 {
     /// <summary>The ends of names, for messages.</summary>
     public const string Endings = ".gz, .zst, .bz2, .xz or .zip";

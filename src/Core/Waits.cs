@@ -1,7 +1,7 @@
 namespace Gossip.Core;
 
 /// <summary>What is waited for is told where it takes longer than a person expects, and only there.</summary>
-public static class Waits
+internal static class Waits
 {
     private static readonly TimeSpan Expected = TimeSpan.FromSeconds(0.5);
 

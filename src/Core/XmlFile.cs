@@ -3,7 +3,7 @@ using System.Xml;
 namespace Gossip.Core;
 
 /// <summary>XML from anybody. What a document type would declare is left out, and nothing outside the file is read.</summary>
-public static class XmlFile
+internal static class XmlFile
 {
     /// <summary>A tree takes time in the square of its depth, and stack for every level.</summary>
     private const int Deepest = 64;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using Gossip.Core;
@@ -17,8 +16,7 @@ namespace Gossip.Dashboard;
 /// The page, its two files, what it shows as a snapshot and as events, and the orders it gives. The files are parts of the program:
 /// no path of a request reaches a disk.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PageRoom(DashboardState board) : IEndpointModule
+internal sealed class PageRoom(DashboardState board) : IEndpointModule
 {
     private static readonly TimeSpan Beat = TimeSpan.FromSeconds(15), Rest = TimeSpan.FromMilliseconds(400);
 

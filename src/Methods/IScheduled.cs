@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Methods;
 
 /// <summary>Options with the keys of a <see cref="StepSchedule"/>.</summary>
-public interface IScheduled
+internal interface IScheduled
 {
     internal const string OfDecay =
             "the last fraction of stop.time, in which the step size falls to zero: 1 for convex losses, 0.25 for networks",

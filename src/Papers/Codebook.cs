@@ -11,7 +11,7 @@ namespace Gossip.Papers;
 /// <param name="Bits">A codebook has 2^bits levels, sent as 32-bit floats.</param>
 /// <param name="Codebooks">The number of equally long parts.</param>
 [Choice("codebook", "few bits per number, with levels that are learned for each message (after Yvinec et al., 2023)")]
-public sealed record Codebook(
+internal sealed record Codebook(
     [Key("bits per number", Least = 1, Most = 8)] int Bits = 4,
     [Key("equally long parts of a message, each with levels of its own", Least = 1)] int Codebooks = 1) : MessageTransform
 {

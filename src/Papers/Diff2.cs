@@ -15,7 +15,7 @@ namespace Gossip.Papers;
 /// C₁ is <c>privacy.clip</c>, and σ₁ = σ max pᵢ/mᵢ with σ of the account. Without privacy there is neither C₁ nor noise.
 /// </summary>
 [Choice("diff2", "a trusted server adds noise to clipped differences of gradients; with privacy (Murata and Suzuki, 2023)")]
-public sealed record Diff2(
+internal sealed record Diff2(
     [Key("the rounds from one whole gradient to the next; 1 is private gradient descent", Least = 1)] int Every = 10,
     [Key("the largest length of a row's difference of gradients, in lengths of the last step; default 1 with privacy, else none", Above = 0, Most = 1e12, Without = "every: 1")] double? DifferenceClip = null,
     [Key("the authors' u: whole gradients spend about 1/u of the privacy", Above = 1, Without = "every: 1")] double Split = 1.25,

@@ -6,7 +6,7 @@ namespace Gossip.Papers;
 
 /// <summary>What a network still knows of the tasks before this one. Its fall from the first row on is what it has forgotten.</summary>
 [Choice("earlier-accuracy", "the mean test accuracy on the earlier tasks (problem.after)")]
-public sealed record EarlierAccuracy : Measure
+internal sealed record EarlierAccuracy : Measure
 {
     /// <inheritdoc/>
     public override MeasureKind Kind => MeasureKind.Quality;

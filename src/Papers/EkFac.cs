@@ -15,7 +15,7 @@ namespace Gossip.Papers;
 /// <param name="Damping">λ, as a share of the layer's mean Λ.</param>
 /// <param name="Absolute">Whether it is λ itself.</param>
 [Choice("ek-fac", "Kronecker factors of each dense layer, with corrected eigenvalues (Grosse et al., 2023)")]
-public sealed record EkFac(
+internal sealed record EkFac(
     [Key("what is added to the eigenvalues of a layer, as a fraction of their mean", Above = 0)] double Damping = 0.1,
     [Key("add the damping as it is instead")] bool Absolute = false) : InverseCurvature
 {

@@ -14,7 +14,7 @@ namespace Gossip.Papers;
 /// <param name="Beta2">β₂.</param>
 /// <param name="Epsilon">ε.</param>
 [Choice("frugal", "adam on a block of coordinates, signs on the others (Zmushko et al., 2025)")]
-public sealed record Frugal(
+internal sealed record Frugal(
     [Key("the fraction of coordinates with adam's state, rounded to 1/n", Least = 0, Most = 1)] double Density = 0.25,
     [Key("steps until the next block has its turn; default 200", Least = 1)] int? Gap = null,
     [Key("the factor on the step size of the other coordinates", Least = 0)] double Free = 1,

@@ -10,7 +10,7 @@ namespace Gossip.Papers;
 /// The u_t are spread evenly over [0, 1) by the golden ratio.
 /// </summary>
 [Choice("harpg", "normalised momentum, corrected by a Hessian product, N-HARPG (Fatkhullin et al., 2023)")]
-public sealed record Harpg : CarriedMomentum
+internal sealed record Harpg : CarriedMomentum
 {
     private const double Golden = 0.6180339887498949;
 

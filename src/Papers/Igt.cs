@@ -6,7 +6,7 @@ namespace Gossip.Papers;
 
 /// <summary>N-PG-IGT, implicit gradient transport: g_t is the gradient at x_t + ((1 − η_t)/η_t)(x_t − x_{t−1}).</summary>
 [Choice("igt", "normalised momentum with gradients taken ahead, N-PG-IGT (Fatkhullin et al., 2023)")]
-public sealed record Igt : CarriedMomentum
+internal sealed record Igt : CarriedMomentum
 {
     /// <inheritdoc/>
     protected override (double Eta, double Gamma) Powers => (0.8, 1);

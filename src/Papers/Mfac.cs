@@ -13,7 +13,7 @@ namespace Gossip.Papers;
 /// <param name="Damping">λ.</param>
 /// <param name="Beta">β.</param>
 [Choice("m-fac", "steps along the inverse Fisher matrix of the last gradients (Frantar et al., 2021)")]
-public sealed record Mfac(
+internal sealed record Mfac(
     [Key("how many gradients make the Fisher matrix", Least = 1, Most = 1024)] int Window = 16,
     [Key("added to the diagonal of the Fisher matrix", Above = 0)] double Damping = 1,
     [Key("the decay of the velocity", Least = 0, Below = 1)] double Beta = 0) : LocalOptimizer

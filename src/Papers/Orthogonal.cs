@@ -16,7 +16,7 @@ namespace Gossip.Papers;
 /// </summary>
 /// <param name="Energy">θ.</param>
 [Choice("orthogonal", "keeps updates off the inputs of earlier tasks (problem.after), against forgetting (FOT, Bakman et al., 2024)")]
-public sealed record Orthogonal(
+internal sealed record Orthogonal(
     [Key("the fraction of the squares of a layer's earlier inputs that is protected", Above = 0, Below = 1)]
     double Energy = 0.95) : ServerOptimizer
 {

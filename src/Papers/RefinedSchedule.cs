@@ -12,7 +12,7 @@ namespace Gossip.Papers;
 /// <param name="Power">2 for SGD, 1 for Adam.</param>
 /// <param name="Smoothing">τ, the width of the median as a share of the run.</param>
 [Choice("refined", "step sizes from the gradient norms of an earlier run (Defazio et al., 2023)")]
-public sealed record RefinedSchedule(
+internal sealed record RefinedSchedule(
     [Key("the metrics.csv of a run with record.measures: [gradient-norm], or any table with a column gradient_norm")] string Norms,
     [Key("weights are the norms to minus this power: 2 for sgd, 1 for adam", Least = 1, Most = 2)] int Power = 2,
     [Key("the width of the running median of the norms, as a fraction of the run", Least = 0, Most = 1)]

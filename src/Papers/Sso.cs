@@ -13,7 +13,7 @@ namespace Gossip.Papers;
 /// <param name="Inner">m.</param>
 /// <param name="TargetStep">η; null takes the largest for which q lies above the loss.</param>
 [Choice("sso", "several steps on a surrogate for each gradient of an expensive loss (Lavington et al., 2023)")]
-public sealed record Sso(
+internal sealed record Sso(
     [Key("steps on the surrogate for each gradient of the loss", Least = 1)] int Inner = 5,
     [Key("the step size in the model's outputs; default 1 / the greatest curvature of the loss", Above = 0)] double? TargetStep = null) : LocalOptimizer
 {

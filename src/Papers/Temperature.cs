@@ -11,7 +11,7 @@ namespace Gossip.Papers;
 /// <param name="FirstTau">τ of the first rounds.</param>
 /// <param name="Cooldown">How many these are; null for none.</param>
 [Choice("temperature", "weights to the power 1/tau, between rows and clients counting alike; Cooldown (Li et al., 2024)")]
-public sealed record Temperature(
+internal sealed record Temperature(
     [Key("the temperature: 1 keeps the weights, and a large one makes them equal", Above = 0)] double Tau = 2,
     [Key("the temperature until the cooldown; default 5", Above = 0)] double? FirstTau = null,
     [Key("the rounds after which the temperature drops from first-tau to tau", Least = 1)] int? Cooldown = null) : Reweighting, IChecked

@@ -80,5 +80,5 @@ public sealed record Plan
     public required DualPoint Dual { get; init; }
 
     /// <summary>Where the links were designed: what bounds every other choice of links.</summary>
-    public DesignProof? Design { get; init; }
+    internal DesignProof? Design { get; init; }
 }

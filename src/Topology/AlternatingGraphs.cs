@@ -5,7 +5,7 @@ using Gossip.Core;
 namespace Gossip.Topology;
 
 /// <summary>Several graphs that take turns on the same nodes.</summary>
-public static class AlternatingGraphs
+internal static class AlternatingGraphs
 {
     /// <summary>
     /// The graphs with a common numbering. A file names only the nodes that have links in it, in an order of its own: where names differ, each graph gets the

@@ -4,7 +4,7 @@ using Gossip.Core;
 namespace Gossip.Topology;
 
 /// <summary>Which nodes can reach which.</summary>
-public static class Connectivity
+internal static class Connectivity
 {
     /// <summary>Whether every node reaches every other.</summary>
     public static bool IsConnected(this Graph graph) => graph.Components().Length == 1;

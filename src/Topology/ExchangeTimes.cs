@@ -6,7 +6,7 @@ namespace Gossip.Topology;
 /// <param name="Gradient">The time of a gradient, in milliseconds. Null takes <see cref="GraphFile.Gradient"/>, or 1.</param>
 /// <param name="Exchange">The time of an exchange without any distance, in milliseconds.</param>
 /// <param name="Distance">Milliseconds per unit of distance. Null takes <see cref="PerKilometre"/> on earth; points of a drawing then have no distances.</param>
-public sealed record ExchangeTimes(double? Gradient = null, double Exchange = 1, double? Distance = null)
+internal sealed record ExchangeTimes(double? Gradient = null, double Exchange = 1, double? Distance = null)
 {
     /// <summary>There and back at 200 km/ms, on a way that is 30 % longer than the great circle.</summary>
     public const double PerKilometre = 0.013;

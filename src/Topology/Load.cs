@@ -6,7 +6,7 @@ namespace Gossip.Topology;
 /// The time that a node spends on exchanges for each gradient: Σⱼ ℓᵢⱼλᵢⱼ, where ℓ is the time of an exchange over that of a gradient.
 /// The largest load is B. If nodes either compute or exchange, a unit of time lasts 1 + B gradients.
 /// </summary>
-public static class Load
+internal static class Load
 {
     /// <summary>The load of each node, for <paramref name="times"/> by edge number; without them it counts exchanges.</summary>
     public static double[] Of(RatedGraph rated, ImmutableArray<double> times = default)

@@ -5,7 +5,7 @@ namespace Gossip.Topology;
 /// neighbours, the rest for oneself. Symmetric and doubly stochastic whatever the graph; 1/3 on a ring, 1/n on a complete graph.
 /// (Xiao and Boyd, Systems &amp; Control Letters 53, 2004.)
 /// </summary>
-public sealed class MixingWeights
+internal sealed class MixingWeights
 {
     private readonly (int[] Nodes, double[] Weights)[] _rows;
 

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Gossip.Topology;
 
 /// <summary>Places for the nodes that have none.</summary>
-public static class Placement
+internal static class Placement
 {
     private const int Rounds = 200;
 

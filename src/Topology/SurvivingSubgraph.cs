@@ -1,7 +1,7 @@
 namespace Gossip.Topology;
 
 /// <summary>What is left of a graph when nodes are missing.</summary>
-public static class SurvivingSubgraph
+internal static class SurvivingSubgraph
 {
     /// <summary>
     /// The edges between nodes that are present, on the same node numbers. Where the missing ones have cut the graph

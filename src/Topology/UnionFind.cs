@@ -1,7 +1,7 @@
 namespace Gossip.Topology;
 
 /// <summary>Disjoint sets over 0…n−1, with path halving; a set is named by its lowest member.</summary>
-public sealed class UnionFind
+internal sealed class UnionFind
 {
     private readonly int[] _parent;
 

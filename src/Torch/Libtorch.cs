@@ -6,7 +6,7 @@ using TorchSharp;
 namespace Gossip.Torch;
 
 /// <summary>The native libraries under TorchSharp: loaded at first use, or refused in one line.</summary>
-public static class Libtorch
+internal static class Libtorch
 {
     private static readonly Lazy<string?> Loading = new(Load);
     private static readonly Lazy<LibtorchFolder?> Choosing = new(Choose);

@@ -10,7 +10,7 @@ namespace Gossip.Torch;
 /// <param name="ContentHash">SHA-512 of what is in the package, as NuGet's lock files have it.</param>
 /// <param name="Megabytes">Its size.</param>
 /// <param name="Files">The libraries that are needed; each needs those before it only.</param>
-public sealed record LibtorchPackage(string Platform, string ContentHash, int Megabytes, IReadOnlyList<string> Files)
+internal sealed record LibtorchPackage(string Platform, string ContentHash, int Megabytes, IReadOnlyList<string> Files)
 {
     /// <summary>The version that TorchSharp was made for.</summary>
     public const string Version = "2.10.0";

@@ -9,7 +9,7 @@ namespace Gossip.Torch;
 /// <param name="network">The network.</param>
 /// <param name="features">What training did to the columns.</param>
 /// <param name="x">The parameters.</param>
-public sealed class TrainedNetwork(Network network, FeatureMap features, double[] x) : IPredictor
+internal sealed class TrainedNetwork(Network network, FeatureMap features, double[] x) : IPredictor
 {
     /// <summary>Cross-entropy, which all networks are trained for.</summary>
     public RowsLoss Loss { get; } = new SoftmaxLoss();

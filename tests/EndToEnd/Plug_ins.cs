@@ -265,7 +265,7 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
     private static string Renamed(string text) =>
         FileNamespace().Replace(ChoiceName().Replace(text, "[Choice(\"z-$1\""), "").Insert(0, $"namespace {FileNamespace().Match(text).Groups[1]}\n{{\n") + "}\n";
 
-    [GeneratedRegex("^\\[Choice\\(\"([^\"]+)\"(?=.*\\npublic sealed)", RegexOptions.Multiline)]
+    [GeneratedRegex("^\\[Choice\\(\"([^\"]+)\"(?=.*\\n(public|internal) sealed)", RegexOptions.Multiline)]
     private static partial Regex ChoiceName();
 
     [GeneratedRegex(@"^namespace ([\w.]+);\n", RegexOptions.Multiline)]

@@ -11,7 +11,7 @@ public class Wire_round_trip
     [InlineData(EdgeMessageKind.Answer)]
     [InlineData(EdgeMessageKind.Refuse)]
     [InlineData(EdgeMessageKind.Message)]
-    public async Task Vectors_of_any_length_arrive_as_they_were_sent(EdgeMessageKind kind)
+    internal async Task Vectors_of_any_length_arrive_as_they_were_sent(EdgeMessageKind kind)
     {
         await using Inbox a = Inbox.Tcp("a"), b = Inbox.Tcp("b");
         // around the length that fills one frame (32757) and two, and far beyond

@@ -17,7 +17,7 @@ public sealed class Learners_on_clocks
     [InlineData(NetworkMixing.Tracked, false)]
     [InlineData(NetworkMixing.AdaptThenCombine, true)]
     [InlineData(NetworkMixing.Tracked, true)]
-    public void Give_the_same_bits_on_one_loop_and_on_actors_however_they_are_cut(NetworkMixing mixing, bool areRows)
+    internal void Give_the_same_bits_on_one_loop_and_on_actors_however_they_are_cut(NetworkMixing mixing, bool areRows)
     {
         Func<JointStream> streams = areRows ? Rows : () => Synthetic(rounds: 200, heterogeneity: 1);
         LearnerMethod method = areRows ? Sea.Convex(new Ball(3), 6, 10, 5) : Sea.Convex(Case.Ball, 2, 2.4, 1);

@@ -30,7 +30,7 @@ public class Weights_for_rounds
     [Theory]
     [InlineData(MixingObjective.FastestMixing, 1 - 1.0 / 8)]
     [InlineData(MixingObjective.FastestAveraging, 1 - 2.0 / 10)]
-    public void Meet_the_closed_forms_of_paths_stars_and_complete_graphs(MixingObjective objective, double star)
+    internal void Meet_the_closed_forms_of_paths_stars_and_complete_graphs(MixingObjective objective, double star)
     {
         Proven(Check.Graph("path:12"), objective).Value.ShouldBe(Math.Cos(Math.PI / 12), 1e-9);
         Proven(Check.Graph("star:9"), objective).Value.ShouldBe(star, 1e-8);

@@ -1,7 +1,7 @@
 namespace Gossip.Core;
 
 /// <summary>A part of a section whose keys do not stand in the code but follow from what there is, such as one for each measure.</summary>
-public interface IKeyed
+internal interface IKeyed
 {
     /// <summary>The keys.</summary>
     IReadOnlyList<Key> Keys { get; }

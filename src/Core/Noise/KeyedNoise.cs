@@ -5,7 +5,7 @@ namespace Gossip.Core;
 
 /// <summary>Noise as a function of a secret and the draw (HKDF): a server that repeats the round of a dead one releases the same numbers.</summary>
 /// <param name="secret">Any bytes.</param>
-public sealed class KeyedNoise(byte[] secret) : Noise
+internal sealed class KeyedNoise(byte[] secret) : Noise
 {
     private readonly byte[] _key = HMACSHA512.HashData("gossip noise"u8, secret);
 

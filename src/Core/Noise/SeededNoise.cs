@@ -3,7 +3,7 @@ namespace Gossip.Core;
 /// <summary>Noise of a simulation, with the same bits on every runtime. It protects nothing from those who know the seed.</summary>
 /// <param name="seed">The root seed.</param>
 /// <param name="node">Whose it is.</param>
-public sealed class SeededNoise(ulong seed, int node) : Noise
+internal sealed class SeededNoise(ulong seed, int node) : Noise
 {
     private readonly CounterStream _streams = new(seed, RandomStreamId.Privacy, node);
 

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace Gossip.Core;
 
 /// <summary>Noise from the system's cryptographic generator: new at every call, and kept nowhere.</summary>
-public sealed class SystemNoise : Noise
+internal sealed class SystemNoise : Noise
 {
     /// <inheritdoc/>
     protected override void Fill(long stream, int first, Span<ulong> bits) => RandomNumberGenerator.Fill(MemoryMarshal.AsBytes(bits));

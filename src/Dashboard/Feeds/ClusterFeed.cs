@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Dashboard.Views;
 using Gossip.Core;
@@ -23,8 +22,7 @@ namespace Gossip.Dashboard.Feeds;
 /// <param name="title">The experiment's name.</param>
 /// <param name="subtitle">What runs, in a line.</param>
 /// <param name="notes">Whether to tell of processes that come and go, where nobody else does.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterFeed(DashboardState board, string title, string subtitle = "", bool notes = false)
+internal sealed class ClusterFeed(DashboardState board, string title, string subtitle = "", bool notes = false)
 {
     /// <summary>What is known where nobody measures.</summary>
     private static readonly string[] Unmeasured = ["time", "consensus_distance", "rounds", "updates"];

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Measures;
@@ -15,8 +14,7 @@ namespace Gossip.Dashboard.Feeds;
 /// Looks at a running cluster through the lanes of some of its processes, and gives it orders. While nobody looks at the page, they
 /// are asked less often. It fetches the nodes' models only for a meter, or to shade the nodes of a small run on a page that is open.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterSource : IAsyncDisposable
+internal sealed class ClusterSource : IAsyncDisposable
 {
     private static readonly TimeSpan Late = TimeSpan.FromSeconds(2.5), Every = TimeSpan.FromMilliseconds(500), EveryUnwatched = TimeSpan.FromSeconds(5);
     private readonly ClusterClient _client;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Dashboard.Views;
@@ -12,8 +11,7 @@ using Gossip.Topology;
 namespace Gossip.Dashboard.Feeds;
 
 /// <summary>Puts the folder of a run on a board: one that has ended, or one that still goes on, whose files are read as they grow.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FolderFeed : IAsyncDisposable
+internal sealed class FolderFeed : IAsyncDisposable
 {
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(1), Silent = TimeSpan.FromMinutes(2);
     private readonly DashboardState _board;

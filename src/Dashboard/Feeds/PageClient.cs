@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Dashboard.Feeds;
 
 /// <summary>A client of a cluster that owns no nodes and names no experiment: its secret or certificate is enough to look on.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PageClient
+internal static class PageClient
 {
     /// <summary>Such a client; <paramref name="who"/> tells it from others in messages.</summary>
     public static ClusterClient Of(string who, string? secret, ClusterCertificate? certificate) => new(new()

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Diagnostics.Metrics;
 using Gossip.Experiments.Measures;
 using Gossip.Nodes.Vitals;
@@ -7,8 +6,7 @@ using Gossip.Nodes.Vitals;
 namespace Gossip.Dashboard.Operation;
 
 /// <summary>What is measured of a whole cluster as metrics: a gauge for each column, whichever there are.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterGauges : IDisposable
+internal sealed class ClusterGauges : IDisposable
 {
     private readonly Meter _meter = new(Instruments.Name);
     private readonly ConcurrentDictionary<string, double> _values = new(StringComparer.Ordinal);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Dashboard.Serving;
 using Gossip.Nodes.Vitals;
 using Microsoft.AspNetCore.Builder;
@@ -11,8 +10,7 @@ namespace Gossip.Dashboard.Operation;
 /// Probes of a process's health, for everybody: <c>/health/startup</c>, <c>/health/live</c> and <c>/health/ready</c> answer 200 or 503, and
 /// say why not in plain words.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class HealthRoom(Health health) : IEndpointModule
+internal sealed class HealthRoom(Health health) : IEndpointModule
 {
     /// <inheritdoc/>
     public bool IsOpen => true;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Dashboard.Serving;
@@ -16,8 +15,7 @@ namespace Gossip.Dashboard.Operation;
 /// The metrics of a process, and of a cluster as far as it measures that, for Prometheus at <c>/metrics</c>; and metrics and traces to an OpenTelemetry collector where
 /// <c>OTEL_EXPORTER_OTLP_ENDPOINT</c> names one, under OpenTelemetry's own variables.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Telemetry : IEndpointModule, IDisposable
+internal sealed class Telemetry : IEndpointModule, IDisposable
 {
     private const string Endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT", Share = "OTEL_TRACES_SAMPLER_ARG";
     private const double UsualShare = 0.01;

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using Microsoft.AspNetCore.Routing;
 
 namespace Gossip.Dashboard.Serving;
 
 /// <summary>A part of a site: the paths that belong together.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IEndpointModule
+internal interface IEndpointModule
 {
     /// <summary>Whether anybody may ask without the token. For probes of health, which say yes or no and nothing else.</summary>
     bool IsOpen => false;

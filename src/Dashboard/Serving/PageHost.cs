@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
 using Gossip.Core;
@@ -18,8 +17,7 @@ namespace Gossip.Dashboard.Serving;
 /// A small web site inside any process: rooms behind one <see cref="AccessPolicy"/>. It reads no settings but its own, writes no logs and
 /// leaves signals to its process.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PageHost : IAsyncDisposable
+internal sealed class PageHost : IAsyncDisposable
 {
     internal const int LargestRequest = 8 << 20;
     private readonly WebApplication _app;

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Gossip.Dashboard.Serving;
 
 /// <summary>Where a site listens and who may see it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SiteOptions
+internal sealed record SiteOptions
 {
     /// <summary>Where a site listens unless it is told otherwise.</summary>
     public const string DefaultAddress = "127.0.0.1:8080";

@@ -1,7 +1,4 @@
-using System.ComponentModel;
-
 namespace Gossip.Dashboard.Views;
 
 /// <summary>How far a page has read a <see cref="DashboardState"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Cursor(long Edition, int Points, int Notices);
+internal readonly record struct Cursor(long Edition, int Points, int Notices);

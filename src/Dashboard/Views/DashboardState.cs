@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
@@ -8,8 +7,7 @@ namespace Gossip.Dashboard.Views;
 /// <summary>
 /// Keeps what pages are shown: feeds put it there, any number of pages read it, each from where it was. For several threads.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DashboardState
+internal sealed class DashboardState
 {
     private const int MostPoints = 3000, MostNotices = 400;
     private readonly Lock _gate = new();

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Gossip.Dashboard.Views;
 
 /// <summary>A figure with its name.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Tile(string Name, string Value, string Note = "")
+internal sealed record Tile(string Name, string Value, string Note = "")
 {
     /// <summary>What the page shows. Programs find a tile by its name, so that stays as it is.</summary>
     [JsonInclude]
@@ -13,8 +11,9 @@ public sealed record Tile(string Name, string Value, string Note = "")
 }
 
 /// <summary>A node: where it stands, and the shade of its error, q0 to q6, plain or gone.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeLine(int Id, string Name, string Process, bool IsThere, string Shade, string Error, string Gradients, string Exchanges, string Time, string GradientTime)
+internal sealed record NodeLine(
+    int Id, string Name, string Process, bool IsThere, string Shade, string Error, string Gradients, string Exchanges, string Time,
+    string GradientTime)
 {
     /// <summary>The share of the time in which it has computed lately; empty where that is not measured.</summary>
     public string Busy { get; init; } = "";
@@ -25,20 +24,18 @@ public sealed record NodeLine(int Id, string Name, string Process, bool IsThere,
 }
 
 /// <summary>An edge: exchanges per unit of time as planned and as they are, and how it fares: well, weak, poor, young, unused or gone.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record EdgeLine(int I, int J, string Planned, string Realised, double Width, string State, string RoundTrip);
+internal sealed record EdgeLine(int I, int J, string Planned, string Realised, double Width, string State, string RoundTrip);
 
 /// <summary>A process.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ProcessLine(string Name, string Number, bool IsThere, string Nodes, string Epoch, string Time, string Unit, string Margin, string Sent, string Words);
+internal sealed record ProcessLine(
+    string Name, string Number, bool IsThere, string Nodes, string Epoch, string Time, string Unit, string Margin, string Sent,
+    string Words);
 
 /// <summary>Something that was told.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Notice(string At, string Who, string Line);
+internal sealed record Notice(string At, string Who, string Line);
 
 /// <summary>A chart of points: the column across, and those drawn over it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Chart(string Title, string Across, string AcrossName, bool IsLog, IReadOnlyList<Series> Series);
+internal sealed record Chart(string Title, string Across, string AcrossName, bool IsLog, IReadOnlyList<Series> Series);
 
 /// <summary>A span that is marked on all charts, in the run's time and in seconds. One without an end lasts until now.</summary>
 internal sealed record Band(string Words, double From, double? To, double FromSeconds, double? ToSeconds);
@@ -47,13 +44,10 @@ internal sealed record Band(string Words, double From, double? To, double FromSe
 internal sealed record PoolLines(IReadOnlyList<string> Members, IReadOnlyList<string> Changes);
 
 /// <summary>A curve of a chart.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Series(string Column, string Name, string Style);
+internal sealed record Series(string Column, string Name, string Style);
 
 /// <summary>Where the nodes lie on paper.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Drawing(double Width, double Height, double Radius, bool HasNames, IReadOnlyList<Spot> Spots, string Words);
+internal sealed record Drawing(double Width, double Height, double Radius, bool HasNames, IReadOnlyList<Spot> Spots, string Words);
 
 /// <summary>A node's place.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Spot(int Id, double X, double Y);
+internal sealed record Spot(int Id, double X, double Y);

@@ -1,7 +1,4 @@
-using System.ComponentModel;
-
 namespace Gossip.Dashboard.Views;
 
 /// <summary>A training loop, with the peers that it sees, its bytes and its achieved H.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PeerLine(string Name, bool IsThere, string State, string Steps, string Members, string Sent, string Every);
+internal sealed record PeerLine(string Name, bool IsThere, string State, string Steps, string Members, string Sent, string Every);

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Dashboard.Views;
 
 /// <summary>Where a run stands now.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RunStatus
+internal sealed record RunStatus
 {
     /// <summary>Before anything is known.</summary>
     public static readonly RunStatus Nothing = new() { Title = "gossip", State = "waiting", Words = "no data yet" };

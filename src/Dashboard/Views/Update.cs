@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -8,8 +7,7 @@ namespace Gossip.Dashboard.Views;
 /// What a page is told: first the whole, then again and again what is present, with what has been added since. Texts are for people
 /// and may hold anything; a page shows them as text.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Update
+internal sealed record Update
 {
     private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
     {

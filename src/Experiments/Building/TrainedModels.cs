@@ -4,7 +4,7 @@ using Gossip.Objectives.Models;
 namespace Gossip.Experiments.Running;
 
 /// <summary>Models that runs have left.</summary>
-public static class TrainedModels
+internal static class TrainedModels
 {
     /// <summary>Reads the model of a run from its folder, or from its model.json; mistakes are <see cref="InputException"/>s.</summary>
     public static IPredictor Read(string path)

@@ -134,7 +134,7 @@ public sealed record Experiment
     public CheckpointSettings Checkpoint { get; init; } = new();
 
     /// <summary>The document it was read from: places for messages, and the resolved text.</summary>
-    public Document Source { get; internal init; } = null!;
+    internal Document Source { get; init; } = null!;
 
     /// <summary>What code for all families may know of the method.</summary>
     internal MethodProfile Profile => MethodProfile.Of(Method);
@@ -212,13 +212,13 @@ public sealed record Experiment
     public static Experiment Read(string path, IEnumerable<string>? changes = null) => Read(path, (changes ?? []).Select(Change.OfOption));
 
     /// <summary>The same with changes that are known by other options than <c>--set</c>.</summary>
-    public static Experiment Read(string path, IEnumerable<Change> changes) => Parse(TextOf(path, "an experiment file"), path, changes);
+    internal static Experiment Read(string path, IEnumerable<Change> changes) => Parse(TextOf(path, "an experiment file"), path, changes);
 
     /// <summary>Reads an experiment from its text, as if it stood in the file <paramref name="path"/>.</summary>
     public static Experiment Parse(string text, string path, IEnumerable<string>? changes = null) => Parse(text, path, (changes ?? []).Select(Change.OfOption));
 
     /// <summary>The same with changes that are known by other options than <c>--set</c>.</summary>
-    public static Experiment Parse(string text, string path, IEnumerable<Change> changes)
+    internal static Experiment Parse(string text, string path, IEnumerable<Change> changes)
     {
         Document document = Document.Parse(text, path, changes);
         if (document.Given.Children.ContainsKey("experiment") && !document.Given.Children.ContainsKey("problem")) throw InputException.At(path, "a sweep", "an experiment; 'gossip sweep' runs sweeps");

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 
 namespace Gossip.Experiments.Processes;
 
 /// <summary>Node numbers as people write them: <c>0-3,7</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NodeList
+internal static class NodeList
 {
     /// <summary>Reads numbers below <paramref name="nodes"/>, in ascending order; <paramref name="place"/> is what mistakes are told under, and <paramref name="all"/> says how many there are.</summary>
     public static IReadOnlyList<int> Parse(string text, int nodes, string place, string? all = null)

@@ -42,7 +42,7 @@ public sealed record StopSettings(
     public bool IsReached(Row now) => Reached(now) is not null;
 
     /// <summary>The first of the goals that is reached; null where none is, and before anything has happened: then all nodes agree.</summary>
-    public Column? Reached(Row now) => now.Time <= 0 ? null : Met(now);
+    internal Column? Reached(Row now) => now.Time <= 0 ? null : Met(now);
 
     /// <summary>The same at any time. A job's time stands still during absences, so it may reach a goal at time 0.</summary>
     internal Column? Met(Row now) =>

@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Report;
 /// How a run came closer to the optimum: its error against time with the proven bound
 /// beside it, and its distance, consensus and suboptimality.
 /// </summary>
-public static class ConvergencePlot
+internal static class ConvergencePlot
 {
     /// <summary>The name of the axis of time.</summary>
     internal const string Time = "time, in expected gradients per node";

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Gossip.Experiments.Report;
 
 /// <summary>Numbers as people read them: three significant digits, thousands in groups, powers of ten raised.</summary>
-public static class Display
+internal static class Display
 {
     private const string Raised = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 

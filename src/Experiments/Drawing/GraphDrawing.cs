@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Report;
 /// Draws graphs: an edge's width is proportional to its rate (so the ink of an edge is its rate times its length),
 /// a node's shade tells its error. The same input gives the same bytes.
 /// </summary>
-public static class GraphDrawing
+internal static class GraphDrawing
 {
     private const double Widest = 720, WidestOfPair = 560;
 

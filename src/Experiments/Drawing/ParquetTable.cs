@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Exports;
 /// A table as a Parquet file: columns of texts, counts and numbers, all of one length, in one row group. What a cell does not
 /// have is null there, as an empty cell of a CSV file is. The same table gives the same bytes.
 /// </summary>
-public sealed class ParquetTable
+internal sealed class ParquetTable
 {
     private readonly List<(Column Field, int Rows, Action<ColumnWriter> Write)> _columns = [];
 

@@ -1,4 +1,4 @@
 namespace Gossip.Experiments.Report;
 
 /// <summary>One line of a report's table: what is told, its value, and where needed a word on how to read it.</summary>
-public readonly record struct ReportEntry(string Label, string Value, string Note = "");
+internal readonly record struct ReportEntry(string Label, string Value, string Note = "");

@@ -7,7 +7,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Running;
 
 /// <summary>events.csv: <c>time,event,i,j</c>, an event being a <c>gradient</c> of node i or an <c>exchange</c> of i and j.</summary>
-public static class EventFile
+internal static class EventFile
 {
     internal const string Header = "time,event,i,j";
     private const int NumbersEach = 2;

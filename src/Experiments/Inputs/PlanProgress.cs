@@ -4,7 +4,7 @@ using Gossip.Sdp;
 namespace Gossip.Experiments.Running;
 
 /// <summary>How far the planning of rates is, told in words; and its end when asked to stop.</summary>
-public static class PlanProgress
+internal static class PlanProgress
 {
     /// <summary>Solves a program like <see cref="RatePlanner.Solve"/>, on a thread of its own, so that a request to stop is heard at once.</summary>
     /// <exception cref="OperationCanceledException">asked to stop</exception>

@@ -5,7 +5,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Running;
 
 /// <summary>Rates from a file: an edge list with a rate on every line, or a plan.</summary>
-public static class RateFile
+internal static class RateFile
 {
     /// <summary>Reads rates for the edges of <paramref name="graph"/>: exactly these.</summary>
     public static RatedGraph Read(string path, Graph graph)

@@ -7,7 +7,7 @@ using Gossip.Objectives.Streams;
 namespace Gossip.Experiments.Running;
 
 /// <summary>What surrounds the making of a <see cref="GossipSetup"/> without changing it.</summary>
-public sealed record SetupOptions
+internal sealed record SetupOptions
 {
     /// <summary>The folder of the run that goes on or is run again: its plans need not be found a second time.</summary>
     public RunFolder? Folder { get; init; }

@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Running;
 /// no state, so any number of threads may use one. The problems asked for last are kept.
 /// </summary>
 /// <param name="most">How many are kept.</param>
-public sealed class SharedProblems(int most)
+internal sealed class SharedProblems(int most)
 {
     private readonly List<(ProblemOptions Options, Lazy<Problem> Problem)> _kept = [];
 

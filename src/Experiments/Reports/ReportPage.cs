@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Report;
 /// The report of a run as one file: it opens offline, asks nothing of any other place, runs no script, and reads well
 /// on a phone, in the dark, on paper and aloud. All that comes from the run is escaped.
 /// </summary>
-public static class ReportPage
+internal static class ReportPage
 {
     private const int TableRows = 25;
 

@@ -4,7 +4,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Report;
 
 /// <summary>Everything that the page of a finished run tells.</summary>
-public sealed record RunReport
+internal sealed record RunReport
 {
     /// <summary>The experiment's name.</summary>
     public required string Title { get; init; }

@@ -3,7 +3,7 @@ namespace Gossip.Experiments.Running;
 /// <summary>The node that spends most time on exchanges.</summary>
 /// <param name="Node">Its number.</param>
 /// <param name="Load">B: the time of its exchanges in a unit of time, over the time of a gradient.</param>
-public sealed record BusiestNode(int Node, double Load)
+internal sealed record BusiestNode(int Node, double Load)
 {
     /// <summary>The first of the nodes with the largest load; rounding does not decide.</summary>
     public static BusiestNode Of(double[] loads)

@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Running;
 /// Keeps other writers out of a folder until it is disposed of. The operating system holds the lock, on a hidden file, and frees it
 /// when the process ends in whatever way. Readers need none.
 /// </summary>
-public sealed class FolderLock : IDisposable
+internal sealed class FolderLock : IDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private readonly IReadOnlyList<string> _made;

@@ -8,7 +8,7 @@ using Gossip.Topology.Files;
 namespace Gossip.Experiments.Exports;
 
 /// <summary>A graph with its rates, and costs where it has some, for programs that know graphs. Nodes are numbered as here; names and places go along.</summary>
-public static class GraphExport
+internal static class GraphExport
 {
     private const string Namespace = "http://graphml.graphdrawing.org/xmlns";
 

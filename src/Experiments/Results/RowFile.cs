@@ -4,7 +4,7 @@ using Gossip.Core;
 namespace Gossip.Experiments.Measures;
 
 /// <summary>A CSV file of measurements, written row by row so that a killed run keeps what it measured.</summary>
-public sealed class RowFile : IDisposable
+internal sealed class RowFile : IDisposable
 {
     private readonly StreamWriter _text;
 

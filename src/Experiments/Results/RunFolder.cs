@@ -13,7 +13,7 @@ namespace Gossip.Experiments.Running;
 /// </summary>
 /// <param name="path">The folder.</param>
 /// <param name="stop">Ends the writing of files with an <see cref="OperationCanceledException"/>; they are not there then.</param>
-public sealed partial class RunFolder(string path, CancellationToken stop = default)
+internal sealed partial class RunFolder(string path, CancellationToken stop = default)
 {
     /// <summary>The resolved experiment.</summary>
     public const string Experiment = "experiment.yaml";

@@ -5,7 +5,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Running;
 
 /// <summary>state.csv: every row of every node at its own last event.</summary>
-public static class StateFile
+internal static class StateFile
 {
     /// <summary>
     /// Writes <c>node,time,row,c1..cd</c>, with the nodes' names; numbers round-trip. <paramref name="nodes"/> says which nodes these are, where they

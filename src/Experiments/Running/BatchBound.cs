@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Running;
 /// <param name="Batch">Rows of a batch.</param>
 /// <param name="Rate">The largest step size at which batches are stable at every node by itself.</param>
 /// <param name="IsExact">Whether it is exact; else larger ones may be stable too.</param>
-public sealed record BatchBound(int Batch, double Rate, bool IsExact)
+internal sealed record BatchBound(int Batch, double Rate, bool IsExact)
 {
     /// <summary>The bound of a problem's batches; null where gradients are exact, or nothing is known of single rows.</summary>
     public static BatchBound? Of(Problem problem) => problem.StableRate is ({ } rate, { } isExact)

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Running;
@@ -15,8 +14,7 @@ namespace Gossip.Experiments.Processes;
 /// What all processes of a cluster must agree on, in 32 bytes: the shared settings, the nodes, the preparation of the data, and the
 /// constants of the steps. Numbers are rounded, since their last bits may depend on the machine.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ClusterDigest
+internal static class ClusterDigest
 {
     /// <summary>The digest of members that have not built their nodes yet.</summary>
     internal static byte[] OfStudy(Experiment experiment, Graph? graph) => With(experiment, $"study {Edges(graph)}", null, "");

@@ -1,9 +1,6 @@
-using System.ComponentModel;
-
 namespace Gossip.Experiments.Processes;
 
 /// <summary>How the processes of a cluster on this machine are started.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterLaunch
 {
     /// <summary>The program and the arguments that make it <c>gossip</c>.</summary>
@@ -28,5 +25,5 @@ public sealed record ClusterLaunch
     internal Objectives.Programs.IDeviceProcesses? Devices { get; init; }
 
     /// <summary>Shown the cluster several times a second; null shows it to nobody.</summary>
-    public Action<ClusterSnapshot>? Seen { get; init; }
+    internal Action<ClusterSnapshot>? Seen { get; init; }
 }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Experiments.Measures;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
@@ -7,8 +6,7 @@ namespace Gossip.Experiments.Processes;
 
 /// <summary>A running cluster as somebody saw it at one moment.</summary>
 /// <param name="Reports">What its processes said lately.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterSnapshot(IReadOnlyList<ProcessReport> Reports)
+internal sealed record ClusterSnapshot(IReadOnlyList<ProcessReport> Reports)
 {
     /// <summary>What was measured; null where nobody measures, or nothing has begun.</summary>
     public Row? Point { get; init; }

@@ -4,7 +4,7 @@ using Gossip.Nodes.Clocks;
 namespace Gossip.Experiments.Running;
 
 /// <summary>Writes events to a file as they happen, a second late at most. For several threads.</summary>
-public sealed class EventRecorder : IDisposable
+internal sealed class EventRecorder : IDisposable
 {
     private readonly Lock _gate = new();
     private readonly StreamWriter _text;

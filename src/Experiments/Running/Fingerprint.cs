@@ -13,7 +13,7 @@ namespace Gossip.Experiments.Running;
 /// What a run computes on, whatever the files were called: hashes of x* (which every row of data moves, or of the objectives where x* is not known), of the start,
 /// of the rated graphs and of recorded clocks. Two setups with the same fingerprint and settings give the same bits.
 /// </summary>
-public sealed record Fingerprint(string Data, string Start, string Graph, string Clocks)
+internal sealed record Fingerprint(string Data, string Start, string Graph, string Clocks)
 {
     private const string Bounded = "bounded ";
 

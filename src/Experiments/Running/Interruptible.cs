@@ -1,7 +1,7 @@
 namespace Gossip.Experiments.Running;
 
 /// <summary>Long work that writes nothing, so that it can be left in the middle.</summary>
-public static class Interruptible
+internal static class Interruptible
 {
     /// <summary>
     /// Does the work on a thread of its own, and leaves that thread to itself when asked to stop: whatever it is busy with, the caller

@@ -1,9 +1,6 @@
-using System.ComponentModel;
-
 namespace Gossip.Experiments.Processes;
 
 /// <summary>Where secret and certificate come from; null where nothing was given.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SecuritySources
 {
     /// <summary>The secret itself.</summary>

@@ -16,7 +16,7 @@ namespace Gossip.Experiments.Running;
 /// An experiment made ready: data read, graph built, rates checked, optimum found. All that can be wrong with a user's input has been told
 /// by then, and nothing has been written. Whatever differs by kind of run is said here; all that uses it is the same for all kinds.
 /// </summary>
-public abstract class Setup : IDisposable
+internal abstract class Setup : IDisposable
 {
     private protected Setup(Experiment experiment, string columns, IReadOnlyList<Measure>? own = null)
     {

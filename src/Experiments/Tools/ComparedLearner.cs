@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Online;
 /// <param name="Name">Its name among them, and that of its folder.</param>
 /// <param name="Result">What it left; null where it could not go on.</param>
 /// <param name="Error">Why it could not.</param>
-public sealed record ComparedLearner(string Name, RunResult? Result, string Error)
+internal sealed record ComparedLearner(string Name, RunResult? Result, string Error)
 {
     /// <summary>Its mean loss; +∞ where it has none.</summary>
     public double Loss => Result?.Summary.Loss ?? double.PositiveInfinity;

@@ -11,7 +11,7 @@ namespace Gossip.Experiments.Online;
 /// <param name="Name">The name of all together.</param>
 /// <param name="Folder">Where their folders are.</param>
 /// <param name="Learners">The learners, the one with the least loss first.</param>
-public sealed record ComparisonResult(string Name, string Folder, IReadOnlyList<ComparedLearner> Learners)
+internal sealed record ComparisonResult(string Name, string Folder, IReadOnlyList<ComparedLearner> Learners)
 {
     private const int Colours = 8;
 

@@ -10,7 +10,7 @@ namespace Gossip.Experiments.Online;
 /// <summary>
 /// Several learners on one live stream, which can be read only once: each is a run of its own in a folder of its own, and all are fed the same lines.
 /// </summary>
-public sealed class LearnerComparison
+internal sealed class LearnerComparison
 {
     /// <summary>The key that makes a stream live.</summary>
     internal const string Input = "problem.stream.input";

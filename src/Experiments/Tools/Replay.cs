@@ -5,7 +5,7 @@ using Gossip.Experiments.Measures;
 namespace Gossip.Experiments.Running;
 
 /// <summary>Runs a run again, from the resolved experiment in its folder, and compares. Writes nothing.</summary>
-public static class Replay
+internal static class Replay
 {
     /// <summary>Replays the run in a folder; <paramref name="told"/> hears in words what takes long before it begins.</summary>
     public static ReplayVerdict Of(string path, Action<Progress>? progress = null, Action<string>? told = null, CancellationToken stop = default)

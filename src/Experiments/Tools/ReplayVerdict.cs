@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Running;
 /// <param name="Expected">The digest in its summary.</param>
 /// <param name="FirstDifference">Where it first differs, in words; null where it does not.</param>
 /// <param name="Interrupted">Whether somebody stopped it before it could tell.</param>
-public sealed record ReplayVerdict(bool Equal, string Digest, string Expected, string? FirstDifference, bool Interrupted = false)
+internal sealed record ReplayVerdict(bool Equal, string Digest, string Expected, string? FirstDifference, bool Interrupted = false)
 {
     private static readonly JsonSerializerOptions Options = new()
     {

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>Every update is a round of its own.</summary>
 [Choice("async-fedavg", "asynchronous FedAvg: the server applies each update as it arrives (Fraboni et al., 2023)")]
-public sealed record AsyncFedAvg : ServerOptions
+internal sealed record AsyncFedAvg : ServerOptions
 {
     /// <summary>See <see cref="FederatedMethod.Combine"/>; null means differences.</summary>
     [Key("latest-models: an update replaces its client's part of the model, which settles at fedavg's model with fedavg's step size, or"

@@ -8,7 +8,7 @@ namespace Gossip.Methods.Federated;
 /// </summary>
 /// <param name="Memory">How many of a client's updates the mean reaches back, about.</param>
 [Choice("estimated", "like unbiased, from the participation so far")]
-public sealed record EstimatedWeights(double Memory = 1000) : WeightPolicy
+internal sealed record EstimatedWeights(double Memory = 1000) : WeightPolicy
 {
     /// <summary>A gap counts at most this many times the mean so far, so that one long absence makes no giant step.</summary>
     internal const double MostRelative = 10;

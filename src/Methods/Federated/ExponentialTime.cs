@@ -5,7 +5,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>T is exponential with the nominal time as its mean: a client that is at work may be done at any moment, however long it has worked.</summary>
 [Choice("exponential", "mostly short, sometimes long")]
-public sealed record ExponentialTime : DurationDistribution
+internal sealed record ExponentialTime : DurationDistribution
 {
     /// <inheritdoc/>
     public override bool IsRandom => true;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>A round ends with its c-th update (Nguyen et al., AISTATS 2022).</summary>
 [Choice("fedbuff", "rounds with a fixed number of updates (Nguyen et al., 2022)")]
-public sealed record FedBuff : ServerOptions
+internal sealed record FedBuff : ServerOptions
 {
     /// <summary>c.</summary>
     [Key("the number of updates per round", Least = 1)]

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>A round ends every Δt, with whatever has come (Fraboni et al., JMLR 2023).</summary>
 [Choice("fedfix", "rounds of a fixed duration (Fraboni et al., 2023)")]
-public sealed record FedFix : ServerOptions
+internal sealed record FedFix : ServerOptions
 {
     /// <summary>Δt.</summary>
     [Key("the duration of a round", Above = 0)]

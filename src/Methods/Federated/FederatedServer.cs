@@ -12,7 +12,7 @@ namespace Gossip.Methods.Federated;
 /// <param name="seed">The root seed, for cohorts.</param>
 /// <param name="isAveraged">Whether a model counts for the mean: model n is that after n rounds.</param>
 /// <param name="state">What it changes.</param>
-public sealed partial class FederatedServer(
+internal sealed partial class FederatedServer(
     FederatedMethod method, IReadOnlyList<double> importance, double[] weights, ulong seed, Func<long, bool> isAveraged, ServerState state)
 {
     private readonly double[] _probabilities = [.. Weighting.Expected(method.Weights, importance)];

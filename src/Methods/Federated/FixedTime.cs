@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>T is always the nominal time.</summary>
 [Choice("fixed", "constant times")]
-public sealed record FixedTime : DurationDistribution
+internal sealed record FixedTime : DurationDistribution
 {
     /// <summary>Times that differ by less are the same time: 0.6/0.2 is meant to be 3.</summary>
     private const double Slack = 1e-9;

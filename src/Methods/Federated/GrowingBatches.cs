@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Gossip.Methods.Federated;
 
 /// <summary>A <see cref="BatchGrowth"/> at work, in rounds that wait for all their clients.</summary>
-public sealed class GrowingBatches(BatchGrowth rule, int clients)
+internal sealed class GrowingBatches(BatchGrowth rule, int clients)
 {
     private double _noise;
 

@@ -7,4 +7,4 @@ namespace Gossip.Methods.Federated;
 /// timer does. Fast clients then count too much.
 /// </summary>
 [Choice("identical", "equal weights")]
-public sealed record IdenticalWeights : WeightPolicy;
+internal sealed record IdenticalWeights : WeightPolicy;

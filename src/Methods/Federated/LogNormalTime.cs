@@ -6,7 +6,7 @@ namespace Gossip.Methods.Federated;
 /// <summary>T is log-normal with the nominal time as its mean: usually a little below it, at times far above.</summary>
 /// <param name="Sigma">σ, the standard deviation of ln T.</param>
 [Choice("log-normal", "mostly below the mean, sometimes far above")]
-public sealed record LogNormalTime([Key("the standard deviation of ln(time)", Above = 0)] double Sigma = 0.5) : DurationDistribution
+internal sealed record LogNormalTime([Key("the standard deviation of ln(time)", Above = 0)] double Sigma = 0.5) : DurationDistribution
 {
     /// <inheritdoc/>
     public override bool IsRandom => true;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>T is one of the times that were measured of the client, each as likely as the others.</summary>
 /// <param name="Measured">The times of each client, at least one each.</param>
-public sealed record MeasuredTime(IReadOnlyList<IReadOnlyList<double>> Measured) : DurationDistribution
+internal sealed record MeasuredTime(IReadOnlyList<IReadOnlyList<double>> Measured) : DurationDistribution
 {
     /// <inheritdoc/>
     public override bool IsRandom => Measured.Any(times => times.Distinct().Count() > 1);

@@ -7,4 +7,4 @@ namespace Gossip.Methods.Federated;
 /// overshoots, but with sampling, small clients count more than their pᵢ.
 /// </summary>
 [Choice("normalised", "for fedavg: the weights of each round's clients add up to 1, as in Flower")]
-public sealed record NormalisedWeights : WeightPolicy;
+internal sealed record NormalisedWeights : WeightPolicy;

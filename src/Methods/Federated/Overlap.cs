@@ -1,7 +1,7 @@
 namespace Gossip.Methods.Federated;
 
 /// <summary>What the server adds while clients are at work: the staler their models are, the smaller their steps must be.</summary>
-public static class Overlap
+internal static class Overlap
 {
     /// <summary>What is nearer to 1 is 1 but for rounding: all wait for all.</summary>
     public const double Slack = 1e-9;

@@ -1,7 +1,7 @@
 namespace Gossip.Methods.Federated;
 
 /// <summary>φᵢ, how many updates of client i a round has on average.</summary>
-public static class Participation
+internal static class Participation
 {
     /// <summary>
     /// φᵢ in closed form, or null where there is none (several clients to a buffer, or a limit on staleness or concurrency): then it is counted on the schedule, which

@@ -7,7 +7,7 @@ namespace Gossip.Methods.Federated;
 /// All that a server knows, as a plain value: the model, what the open round has gathered, and a few numbers a client.
 /// Saved and loaded it goes on with the same bits. Only the table of <see cref="CombineRule.LatestModels"/> is saved apart, by the runtime.
 /// </summary>
-public sealed class ServerState : IDisposable
+internal sealed class ServerState : IDisposable
 {
     private readonly AlignedBuffer _vectors;
     private readonly int _length;

@@ -1,7 +1,7 @@
 namespace Gossip.Methods.Federated;
 
 /// <summary>What the rounds really minimise: Σ q̃ᵢ fᵢ with q̃ the normalised sums of what each client's updates counted.</summary>
-public static class Surrogate
+internal static class Surrogate
 {
     /// <summary>q̃ᵢ = qᵢ/Σq; all zero where nothing has counted yet.</summary>
     public static double[] Normalised(IReadOnlyList<double> q)

@@ -1,7 +1,7 @@
 namespace Gossip.Methods.Federated;
 
 /// <summary>From a policy and what is known of the clients to the numbers dᵢ that multiply their updates.</summary>
-public static class Weighting
+internal static class Weighting
 {
     /// <summary>An update makes up for updates that were dropped as stale, but counts for at most so many, itself included.</summary>
     internal const int MostCompensation = 4;

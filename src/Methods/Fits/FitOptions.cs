@@ -4,7 +4,7 @@ namespace Gossip.Methods.Fits;
 
 /// <summary>A method that fits a linear model to the rows of all nodes as if they were pooled. It needs only sums over the nodes.</summary>
 [Choice("a fit of the pooled rows", "counts passes; use stop.time")]
-public abstract record FitOptions : MethodOptions
+internal abstract record FitOptions : MethodOptions
 {
     /// <summary>The most coefficients of <c>newton</c>, whose Hessian then has 16 MB.</summary>
     internal const int MostForNewton = 2000;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Fits;
 
 /// <summary>Newton's method on the sum over all nodes, with a line search (docs/methods/newton.md).</summary>
 [Choice("newton", "the pooled fit with standard errors, in about ten passes; for up to some hundreds of coefficients")]
-public sealed record NewtonOptions : FitOptions
+internal sealed record NewtonOptions : FitOptions
 {
     /// <inheritdoc/>
     [Key("the distance to the optimum at which the fit ends, in standard errors", Above = 0)]

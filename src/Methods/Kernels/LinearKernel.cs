@@ -14,7 +14,7 @@ namespace Gossip.Methods.Kernels;
 /// <see cref="Flow.Evaluate"/> writes them: entry k at <c>f[8k]</c>.
 /// </para>
 /// </summary>
-public sealed unsafe class LinearKernel
+internal sealed unsafe class LinearKernel
 {
     private readonly KernelCompiler _compiler;
     private readonly LinearKernel[] _stages;

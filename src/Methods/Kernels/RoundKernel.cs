@@ -8,7 +8,7 @@ namespace Gossip.Methods.Kernels;
 /// Which rows enter where is inside the code; the factors are read from memory, factor k at <c>f[8k]</c>, so that steps which
 /// differ in their factors alone share a kernel.
 /// </summary>
-public sealed unsafe class RoundKernel
+internal sealed unsafe class RoundKernel
 {
     private const int Rows = 0, Factors = 1, Vectors = 2; // a kernel's arguments
 

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Linear;
 
 /// <summary>The accelerated form of <see cref="RandomizedGossip"/>.</summary>
 [Choice("accelerated-gossip", "pairwise averaging with momentum (Even et al., 2021)")]
-public sealed record AcceleratedGossip : EventOptions
+internal sealed record AcceleratedGossip : EventOptions
 {
     /// <inheritdoc/>
     public override Traits Traits => Traits.Averages | Traits.UsesBothChi;

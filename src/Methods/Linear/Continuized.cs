@@ -15,7 +15,7 @@ namespace Gossip.Methods.Linear;
 /// </summary>
 /// <param name="Published">Whether η is multiplied by <see cref="PublishedPace"/>.</param>
 [Choice("continuized", "accelerated steps on the dual problem (Even et al., 2021)")]
-public sealed record Continuized(
+internal sealed record Continuized(
     [Key("use the published code's time scale (docs/methods/baselines.md)", Name = "as-published")] bool Published = false
 ) : EventOptions
 {

@@ -7,7 +7,7 @@ namespace Gossip.Methods.Linear;
 /// <param name="Mu">μ, the strong convexity of every node's objective, &gt; 0.</param>
 /// <param name="L">L, the smoothness of every node's objective, ≥ μ.</param>
 /// <param name="Chi1">χ₁ = 1/λ₂(Λ) of the edge rates in force, or an upper bound of it.</param>
-public readonly record struct DadaoConstants(double Mu, double L, double Chi1)
+internal readonly record struct DadaoConstants(double Mu, double L, double Chi1)
 {
     /// <summary>ν = μ/2.</summary>
     public double Nu => Mu / 2;

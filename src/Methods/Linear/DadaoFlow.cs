@@ -14,7 +14,7 @@ namespace Gossip.Methods.Linear;
 /// in closed form: x and z relax to fixed combinations with e^(−qt/4) and e^(−3qt/8); (y, ỹ) is an underdamped
 /// oscillator of frequency ω = √(1/8 − q²/64), driven by z + νx̃. One exponential and one sincos do it.
 /// </summary>
-public sealed unsafe class DadaoFlow(DadaoConstants constants) : Flow
+internal sealed unsafe class DadaoFlow(DadaoConstants constants) : Flow
 {
     private const int X = 0, Xt = 1, Y = 2, Yt = 3, Z = 4, Zt = 5;
 

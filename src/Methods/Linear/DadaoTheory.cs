@@ -10,7 +10,7 @@ namespace Gossip.Methods.Linear;
 /// </code>
 /// where h = f − (ν/2)|·|², y*ᵢ = ∇fᵢ(x*) − νx* and z*ᵢ = −∇fᵢ(x*). Hence (1/n) E Σ|xᵢ − x*|² ≤ (2/(νn)) Φ(0) e^(−rt).
 /// </summary>
-public static class DadaoTheory
+internal static class DadaoTheory
 {
     /// <summary>The largest χ₁χ₂ for which the above holds.</summary>
     public const double LargestChiProduct = RateValidator.Kappa;

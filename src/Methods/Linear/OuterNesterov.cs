@@ -10,7 +10,7 @@ namespace Gossip.Methods.Linear;
 /// <param name="Rate">η.</param>
 /// <param name="Beta">β.</param>
 [Choice("nesterov", "Nesterov's momentum at every exchange (after NoLoCo, 2025); measured, not proven")]
-public sealed record OuterNesterov(
+internal sealed record OuterNesterov(
     [Key("the factor of the outer step", Name = "step-size", Above = 0)] double Rate = 0.3,
     [Key("the decay of the direction per exchange", Least = 0, Below = 1)] double Beta = 0.9) : OuterRule
 {

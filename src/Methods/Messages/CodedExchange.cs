@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Methods.Messages;
 
 /// <summary>The steps of one exchange of a <see cref="Compression"/>. Who writes a code goes on from what it stands for, so both ends compute the same bits.</summary>
-public readonly struct CodedExchange(Coder coder, CounterStream draws, int d)
+internal readonly struct CodedExchange(Coder coder, CounterStream draws, int d)
 {
     internal CounterStream OfOffer => new(draws.Bits(0));
 

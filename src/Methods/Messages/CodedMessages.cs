@@ -4,7 +4,7 @@ using Gossip.Core;
 namespace Gossip.Methods.Messages;
 
 /// <summary>Messages that go through a <see cref="Messages.Coder"/> as they are: for methods that form their own differences.</summary>
-public sealed record CodedMessages(Coder Coder) : MessageTransform
+internal sealed record CodedMessages(Coder Coder) : MessageTransform
 {
     /// <inheritdoc/>
     public override void Apply(Span<double> message, ref Draws draws)

@@ -16,7 +16,8 @@ namespace Gossip.Methods.Messages;
 public sealed record Compression(Coder Coder, ulong Seed)
 {
     /// <summary>One exchange of vectors of length <paramref name="d"/>. Any two numbers name it, as long as both ends take the same.</summary>
-    public CodedExchange Of(long edge, long number, int d) => new(Coder, new(new CounterStream(Seed, RandomStreamId.Message, edge).Bits(number)), d);
+    internal CodedExchange Of(long edge, long number, int d) =>
+        new(Coder, new(new CounterStream(Seed, RandomStreamId.Message, edge).Bits(number)), d);
 
     /// <summary>The first half of an exchange, as between a server and a client: r += C(v − r), and v becomes r, which is what arrives.</summary>
     public void Send(long edge, long number, int d, Span<double> v, Span<double> r, Span<byte> code)

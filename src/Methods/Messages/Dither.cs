@@ -8,7 +8,8 @@ namespace Gossip.Methods.Messages;
 /// "QSGD", 2017, who take the 2-norm for m).
 /// </summary>
 [Choice("dither", "few bits per number, with unbiased random rounding (after QSGD, Alistarh et al., 2017)")]
-public sealed record Dither([Key("levels on each side of zero; 127 take 8 bits per number, 7 take 4", Least = 1)] int Levels = 127) : MessageTransform
+internal sealed record Dither([Key("levels on each side of zero; 127 take 8 bits per number, 7 take 4", Least = 1)] int Levels = 127)
+    : MessageTransform
 {
     /// <inheritdoc/>
     public override void Apply(Span<double> message, ref Draws draws)

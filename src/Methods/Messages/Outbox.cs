@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Methods.Messages;
 
 /// <summary>What the messages of a run go through, with the root seed of its random numbers.</summary>
-public sealed record Outbox(MessageTransform Transform, ulong Seed)
+internal sealed record Outbox(MessageTransform Transform, ulong Seed)
 {
     /// <summary>Replaces a message by what arrives: a function of its numbers, its sender and its number there, on every runtime.</summary>
     public void Apply(Span<double> message, long sender, long number)

@@ -15,7 +15,7 @@ namespace Gossip.Methods.Messages;
 /// </summary>
 /// <param name="Bits">2, 4 or 8 for each number.</param>
 [SkipLocalsInit]
-public sealed record RotatedCoder(int Bits) : Coder
+internal sealed record RotatedCoder(int Bits) : Coder
 {
     private const int Longest = 4096, Shortest = 128, Lanes = 8;
 

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Messages;
 
 /// <summary>Half the bytes: each entry loses at most 2⁻²⁴ of itself. Entries beyond 3.4e38 become infinite.</summary>
 [Choice("float32", "32-bit floats: half the bytes, with a relative error below 6e-8")]
-public sealed record SinglePrecision : MessageTransform
+internal sealed record SinglePrecision : MessageTransform
 {
     /// <inheritdoc/>
     public override void Apply(Span<double> message, ref Draws draws) => Round(message);

@@ -11,7 +11,7 @@ namespace Gossip.Methods.Online;
 /// </code>
 /// after which r doubles if |x̂| has passed it. docs/methods/online.md derives <see cref="Bound"/>.
 /// </summary>
-public sealed class GrowingLearner : IOnlineLearner
+internal sealed class GrowingLearner : IOnlineLearner
 {
     /// <summary>c, the largest share of its radius that a coordinate moves in a round.</summary>
     private const double C = 0.5;

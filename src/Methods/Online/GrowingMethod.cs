@@ -1,7 +1,7 @@
 namespace Gossip.Methods.Online;
 
 /// <summary>Optimistic gradient descent with a step size for each coordinate, on a box that grows; see <see cref="GrowingLearner"/>.</summary>
-public sealed record GrowingMethod : OnlineMethod
+internal sealed record GrowingMethod : OnlineMethod
 {
     /// <summary>What is expected of the next gradient. The bound needs hints no larger than past gradients, as the built-in ones are.</summary>
     public Optimism Optimism { get; init; } = Optimism.LastGradient;

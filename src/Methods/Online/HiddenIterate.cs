@@ -6,7 +6,7 @@ namespace Gossip.Methods.Online;
 /// What gossips of learners: one row, the hidden iterate x̂ (with tracked gradients followed by y). A round replaces it by what the
 /// learner makes of it; an exchange sets both nodes' to their mean, which keeps the mean over all nodes.
 /// </summary>
-public static class HiddenIterate
+internal static class HiddenIterate
 {
     /// <summary>The row and its exchanges, for learners of a method.</summary>
     public static LinearMethod Of(OnlineMethod method) => Moved(method) with { GradientMatrix = new double[,] { { 0 } } };

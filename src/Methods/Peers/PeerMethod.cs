@@ -4,7 +4,7 @@ namespace Gossip.Methods.Peers;
 
 /// <summary>The rule of training loops that join, for the networks of experiment files (docs/methods/peers.md).</summary>
 [Choice(Word, "networks in training mode with AdamW, which average fragments in pairs as gossip.join does")]
-public sealed record PeerMethod : GossipOptions, IScheduled
+internal sealed record PeerMethod : GossipOptions, IScheduled
 {
     internal const string Word = "peers";
 

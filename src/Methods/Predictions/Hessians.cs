@@ -3,7 +3,7 @@ using MathNet.Numerics.LinearAlgebra;
 namespace Gossip.Methods.Predictions;
 
 /// <summary>The Hessians Hᵢ of the nodes' objectives, d × d each: all that a prediction needs to know of quadratics.</summary>
-public sealed class Hessians
+internal sealed class Hessians
 {
     private const double Rounding = 1e-9, Singular = 1e-13;
 

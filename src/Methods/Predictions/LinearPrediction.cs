@@ -7,7 +7,7 @@ namespace Gossip.Methods.Predictions;
 /// The rates of methods with clocks, on quadratics with given Hessians and constant edge rates. Where all nodes have one Hessian it comes from
 /// <see cref="GraphModes"/>, for each of its eigenvalues; where they differ, from <see cref="MeanOperator"/> and, if that is small enough, <see cref="MomentOperator"/>.
 /// </summary>
-public static class LinearPrediction
+internal static class LinearPrediction
 {
     private const int Most = 12;
     private const double Equal = 1e-9, Fine = 1e-4;

@@ -7,7 +7,7 @@ namespace Gossip.Methods.Predictions;
 /// <summary>Where a method with clocks levels off when every gradient has noise: the second moments that no longer change.</summary>
 /// <param name="OfMean">E|x̄ − x*|² of the nodes' mean.</param>
 /// <param name="OfNode">E|xᵢ − x*|², averaged over the nodes.</param>
-public readonly record struct NoiseFloor(double OfMean, double OfNode)
+internal readonly record struct NoiseFloor(double OfMean, double OfNode)
 {
     private const double MostWork = 1e8;
 

@@ -1,7 +1,7 @@
 namespace Gossip.Methods.Predictions;
 
 /// <summary>How much of a prediction is exact.</summary>
-public enum PredictionAccuracy
+internal enum PredictionAccuracy
 {
     /// <summary>The rate of E|x − x*|² for these very Hessians.</summary>
     Exact,

@@ -6,7 +6,7 @@ using MathNet.Numerics.LinearAlgebra;
 namespace Gossip.Methods.Predictions;
 
 /// <summary>The rates of methods in rounds on quadratics: −2 ln of the spectral radius of what a round does to deviations from where it ends.</summary>
-public static class RoundPrediction
+internal static class RoundPrediction
 {
     private const int Dense = 64, Held = 60, Products = 6000;
     private const double Fine = 1e-4, Equal = 1e-9, Slowest = 1e-8;

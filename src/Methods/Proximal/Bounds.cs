@@ -6,7 +6,7 @@ namespace Gossip.Methods.Proximal;
 /// <param name="AtLeast">Lower bounds, by names or patterns.</param>
 /// <param name="AtMost">Upper bounds.</param>
 [Choice("bounds", "bounds of single coefficients, in the units of the file")]
-public sealed record Bounds(
+internal sealed record Bounds(
     [Key("lower bounds by column, as { age: 0, dose_*: -1 }")] IReadOnlyDictionary<string, double>? AtLeast = null,
     [Key("upper bounds by column")] IReadOnlyDictionary<string, double>? AtMost = null) : ConvexSet
 {

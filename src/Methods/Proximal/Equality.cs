@@ -5,7 +5,10 @@ namespace Gossip.Methods.Proximal;
 /// <summary>Ax = b. Equations may repeat each other, but not contradict.</summary>
 /// <param name="File">A table of the rows of A, with b as its last column.</param>
 [Choice("equality", "linear equations Ax = b")]
-public sealed record Equality([Key("a table with a row per equation: the factors of the coefficients, then b. With a header, features that it does not name have the factor 0", Name = "equality", Scope = KeyScope.Member)] string File) : ConvexSet
+internal sealed record Equality(
+    [Key("a table with a row per equation: the factors of the coefficients, then b. With a header, features that it does not name have "
+        + "the factor 0", Name = "equality", Scope = KeyScope.Member)]
+    string File) : ConvexSet
 {
     private const double Rounding = 1e-10;
 

@@ -6,7 +6,7 @@ namespace Gossip.Methods.Proximal;
 /// <param name="Weight">c.</param>
 /// <param name="Groups">Columns or features by the name of their group. Every other column, or gate, is a group of its own.</param>
 [Choice("group", "the group lasso: sets whole columns, gates or named groups to zero")]
-public sealed record GroupLasso(
+internal sealed record GroupLasso(
     [Key("c in c Σ|x_G|₂", Name = "group", Least = 0)] double Weight,
     [Key("columns that stay or go together, as { size: [radius, area_*] }; any other column with its categories, or gate, is one group")] IReadOnlyDictionary<string, IReadOnlyList<string>>? Groups = null) : Regulariser
 {

@@ -6,7 +6,7 @@ namespace Gossip.Methods.Proximal;
 /// <param name="Weight">c.</param>
 /// <param name="Positive">Whether x ≥ 0 is required too.</param>
 [Choice("l1", "the lasso: sets single coefficients to zero")]
-public sealed record Lasso(
+internal sealed record Lasso(
     [Key("c in c|x|₁; for least squares, twice scikit-learn's alpha", Name = "l1", Least = 0)] double Weight,
     [Key(Lasso.OfPositive)] bool Positive = false) : Regulariser
 {

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Proximal;
 
 /// <summary>xₖ ≥ 0 for every k.</summary>
 [Choice("nonnegative", "no coefficient below zero")]
-public sealed record Nonnegative : ConvexSet, IProximal
+internal sealed record Nonnegative : ConvexSet, IProximal
 {
     /// <inheritdoc/>
     public override IProximal On(Coefficients coefficients) => this;

@@ -6,7 +6,8 @@ namespace Gossip.Methods.Proximal;
 /// <summary>r(X) = c Σ σₖ(X), for X with a row for each of m outputs and p features. A step costs about 30 m²(p + m) operations.</summary>
 /// <param name="Weight">c.</param>
 [Choice("nuclear", "lowers the rank of a model with several classes or targets")]
-public sealed record NuclearNorm([Key("c, the factor of the sum of singular values", Name = "nuclear", Least = 0)] double Weight) : Regulariser
+internal sealed record NuclearNorm([Key("c, the factor of the sum of singular values", Name = "nuclear", Least = 0)] double Weight)
+    : Regulariser
 {
     /// <inheritdoc/>
     public override IProximal On(Coefficients coefficients) => coefficients.Outputs > 1

@@ -6,7 +6,7 @@ namespace Gossip.Methods.Proximal;
 /// <summary>A term of a model in which each output ends with an intercept, which stays free.</summary>
 /// <param name="term">The term of the coefficients alone.</param>
 /// <param name="coefficients">Their shape.</param>
-public sealed class WithoutIntercepts(IProximal term, Coefficients coefficients) : IProximal
+internal sealed class WithoutIntercepts(IProximal term, Coefficients coefficients) : IProximal
 {
     private readonly int _width = coefficients.Features.Count, _outputs = coefficients.Outputs, _padded = Padding.Of(coefficients.Count);
 

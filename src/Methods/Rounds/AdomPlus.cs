@@ -18,7 +18,7 @@ namespace Gossip.Methods.Rounds;
 /// <param name="MultiConsensus">Whether a round has so many gossip steps that χ counts as 2.</param>
 /// <param name="Published">Whether y and m begin at standard normal vectors, as in the code published with DADAO.</param>
 [Choice("adom-plus", "accelerated, for time-varying graphs (Kovalev et al., 2021)")]
-public sealed record AdomPlus(
+internal sealed record AdomPlus(
     [Key("use so many gossip steps per round that the graph hardly matters")] bool MultiConsensus = false,
     [Key("start like the published code (docs/methods/baselines.md)", Name = "as-published")] bool Published = false) : RoundOptions
 {

@@ -5,7 +5,7 @@ namespace Gossip.Methods.Rounds;
 /// <summary>Gradient descent with an all-reduce, see <see cref="AllReduce"/>.</summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("allreduce-gd", "gradient descent with the global mean, as on one machine")]
-public sealed record AllReduceGd([Key("the step size; default 1/L", Name = "step-size", Above = 0)] double? Rate = null) : DescentOptions
+internal sealed record AllReduceGd([Key("the step size; default 1/L", Name = "step-size", Above = 0)] double? Rate = null) : DescentOptions
 {
     /// <inheritdoc/>
     public override double? StepSize => Rate;

@@ -5,7 +5,7 @@ namespace Gossip.Methods.Rounds;
 /// <summary>Nesterov's method with an all-reduce, see <see cref="AllReduce"/>.</summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("allreduce-nesterov", "accelerated gradient descent with the global mean (Nesterov, 2004)")]
-public sealed record AllReduceNesterov(
+internal sealed record AllReduceNesterov(
     [Key("the step size; default 1/L", Name = "step-size", Above = 0)] double? Rate = null
 ) : RoundOptions
 {

@@ -8,7 +8,7 @@ namespace Gossip.Methods.Rounds;
 /// P_k(Λ) of the start, the best that any polynomial of Λ can do from γ alone. See <see cref="Chebyshev"/>.
 /// </summary>
 [Choice("chebyshev-gossip", "averaging with Chebyshev polynomials (Arioli and Scott, 2014)")]
-public sealed record ChebyshevGossip : RoundOptions
+internal sealed record ChebyshevGossip : RoundOptions
 {
     /// <inheritdoc/>
     public override Traits Traits => Traits.Averages | Traits.OneGraph;

@@ -10,7 +10,7 @@ namespace Gossip.Methods.Rounds;
 /// <param name="Rate">η; null takes the default.</param>
 /// <param name="ConsensusStep">γ.</param>
 [Choice("choco", "gradient descent with compressed averaging (CHOCO-SGD, Koloskova et al., 2019)")]
-public sealed record Choco(
+internal sealed record Choco(
     [Key("the step size; default 1/(2L)", Name = "step-size", Above = 0)] double? Rate = null,
     [Key("the step towards the neighbours", Above = 0, Most = 1)] double ConsensusStep = 0.5) : DescentOptions
 {

@@ -8,7 +8,7 @@ namespace Gossip.Methods.Rounds;
 /// The momentum m stays at its node. With K = 1 and β = 0 this is x ← W(x − γ∇f(x)), whereas <see cref="Dgd"/> averages before it steps.
 /// </summary>
 [Choice("d-sgd", "local gradient steps, and then neighbour averaging (D-SGD, Koloskova et al., 2020)")]
-public sealed record DecentralizedSgd : DescentOptions
+internal sealed record DecentralizedSgd : DescentOptions
 {
     /// <summary>γ; null takes the default, and 0 takes no gradients.</summary>
     [Key("the step size; default (1 − momentum)/(2L); 0 only averages", Name = "step-size", Least = 0)]

@@ -8,7 +8,7 @@ namespace Gossip.Methods.Rounds;
 /// </summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("dgd", "gradient descent with neighbour averaging (Nedić and Ozdaglar, 2009)")]
-public sealed record Dgd(
+internal sealed record Dgd(
     [Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Above = 0)] double? Rate = null
 ) : DescentOptions
 {

@@ -12,7 +12,7 @@ namespace Gossip.Methods.Rounds;
 /// </summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("extra", "exact decentralized gradient descent, with a constant step (Shi et al., 2015)")]
-public sealed record Extra(
+internal sealed record Extra(
     [Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Above = 0)] double? Rate = null
 ) : RoundOptions
 {

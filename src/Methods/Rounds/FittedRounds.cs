@@ -10,7 +10,7 @@ namespace Gossip.Methods.Rounds;
 /// <param name="Rounds">The weights of its gossip steps, in turn.</param>
 /// <param name="Hops">How many rounds of messages each gossip step of the published method takes.</param>
 /// <param name="Note">What the user should know; null for nothing.</param>
-public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int Hops, string? Note)
+internal sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int Hops, string? Note)
 {
     /// <summary>A default step size is stable even if it is so many times as large.</summary>
     private const double Margin = 1.5;

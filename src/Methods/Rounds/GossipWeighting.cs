@@ -3,7 +3,7 @@ using Gossip.Topology;
 namespace Gossip.Methods.Rounds;
 
 /// <summary>From rated graphs to the weights of gossip steps.</summary>
-public static class GossipWeighting
+internal static class GossipWeighting
 {
     /// <summary>The same graphs in the same turns, with weights in the place of rates.</summary>
     public static TimeVaryingGraph Of(GossipWeights kind, TimeVaryingGraph rated)

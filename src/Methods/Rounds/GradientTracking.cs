@@ -11,7 +11,7 @@ namespace Gossip.Methods.Rounds;
 /// </summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("gradient-tracking", "exact, by tracking the mean gradient (Nedić, Olshevsky and Shi, 2017)")]
-public sealed record GradientTracking(
+internal sealed record GradientTracking(
     [Key("the step size; default (1 + λ_min(W))²/(8L)", Name = "step-size", Above = 0)] double? Rate = null
 ) : RoundOptions
 {

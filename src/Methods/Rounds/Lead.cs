@@ -13,7 +13,7 @@ namespace Gossip.Methods.Rounds;
 /// <param name="Rate">η; null takes the default.</param>
 /// <param name="ConsensusStep">γ.</param>
 [Choice("lead", "exact decentralized gradient descent with compression (Liu et al., 2021)")]
-public sealed record Lead(
+internal sealed record Lead(
     [Key("the step size; default 1/L", Name = "step-size", Above = 0)] double? Rate = null,
     [Key("the step of the correction towards the neighbours", Above = 0, Most = 1)] double ConsensusStep = 1) : RoundOptions
 {

@@ -14,7 +14,7 @@ namespace Gossip.Methods.Rounds;
 /// A gradient is a local dual solve, x = argmin f(x) − ξᵀx. The start ξ = 0 is x = the optimum of the node's own objective.
 /// </summary>
 [Choice("msda", "accelerated dual steps with many gossip steps each (Scaman et al., 2017)")]
-public sealed record Msda : RoundOptions
+internal sealed record Msda : RoundOptions
 {
     private const double Rounding = 1e-9;
 

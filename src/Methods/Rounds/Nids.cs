@@ -11,7 +11,7 @@ namespace Gossip.Methods.Rounds;
 /// <param name="Rate">One step size for all nodes; null takes the default.</param>
 /// <param name="LargestStepSize">α in αᵢ = min(α, 1/Lᵢ); null where all nodes step alike.</param>
 [Choice("nids", "exact proximal gradient descent, with steps that do not depend on the graph (Li et al., 2019)")]
-public sealed record Nids(
+internal sealed record Nids(
     [Key("the step size; default 1/L", Name = "step-size", Above = 0)] double? Rate = null,
     [Key("each node takes 1/L of its own objective, up to this; faster if a few nodes have a much larger L", Above = 0, Without = "step-size")] double? LargestStepSize = null) : RoundOptions
 {

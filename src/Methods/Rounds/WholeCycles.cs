@@ -6,7 +6,7 @@ namespace Gossip.Methods.Rounds;
 /// Lets a method take a whole cycle of rounds for each of its gossip steps, so that it sees one matrix: v = s(I − P)m, with P = W_r ⋯ W₁.
 /// A spare row for each message sums what the rounds have taken from it so far: a += Λ_t(m − a), and in the end a = (I − P)m.
 /// </summary>
-public static class WholeCycles
+internal static class WholeCycles
 {
     /// <summary>The method with <paramref name="hops"/> gossip steps for each that it had, and v times <paramref name="scale"/>.</summary>
     public static RoundMethod Of(RoundMethod method, int hops, double scale)

@@ -8,7 +8,7 @@ namespace Gossip.Methods.Trust;
 /// </summary>
 /// <param name="distrust">The lies and τ.</param>
 /// <param name="dimension">d.</param>
-public sealed class ClippedGossip(Distrust distrust, int dimension)
+internal sealed class ClippedGossip(Distrust distrust, int dimension)
 {
     private readonly HonestDifferences _honest = new(dimension);
     private readonly List<(int Sender, double Weight)> _heard = [];

@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Privacy;
 
 /// <summary>Rows whose gradients can be shortened one by one.</summary>
-public interface IClippedRows
+internal interface IClippedRows
 {
     /// <summary>m, the number of rows.</summary>
     int Rows { get; }

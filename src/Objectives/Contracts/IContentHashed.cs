@@ -1,7 +1,7 @@
 namespace Gossip.Objectives;
 
 /// <summary>An objective that may say in a hash what it is, without a pass over its data.</summary>
-public interface IContentHashed
+internal interface IContentHashed
 {
     /// <summary>A hash that any other data, model or precision changes; null where only a gradient can tell.</summary>
     string? ContentHash { get; }

@@ -1,7 +1,7 @@
 namespace Gossip.Objectives;
 
 /// <summary>An objective that knows more of a point than its value.</summary>
-public interface IMeasured : IObjective
+internal interface IMeasured : IObjective
 {
     /// <summary>What it measures, by name.</summary>
     IReadOnlyList<string> MeasureNames { get; }

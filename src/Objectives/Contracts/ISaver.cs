@@ -1,7 +1,7 @@
 namespace Gossip.Objectives;
 
 /// <summary>An objective that may save a model in a form of its own.</summary>
-public interface ISaver : IObjective
+internal interface ISaver : IObjective
 {
     /// <summary>Writes x to files of a folder.</summary>
     void Save(ReadOnlySpan<double> x, string folder);

@@ -1,7 +1,7 @@
 namespace Gossip.Objectives;
 
 /// <summary>An objective that may have an optimizer of its own.</summary>
-public interface ITrainer : IObjective
+internal interface ITrainer : IObjective
 {
     /// <summary>Whether it has.</summary>
     bool CanTrain { get; }

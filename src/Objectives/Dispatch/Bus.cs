@@ -8,7 +8,7 @@ namespace Gossip.Objectives;
 /// </summary>
 /// <param name="demand">What the node needs.</param>
 /// <param name="generators">What it has; may be empty.</param>
-public sealed class Bus(double demand, Generator[] generators) : ITwiceDifferentiable
+internal sealed class Bus(double demand, Generator[] generators) : ITwiceDifferentiable
 {
     /// <summary>What the node needs.</summary>
     public double Demand => demand;

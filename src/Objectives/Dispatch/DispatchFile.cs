@@ -4,7 +4,7 @@ using Gossip.Objectives.Data.Formats;
 namespace Gossip.Objectives;
 
 /// <summary>A table <c>node,demand,min,max,quadratic,linear</c>. A node has any number of rows: their demands add up, and each with limits is a generator.</summary>
-public static class DispatchFile
+internal static class DispatchFile
 {
     private static readonly string[] s_columns = ["node", "demand", "min", "max", "quadratic", "linear"];
 

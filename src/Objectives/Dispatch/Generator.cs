@@ -5,7 +5,7 @@ namespace Gossip.Objectives;
 /// <param name="B">b.</param>
 /// <param name="Min">The least amount.</param>
 /// <param name="Max">The greatest.</param>
-public readonly record struct Generator(double A, double B, double Min, double Max)
+internal readonly record struct Generator(double A, double B, double Min, double Max)
 {
     /// <summary>The amount with the greatest profit at a price.</summary>
     public double Output(double price) => Math.Clamp((price - B) / (2 * A), Min, Max);

@@ -8,7 +8,7 @@ namespace Gossip.Objectives;
 /// The conjugate f*(y) = max yᵀx − f(x) of a strongly convex quadratic f(x) = ½xᵀHx − hᵀx + c. Its gradient is the exact dual
 /// solve ∇f*(y) = argmin f(x) − yᵀx = H⁻¹(y + h), with H⁻¹ formed once by Cholesky's factorisation.
 /// </summary>
-public sealed unsafe class Conjugate : IObjective
+internal sealed unsafe class Conjugate : IObjective
 {
     private readonly ITwiceDifferentiable _f;
     private readonly SymmetricForm _inverse;

@@ -8,7 +8,7 @@ namespace Gossip.Objectives;
 /// An event is compared with all rows at risk, so there is no loss of a single row, and only fits minimise it.
 /// </summary>
 [Choice("cox", "the partial likelihood of events at problem.time, with a baseline hazard for each node; for newton and lbfgs")]
-public sealed record CoxLoss : RowsLoss
+internal sealed record CoxLoss : RowsLoss
 {
     /// <inheritdoc/>
     public override Labels Labels => Labels.Signs;

@@ -6,7 +6,7 @@ namespace Gossip.Objectives;
 /// <summary>With r = t − b: r²/2 up to δ, and δ(|r| − δ/2) beyond (Huber, 1964). Rows far out pull no harder than those at δ.</summary>
 /// <param name="Delta">δ.</param>
 [Choice("huber", "r²/2 for residuals up to delta, linear beyond: robust to outliers (Huber, 1964)")]
-public sealed record Huber([Key("the residual beyond which the loss is linear", Above = 0)] double Delta = 1) : LinkLoss<Huber.Formulas>
+internal sealed record Huber([Key("the residual beyond which the loss is linear", Above = 0)] double Delta = 1) : LinkLoss<Huber.Formulas>
 {
     /// <inheritdoc/>
     protected override Formulas Link => new(Delta);

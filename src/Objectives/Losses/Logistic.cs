@@ -11,7 +11,7 @@ public sealed class Logistic(Table data, double l2 = 0) : SignModel<LogisticPoin
 
 /// <summary>That loss as a choice.</summary>
 [Choice("logistic", "log(1 + exp(−b t)) for two classes")]
-public sealed record LogisticLoss : RowsLoss
+internal sealed record LogisticLoss : RowsLoss
 {
     /// <inheritdoc/>
     public override Labels Labels => Labels.Signs;

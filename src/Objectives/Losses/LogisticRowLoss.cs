@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Streams;
 
 /// <summary>ln(1 + exp(−y⟨a, x⟩)), y = ±1.</summary>
-public sealed class LogisticRowLoss : RowLoss
+internal sealed class LogisticRowLoss : RowLoss
 {
     /// <inheritdoc/>
     public override double Value(ReadOnlySpan<double> x, ReadOnlySpan<double> a, ReadOnlySpan<double> y) => Softplus(-y[0] * Dot(x, a));

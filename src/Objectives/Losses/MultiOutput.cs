@@ -11,7 +11,7 @@ namespace Gossip.Objectives;
 /// f(X) = (1/m) Σᵣ |Xᵀaᵣ − bᵣ|² + (l2/2)|X|² with several targets bᵣ a row, the parameters x_c of target c at x[c·p], …, x[c·p + p − 1] for
 /// p features. Every target has the Hessian H = 2AᵀA/m + l2·I. Where p ≤ 2m the gradients Hx_c − h_c come from one H, formed once.
 /// </summary>
-public sealed unsafe class MultiOutput : IRowHessians, IRegression, IPrefetchable, IScoredRows
+internal sealed unsafe class MultiOutput : IRowHessians, IRegression, IPrefetchable, IScoredRows
 {
     /// <summary>The parameters of all targets, then their gradients, each padded.</summary>
     [ThreadStatic]

@@ -7,7 +7,8 @@ namespace Gossip.Objectives;
 /// <summary><see cref="MultiOutput"/> as a choice.</summary>
 /// <param name="Outputs">How many targets there are; null takes as many as a file has.</param>
 [Choice("multi-output-least-squares", "|Xᵀa − b|² for several targets b; problem.target lists their columns")]
-public sealed record MultiOutputLoss([Key("the number of targets y per live line; files define it", Least = 1)] int? Outputs = null) : RowsLoss
+internal sealed record MultiOutputLoss([Key("the number of targets y per live line; files define it", Least = 1)] int? Outputs = null)
+    : RowsLoss
 {
     /// <inheritdoc/>
     public override Labels Labels => Labels.Vectors;

@@ -2,7 +2,7 @@ namespace Gossip.Objectives.Streams;
 
 /// <summary>|Xᵀa − y|², as <see cref="MultiOutput"/> has it; x holds the targets' weights one after another.</summary>
 /// <param name="outputs">How many targets there are.</param>
-public sealed class MultiOutputRowLoss(int outputs) : RowLoss
+internal sealed class MultiOutputRowLoss(int outputs) : RowLoss
 {
     /// <inheritdoc/>
     public override int Outputs => outputs;

@@ -5,7 +5,7 @@ namespace Gossip.Objectives;
 
 /// <summary>exp(t) − b t: the likelihood of a count b whose mean is exp(t), but for what does not depend on t. It has no L: gradient methods need a step-size.</summary>
 [Choice("poisson", "exp(t) − b t for counts b with mean exp(t); methods need a step-size")]
-public sealed record Poisson : LinkLoss<Poisson.Formulas>
+internal sealed record Poisson : LinkLoss<Poisson.Formulas>
 {
     /// <inheritdoc/>
     public override Labels Labels => Labels.Counts;

@@ -13,7 +13,7 @@ namespace Gossip.Objectives;
 /// of class c at x[c·p], …, x[c·p + p − 1] for p features, d = C·p. μ = l2 and L = λmax(AᵀA)/(2m) + l2, since the Hessian
 /// of log-sum-exp, diag(q) − qqᵀ, is at most 1/2 (Böhning, 1992).
 /// </summary>
-public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IRowLosses, IScoredRows, IFreesRows
+internal sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IRowLosses, IScoredRows, IFreesRows
 {
     [ThreadStatic]
     private static AlignedMatrix? _scratch;

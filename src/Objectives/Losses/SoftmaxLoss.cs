@@ -6,7 +6,7 @@ namespace Gossip.Objectives;
 
 /// <summary><see cref="Softmax"/> as a choice.</summary>
 [Choice("softmax", "multinomial logistic regression for any number of classes")]
-public sealed record SoftmaxLoss : RowsLoss
+internal sealed record SoftmaxLoss : RowsLoss
 {
     /// <inheritdoc/>
     public override Labels Labels => Labels.Classes;

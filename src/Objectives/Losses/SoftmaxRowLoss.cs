@@ -2,7 +2,7 @@ namespace Gossip.Objectives.Streams;
 
 /// <summary>−ln of the probability of class y, which is ∝ exp⟨a, x_y⟩; x holds the classes' weights one after another.</summary>
 /// <param name="classes">C.</param>
-public sealed class SoftmaxRowLoss(int classes) : RowLoss
+internal sealed class SoftmaxRowLoss(int classes) : RowLoss
 {
     /// <summary>Streams on several threads share one loss: what it works out on the way belongs to the thread.</summary>
     [ThreadStatic]

@@ -6,7 +6,7 @@ namespace Gossip.Objectives;
 
 /// <summary><see cref="LeastSquares"/> as a choice.</summary>
 [Choice("least-squares", "(t − b)²")]
-public sealed record SquareLoss : RowsLoss
+internal sealed record SquareLoss : RowsLoss
 {
     /// <inheritdoc/>
     public override bool IsCurved => true;

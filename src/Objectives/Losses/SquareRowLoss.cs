@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Streams;
 
 /// <summary>(⟨a, x⟩ − y)², as <see cref="LeastSquares"/> has it.</summary>
-public sealed class SquareRowLoss : RowLoss
+internal sealed class SquareRowLoss : RowLoss
 {
     /// <inheritdoc/>
     public override double Value(ReadOnlySpan<double> x, ReadOnlySpan<double> a, ReadOnlySpan<double> y)

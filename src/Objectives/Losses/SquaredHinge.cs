@@ -5,7 +5,7 @@ namespace Gossip.Objectives;
 
 /// <summary>max(0, 1 − b t)², b = ±1: rows beyond the margin count nothing.</summary>
 [Choice("squared-hinge", "max(0, 1 − b t)² for two classes: a support vector machine")]
-public sealed record SquaredHinge : LinkLoss<SquaredHinge.Formulas>
+internal sealed record SquaredHinge : LinkLoss<SquaredHinge.Formulas>
 {
     /// <inheritdoc/>
     public override Labels Labels => Labels.Signs;

@@ -4,7 +4,7 @@ namespace Gossip.Objectives.Measures;
 
 /// <summary>Σ pᵢ times the share of node i's rows that x̄ classifies rightly.</summary>
 [Choice("accuracy", "accuracy of the nodes' mean or the server's model on each node's rows, averaged over the nodes")]
-public sealed record Accuracy : Measure
+internal sealed record Accuracy : Measure
 {
     /// <inheritdoc/>
     public override MeasureKind Kind => MeasureKind.Quality;

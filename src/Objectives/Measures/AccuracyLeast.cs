@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Measures;
     "accuracy-least",
     "least accuracy of a node's model, or the server's, on that node's own rows; node-accuracy-worst compares graphs"
 )]
-public sealed record AccuracyLeast : Measure
+internal sealed record AccuracyLeast : Measure
 {
     /// <inheritdoc/>
     public override string Title => "least accuracy on own rows";

@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Measures;
     "accuracy-median",
     "median accuracy of a node's model, or the server's, on that node's own rows; node-accuracy-median compares graphs"
 )]
-public sealed record AccuracyMedian : Measure
+internal sealed record AccuracyMedian : Measure
 {
     /// <inheritdoc/>
     public override string Title => "median accuracy on own rows";

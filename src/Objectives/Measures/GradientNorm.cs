@@ -4,7 +4,7 @@ namespace Gossip.Objectives.Measures;
 
 /// <summary>|∇F(x̄)|, with the rows of all nodes.</summary>
 [Choice("gradient-norm", "|∇F| at the nodes' mean or the server's model, with the rows of all nodes")]
-public sealed record GradientNorm : Measure
+internal sealed record GradientNorm : Measure
 {
     /// <inheritdoc/>
     public override MeasureKind Kind => MeasureKind.Distance;

@@ -4,7 +4,7 @@ namespace Gossip.Objectives.Measures;
 
 /// <summary>F(x̄) = Σ pᵢ fᵢ(x̄).</summary>
 [Choice("loss", "F of the nodes' mean or the server's model, on the rows of all nodes")]
-public sealed record Loss : Measure
+internal sealed record Loss : Measure
 {
     /// <inheritdoc/>
     public override double Of(Snapshot now) => now.Score.Loss;

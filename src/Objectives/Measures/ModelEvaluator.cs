@@ -3,7 +3,7 @@ using Gossip.Objectives.Losses;
 namespace Gossip.Objectives.Measures;
 
 /// <summary>Measures a model by its loss and accuracy, on the nodes' rows and on those that are held out.</summary>
-public sealed class ModelEvaluator(Problem problem)
+internal sealed class ModelEvaluator(Problem problem)
 {
     /// <summary>The objectives, each with what it counts.</summary>
     private readonly (IObjective Plain, double Weight)[] _objectives =

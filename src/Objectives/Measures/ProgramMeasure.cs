@@ -2,7 +2,7 @@ namespace Gossip.Objectives.Measures;
 
 /// <summary>Σ pᵢ times what the objective of node i measures of x̄ under a name of its own.</summary>
 /// <param name="Own">The name.</param>
-public sealed record ProgramMeasure(string Own) : Measure
+internal sealed record ProgramMeasure(string Own) : Measure
 {
     /// <inheritdoc/>
     public override string Name => Own;

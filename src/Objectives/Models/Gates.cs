@@ -6,7 +6,7 @@ namespace Gossip.Objectives.Models;
 /// Gated features: a row a gets a copy a·1[aᵀg ≥ 0] for each gate g. A linear model of them is a two-layer network of gated ReLUs,
 /// whose training is convex (Pilanci and Ergen, 2020; Mishkin, Sahiner and Pilanci, 2022). With a bias, a ends with a 1 in every copy.
 /// </summary>
-public static class Gates
+internal static class Gates
 {
     /// <summary>Standard normal gates of a length, the same at every node.</summary>
     public static double[][] Draw(int count, int length, ulong seed) => [.. Enumerable.Range(0, count).Select(gate =>

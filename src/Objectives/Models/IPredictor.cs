@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Models;
 
 /// <summary>A trained model of rows. It takes columns as they are in files, whatever training did to them.</summary>
-public interface IPredictor
+internal interface IPredictor
 {
     /// <summary>What it was trained for; says what its numbers mean.</summary>
     RowsLoss Loss { get; }

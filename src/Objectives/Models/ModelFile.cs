@@ -14,7 +14,7 @@ namespace Gossip.Objectives.Models;
 /// model.json. A linear model gives a row intercept + Σ coefficients·columns, in the units of the file; its preparation shows what training did to the
 /// columns. A neural network has its features and their preparation here, and its parameters in a file of their own.
 /// </summary>
-public static class ModelFile
+internal static class ModelFile
 {
     private const string Expected = "model.json of a run";
 

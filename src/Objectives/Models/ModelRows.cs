@@ -11,7 +11,7 @@ namespace Gossip.Objectives.Models;
 /// <param name="Rows">Features in the model's order, and targets where <paramref name="IsLabelled"/>: classes by their number, of two −1 and 1; NaN in a row without one.</param>
 /// <param name="IsLabelled">Whether there is anything to compare predictions with.</param>
 /// <param name="Notes">What the reader should know, a sentence each.</param>
-public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string> Notes)
+internal sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string> Notes)
 {
     /// <summary>For each row of the files, whether it is among <see cref="Rows"/>.</summary>
     internal IReadOnlyList<bool> IsKept { get; private init; } = [.. Enumerable.Repeat(true, Rows.Rows)];

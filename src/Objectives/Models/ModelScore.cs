@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Objectives.Models;
 
 /// <summary>How good a model is on some rows, and what it says of each.</summary>
-public sealed record ModelScore
+internal sealed record ModelScore
 {
     /// <summary>Number of rows.</summary>
     public required int Rows { get; init; }

@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Models;
 /// A model as ONNX, for programs that run models: from <c>features</c>, 32-bit floats with a row for each sample and a column for each feature,
 /// to <c>prediction</c>, and for classes also to <c>probabilities</c> (<c>scores</c> for a loss without probabilities).
 /// </summary>
-public static class OnnxFile
+internal static class OnnxFile
 {
     /// <summary>Of the format and of the standard operators; old enough for all that is in use.</summary>
     private const long Format = 7, Operators = 13;

@@ -12,7 +12,7 @@ namespace Gossip.Objectives.Privacy;
 /// <param name="q">In (0, 1].</param>
 /// <param name="sigma">σ &gt; 0.</param>
 /// <param name="delta">δ in (0, 1).</param>
-public sealed class Accountant(double q, double sigma, double delta)
+internal sealed class Accountant(double q, double sigma, double delta)
 {
     /// <summary>With less noise, ε is in the hundreds, and the gain from sampling is left out.</summary>
     private const double LeastSigma = 0.1;

@@ -8,7 +8,7 @@ namespace Gossip.Objectives.Privacy;
 /// <param name="Clip">C.</param>
 /// <param name="Sigma">σ.</param>
 /// <param name="Noise">The coins and z.</param>
-public record GaussianMechanism(double SamplingRate, double Clip, double Sigma, Noise Noise)
+internal record GaussianMechanism(double SamplingRate, double Clip, double Sigma, Noise Noise)
 {
     /// <summary>Asked once before each release, with its draw. Where the budget says no, the release is zero.</summary>
     public Func<long, bool> Admits { get; init; } = _ => true;

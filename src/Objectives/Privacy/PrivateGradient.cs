@@ -9,7 +9,7 @@ namespace Gossip.Objectives.Privacy;
 /// </summary>
 /// <param name="plain">An objective with rows, see <see cref="RowByRow.Of"/>.</param>
 /// <param name="mechanism">Makes the releases.</param>
-public sealed class PrivateGradient(IObjective plain, GaussianMechanism mechanism) : IObjective, IDisposable
+internal sealed class PrivateGradient(IObjective plain, GaussianMechanism mechanism) : IObjective, IDisposable
 {
     private readonly IClippedRows _rows = RowByRow.Of(plain) ?? throw new ArgumentException("the objective has no rows", nameof(plain));
     private readonly double _weight = WeightedRows.Split(Minibatch.WholeOf(plain)).Weight;

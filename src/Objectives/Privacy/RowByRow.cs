@@ -6,7 +6,7 @@ namespace Gossip.Objectives.Privacy;
 
 /// <summary>Clips any finite sum, with a whole gradient for each row.</summary>
 /// <param name="f">The sum.</param>
-public sealed class RowByRow(IFiniteSum f) : IClippedRows
+internal sealed class RowByRow(IFiniteSum f) : IClippedRows
 {
     /// <inheritdoc/>
     public int Rows => f.Rows;

@@ -8,7 +8,7 @@ namespace Gossip.Objectives;
 /// <param name="Columns">The columns of the first file.</param>
 /// <param name="Rows">How many rows that has.</param>
 /// <param name="Notes">What could have been meant otherwise, and why a run would refuse the files, a sentence each.</param>
-public sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IReadOnlyList<string> Notes)
+internal sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IReadOnlyList<string> Notes)
 {
     /// <summary>What the description of a column takes, in numbers.</summary>
     private const int NumbersEach = 128;

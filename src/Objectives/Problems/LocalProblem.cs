@@ -8,7 +8,12 @@ namespace Gossip.Objectives;
 /// <param name="L">L of the whole problem.</param>
 /// <param name="Start">x0 of each of these nodes, where the data came with one.</param>
 /// <param name="Notes">What a user should know about the data, a sentence each.</param>
-public sealed record LocalProblem(IReadOnlyList<IObjective> Objectives, double Mu, double L, double[][]? Start, IReadOnlyList<string> Notes)
+internal sealed record LocalProblem(
+    IReadOnlyList<IObjective> Objectives,
+    double Mu,
+    double L,
+    double[][]? Start,
+    IReadOnlyList<string> Notes)
 {
     /// <summary>What the steps of all nodes follow from.</summary>
     public Curvature Curvature { get; init; } = new(Mu, L);

@@ -14,7 +14,8 @@ namespace Gossip.Objectives;
 /// <param name="Classes">How many classes the targets are, or how many numbers of a row where these may be several; 0 for one.</param>
 /// <param name="Features">How features and classes came from the files' columns.</param>
 /// <param name="Notes">What a user should know about the data, a sentence each.</param>
-public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int Classes, FeatureMap Features, IReadOnlyList<string> Notes)
+internal sealed record PreparedTables(
+    IReadOnlyList<Table> Nodes, Table? Test, int Classes, FeatureMap Features, IReadOnlyList<string> Notes)
 {
     /// <summary>Among more nodes, some differ by chance. Only a fit compares them, since it describes them anyway.</summary>
     private const int MostCompared = 100;

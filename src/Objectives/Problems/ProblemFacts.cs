@@ -4,7 +4,7 @@ using Gossip.Core;
 namespace Gossip.Objectives;
 
 /// <summary>What a file <c>problem.json</c> beside per-node data says of the problem; null where it is silent.</summary>
-public sealed record ProblemFacts
+internal sealed record ProblemFacts
 {
     /// <summary>The name of the file.</summary>
     public const string FileName = "problem.json";

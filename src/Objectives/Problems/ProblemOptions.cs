@@ -218,7 +218,7 @@ public sealed record ProblemOptions
     /// <param name="own">The nodes.</param>
     /// <param name="needsConstants">Whether μ and L of the whole problem are asked for; where they are not, they may be NaN.</param>
     /// <param name="reading">Who looks on while data are read.</param>
-    public LocalProblem BuildFor(IReadOnlyList<int> own, bool needsConstants = true, ReadOptions? reading = null)
+    internal LocalProblem BuildFor(IReadOnlyList<int> own, bool needsConstants = true, ReadOptions? reading = null)
     {
         CheckNumbers();
         DataSource? ownFiles = SiteProblem.OwnFiles(this);
@@ -339,7 +339,7 @@ public sealed record ProblemOptions
     /// <summary>
     /// The nodes' rows, and those of a test set, as objectives are made of them. Quadratics have none.
     /// </summary>
-    public PreparedTables ReadTables(ReadOptions? reading = null)
+    internal PreparedTables ReadTables(ReadOptions? reading = null)
     {
         CheckNumbers();
         DataSource source = Find();

@@ -12,7 +12,7 @@ namespace Gossip.Objectives;
 /// <param name="Rows">How many rows there are.</param>
 /// <param name="Columns">The columns that are features, by name.</param>
 /// <param name="Labels">The labels that occur, where there are classes.</param>
-public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<string, ColumnSums> Columns, IReadOnlyList<string> Labels)
+internal sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<string, ColumnSums> Columns, IReadOnlyList<string> Labels)
 {
     private const string Ending = ".sums.json", Expected = "a file that 'gossip data --sums' wrote";
 

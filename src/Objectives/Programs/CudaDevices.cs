@@ -5,7 +5,7 @@ using Gossip.Core;
 namespace Gossip.Objectives.Programs;
 
 /// <summary>The CUDA devices that programs started from here can use, without a library of CUDA.</summary>
-public static class CudaDevices
+internal static class CudaDevices
 {
     /// <summary>Their names in order, <c>cuda:0</c> first: those of <c>CUDA_VISIBLE_DEVICES</c>, or else as many as <c>nvidia-smi</c> lists.</summary>
     public static IReadOnlyList<string> All()

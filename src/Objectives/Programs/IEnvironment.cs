@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Streams;
 
 /// <summary>The distribution D_t behind the present round's loss, where it is known: F_t = E f_t.</summary>
-public interface IEnvironment
+internal interface IEnvironment
 {
     /// <summary>Whether F_t(x) = ⟨c_t, x⟩; else F_t(x) = (a/2)|x − c_t|² + a constant.</summary>
     bool IsLinear { get; }

@@ -4,7 +4,7 @@ namespace Gossip.Objectives.Streams;
 /// One loss a round, f₁, f₂, …: what an online learner meets. Vectors are padded (<see cref="Core.Padding"/>); nothing is allocated
 /// per round.
 /// </summary>
-public abstract class LossStream : IDisposable
+internal abstract class LossStream : IDisposable
 {
     /// <summary>d.</summary>
     public abstract int Dimension { get; }

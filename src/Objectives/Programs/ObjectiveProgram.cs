@@ -10,7 +10,7 @@ namespace Gossip.Objectives.Programs;
 /// A program that serves the objectives of nodes. It runs in several copies, so that as many threads can ask at once; copies answer alike,
 /// and any of them serves any node.
 /// </summary>
-public sealed class ObjectiveProgram : IDisposable, IFreesRows
+internal sealed class ObjectiveProgram : IDisposable, IFreesRows
 {
     /// <summary>The system counts a process's time in steps of 10 ms, which a shorter wait does not stand out from.</summary>
     private const double ShortestWait = 0.03;

@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Programs;
 
 /// <summary>A program that serves objectives, and how it is started. It runs with the permissions of whoever starts it.</summary>
-public sealed record ProgramOptions
+internal sealed record ProgramOptions
 {
     /// <summary>The protocol that both sides speak (docs/reference/objective-protocol.md).</summary>
     public const int Protocol = 1;

@@ -1,7 +1,7 @@
 namespace Gossip.Objectives;
 
 /// <summary>The objective of a node that another process holds: here no more is known than that it has d parameters, as all have.</summary>
-public sealed class RemoteObjective(int dimension) : IObjective
+internal sealed class RemoteObjective(int dimension) : IObjective
 {
     /// <inheritdoc/>
     public int Dimension => dimension;

@@ -6,7 +6,7 @@ namespace Gossip.Objectives.Streams;
 /// What the nodes of a network meet together: a round's loss is the mean of their losses of that round. Their expected losses, where
 /// these are known, are one and the same but for offsets that sum to zero.
 /// </summary>
-public sealed class JointStream : LossStream
+internal sealed class JointStream : LossStream
 {
     private readonly LossStream[] _parts;
     private readonly double[] _one;

@@ -2,7 +2,7 @@ namespace Gossip.Objectives.Streams;
 
 /// <summary>What lines of a live stream look like, and how their features are prepared.</summary>
 /// <param name="Features">How many features a line has.</param>
-public sealed record LineOptions(int Features)
+internal sealed record LineOptions(int Features)
 {
     /// <summary>The names of the features where lines name them, <c>{"x": {"age": 42}, ...}</c>; else lines list them all.</summary>
     public IReadOnlyList<string>? Names { get; init; }

@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Streams;
 /// Rows that come as lines of JSON, <c>{"x": [1, 2], "y": 0.5}</c>, one a round, for as long as they come; y is a list where a row has several targets. A line may have a
 /// <c>weight</c>, which its loss is multiplied by, and a <c>hint</c>, what its sender expects the gradient to be. Rounds do not come twice.
 /// </summary>
-public sealed class LiveStream : RowStream
+internal sealed class LiveStream : RowStream
 {
     private readonly LineSource _source;
     private readonly LineOptions _options;

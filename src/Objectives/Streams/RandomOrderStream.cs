@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Streams;
 /// drawn from is the rest of its pass, so that F_t is the mean of that rest, σ_t² its variance and Σ_t² how far its mean has moved;
 /// all are exact for the order that came (Sachs et al., 2022, section 5).
 /// </summary>
-public sealed class RandomOrderStream : LossStream, IEnvironment
+internal sealed class RandomOrderStream : LossStream, IEnvironment
 {
     private readonly SyntheticStream _pool;
     private readonly long _rounds;

@@ -4,7 +4,7 @@ using Gossip.Objectives.Privacy;
 namespace Gossip.Objectives.Streams;
 
 /// <summary>A stream whose losses are means over a few rows of features and targets.</summary>
-public abstract class RowStream(RowLoss loss, int features) : LossStream, IClippedRows
+internal abstract class RowStream(RowLoss loss, int features) : LossStream, IClippedRows
 {
     private double[]? _curvature, _one;
 

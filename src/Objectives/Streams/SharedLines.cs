@@ -6,7 +6,7 @@ namespace Gossip.Objectives.Streams;
 /// The lines of one source for several readers, each of which gets them all. What the first reader answers goes back to the sender; after its end, the
 /// sender is told that.
 /// </summary>
-public sealed class SharedLines : IDisposable
+internal sealed class SharedLines : IDisposable
 {
     private readonly LineSource _source;
     private readonly Reader[] _readers;

@@ -9,7 +9,7 @@ namespace Gossip.Objectives.Streams;
 /// The lines that the first who connects to a port of this machine sends; answers go back the same way. Who says nothing, or asks for a page
 /// as browsers do for any site, is not the first.
 /// </summary>
-public sealed class SocketLines : LineSource
+internal sealed class SocketLines : LineSource
 {
     private static readonly byte[][] s_browsers = [[.. "GET "u8], [.. "POST"u8], [.. "HEAD"u8], [.. "OPTI"u8]];
     private readonly TcpListener _listener;

@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Streams;
 
 /// <summary>What a synthetic stream is made of.</summary>
-public sealed partial record SyntheticOptions
+internal sealed partial record SyntheticOptions
 {
     /// <summary>The losses.</summary>
     public SyntheticLoss Loss { get; init; } = SyntheticLoss.Quadratic;

@@ -6,7 +6,7 @@ namespace Gossip.Objectives.Streams;
 /// Losses drawn around a mean that moves as a <see cref="DriftModel"/> says: b_t = μ_t + σz_t with z_t uniform on the sphere, so that σ² and
 /// Σ² are known exactly. Every number is a function of (seed, round, node): rounds can be returned to.
 /// </summary>
-public sealed class SyntheticStream : LossStream, IEnvironment
+internal sealed class SyntheticStream : LossStream, IEnvironment
 {
     /// <summary>w of regression, the rest zero.</summary>
     private static readonly double[] s_truth = [0.5, -0.3, 0.2, 0.1];

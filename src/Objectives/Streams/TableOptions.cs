@@ -3,7 +3,7 @@ using Gossip.Objectives.Contracts;
 namespace Gossip.Objectives.Streams;
 
 /// <summary>How the rows of a table become a stream.</summary>
-public sealed record TableOptions
+internal sealed record TableOptions
 {
     /// <summary>T; null takes each row once a pass.</summary>
     public long? Rounds { get; init; }

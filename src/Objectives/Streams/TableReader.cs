@@ -9,7 +9,7 @@ namespace Gossip.Objectives.Streams;
 /// <param name="Loss">Their loss.</param>
 /// <param name="Notes">What the reader should know, a sentence each.</param>
 /// <param name="Features">What the numbers of a model stand for.</param>
-public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string> Notes, FeatureMap Features)
+internal sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string> Notes, FeatureMap Features)
 {
     /// <summary>The devices that take the learners' gradients; null for the CPU.</summary>
     internal Likelihoods.ILinearDevices? Devices { get; init; }

@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Streams;
 /// The rows of a table in their order, or in a random one, or drawn with class shares that move (label shift), or with features that
 /// turn (drift). Which rows a round has is fixed beforehand: rounds can be returned to.
 /// </summary>
-public sealed class TableStream : RowStream, IClippedRows
+internal sealed class TableStream : RowStream, IClippedRows
 {
     private const double Sharpness = 2;
     private readonly Table _table;

@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Streams;
 
 /// <summary>The lines of a text, such as standard input.</summary>
-public sealed class TextLines : LineSource
+internal sealed class TextLines : LineSource
 {
     /// <summary>Reads from now on.</summary>
     public TextLines(string name, TextReader reader)

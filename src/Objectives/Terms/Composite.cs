@@ -5,7 +5,7 @@ namespace Gossip.Objectives;
 /// <summary>f + r, as runtimes take it: they follow each gradient of f by a proximal step of r.</summary>
 /// <param name="smooth">f.</param>
 /// <param name="term">r.</param>
-public sealed class Composite(IObjective smooth, IProximal term) : IObjective
+internal sealed class Composite(IObjective smooth, IProximal term) : IObjective
 {
     private readonly IObjective _smooth = smooth;
 

@@ -4,7 +4,7 @@ namespace Gossip.Objectives;
 
 /// <summary>The points in all of some sets. Its projection takes many of theirs (Boyle and Dykstra, 1986), so it serves measurements and not nodes.</summary>
 /// <param name="sets">The sets.</param>
-public sealed class Intersection(IReadOnlyList<IProximal> sets) : IProximal
+internal sealed class Intersection(IReadOnlyList<IProximal> sets) : IProximal
 {
     private const int MostCycles = 100_000;
 

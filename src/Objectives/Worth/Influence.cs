@@ -10,7 +10,7 @@ namespace Gossip.Objectives;
 /// <param name="problem">A linear model of rows with μ above 0, without a term. <see cref="OfRows"/> and <see cref="OfL2"/> take any model of rows.</param>
 /// <param name="validation">V, without a quadratic term.</param>
 /// <param name="w">The optimum.</param>
-public sealed class Influence(Problem problem, IFiniteSum validation, double[] w)
+internal sealed class Influence(Problem problem, IFiniteSum validation, double[] w)
 {
     /// <summary>V(w).</summary>
     public double Loss { get; } = validation.Value(w);

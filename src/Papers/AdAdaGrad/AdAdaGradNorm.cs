@@ -6,7 +6,8 @@ namespace Gossip.Papers;
 /// <summary>b² ← b² + |ḡ|², x ← x − ηḡ/b, on batches that grow.</summary>
 /// <param name="Initial">b² before the first step.</param>
 [Choice("adadagrad-norm", "AdaGrad with one step size at the server, on batches that grow (Lau, Liu and Kolar, 2024)")]
-public sealed record AdAdaGradNorm([Key("the sum of squared gradients before the first step", Above = 0)] double Initial = 0.01) : AdaptiveBatches
+internal sealed record AdAdaGradNorm([Key("the sum of squared gradients before the first step", Above = 0)] double Initial = 0.01)
+    : AdaptiveBatches
 {
     /// <inheritdoc/>
     protected internal override void Divide(ReadOnlySpan<double> g, Span<double> sums, Span<double> displacement) =>

@@ -7,7 +7,7 @@ namespace Gossip.Papers;
 /// Batches that grow until the noise of the server's gradient is at most θ times its length (Lau, Liu and Kolar,
 /// <i>AdAdaGrad: adaptive batch size schemes for adaptive gradient methods</i>, 2024). <see cref="BatchTester"/> has the tests.
 /// </summary>
-public abstract record AdaptiveBatches : Protocol, IChecked
+internal abstract record AdaptiveBatches : Protocol, IChecked
 {
     /// <summary>Which noise counts.</summary>
     [Key("the noise that counts: norm (all) | inner (along the gradient) | orthogonal (across it) | augmented (the larger of these two)")]

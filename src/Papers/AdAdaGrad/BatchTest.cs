@@ -1,7 +1,7 @@
 namespace Gossip.Papers;
 
 /// <summary>Which part of the noise of a gradient makes batches grow.</summary>
-public enum BatchTest
+internal enum BatchTest
 {
     /// <summary>All of it.</summary>
     Norm,

@@ -16,7 +16,7 @@ namespace Gossip.Papers;
 /// <param name="Rate">α; null is 2.5ε/J.</param>
 /// <param name="Train">Whether the model learns from the moved rows; else they are only measured.</param>
 [Choice("adversarial", "each row counts with its worst input within a radius (Li, Song and Yang, 2023)")]
-public sealed record Adversarial(
+internal sealed record Adversarial(
     [Key("ε: how far an input may move, after scaling", Least = 0, Most = 1e9)] double Radius = 0.1,
     [Key("the norm of the radius: inf | 2")] string Norm = "inf",
     [Key("J: the steps of the attack", Least = 1)] int Steps = 10,

@@ -6,7 +6,7 @@ namespace Gossip.Papers;
 
 /// <summary>The share of rows that x̄ classifies rightly after the attack: exact for linear models, an upper bound for networks.</summary>
 [Choice("attacked-accuracy", "accuracy under problem.perturbation: on the test rows, or else on the nodes' rows")]
-public sealed record AttackedAccuracy : Measure
+internal sealed record AttackedAccuracy : Measure
 {
     /// <inheritdoc/>
     public override MeasureKind Kind => MeasureKind.Quality;

@@ -9,7 +9,7 @@ namespace Gossip.Papers;
 /// A method that learns how much to shrink a model. Each node trains on its first rows, the lower problem, and validates on its last, the upper one.
 /// Gradients are averaged exactly, so all nodes take the steps of one machine. The rows <c>x</c> and <c>l2</c> of the state hold what is learned.
 /// </summary>
-public abstract record BilevelOptions : RoundOptions
+internal abstract record BilevelOptions : RoundOptions
 {
     /// <summary>The share of a node's rows that validate.</summary>
     [Key("the fraction of each node's rows, its last ones, that validate", Above = 0, Most = 0.9)]

@@ -18,7 +18,7 @@ namespace Gossip.Papers;
 /// <param name="Period">The steps of y and z for one of t.</param>
 /// <param name="WarmStart">The rounds before the first step of t.</param>
 [Choice("bo-rep", "learns the l2 weight from validation rows, by normalised momentum (Hao, Gong and Liu, 2024)")]
-public sealed record BoRep(
+internal sealed record BoRep(
     [Key("η: the step of log l2", Name = "upper-step-size", Above = 0, Most = 1)] double Eta = 0.02,
     [Key("β: the momentum of the hypergradient", Least = 0, Most = 0.999)] double Beta = 0.9,
     [Key("the rounds for one step of l2", Least = 1)] int Period = 2,

@@ -6,7 +6,7 @@ namespace Gossip.Papers;
 
 /// <summary>The row <c>l2</c> of a method of <see cref="BilevelOptions"/>; before its first round, the given weight.</summary>
 [Choice(Key, "the l2 weight that bo-rep or lv-hba has learned; these always record it")]
-public sealed record LearnedL2 : Measure
+internal sealed record LearnedL2 : Measure
 {
     internal const string Key = "learned-l2";
 

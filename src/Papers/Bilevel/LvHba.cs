@@ -16,7 +16,7 @@ namespace Gossip.Papers;
 /// <param name="Penalty">c.</param>
 /// <param name="Growth">p.</param>
 [Choice("lv-hba", "learns a bound on the model's norm from validation rows, without Hessians (Yao, Yu, Zeng and Zhang, 2024)")]
-public sealed record LvHba(
+internal sealed record LvHba(
     [Key("c in the penalty c(k + 1)^p of round k; more is slower and more exact", Above = 0)] double Penalty = 1,
     [Key("p in that penalty", Name = "penalty-growth", Least = 0, Most = 0.5)] double Growth = 0.3) : BilevelOptions
 {

@@ -9,7 +9,7 @@ namespace Gossip.Papers;
 /// Step k of K uses the first s(k) = ⌊bn + (1 − b)n·pace(k/(aK))⌋ of n. Rows are paced over the steps of each local round, and clients over the first rounds.
 /// </summary>
 [Choice("curriculum", "easy rows or clients first, and then more and more of them (Vahidian et al., 2023)")]
-public sealed record Curriculum(
+internal sealed record Curriculum(
     [Key("the rows that a local round begins with: easy | anti (hard ones) | random | all")] Ranking Rows = Ranking.Easy,
     [Key("the clients that a run begins with: all | easy | anti (hard ones) | random")] Ranking Clients = Ranking.All,
     [Key("how more come into play: linear | quad | sqrt | step | exp | log")] Pacing Pacing = Pacing.Linear,

@@ -1,7 +1,7 @@
 namespace Gossip.Papers;
 
 /// <summary>How the share of items in play rises with u, from 0 to 1.</summary>
-public enum Pacing
+internal enum Pacing
 {
     /// <summary>As u.</summary>
     Linear,

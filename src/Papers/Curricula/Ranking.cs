@@ -1,7 +1,7 @@
 namespace Gossip.Papers;
 
 /// <summary>Which rows or clients come into play first.</summary>
-public enum Ranking
+internal enum Ranking
 {
     /// <summary>All at once.</summary>
     All,

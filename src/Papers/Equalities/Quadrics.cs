@@ -7,7 +7,9 @@ namespace Gossip.Papers;
 /// <summary>Equations xᵀQx + aᵀx = b, such as a sphere or a fixed variance. A node projects onto them with <see cref="SketchedNewton"/>.</summary>
 /// <param name="File">A table with a row per equation: Q row by row or only its diagonal, then a, then b.</param>
 [Choice("quadrics", "quadratic equations xᵀQx + aᵀx = b, by Newton steps with sketching (Hong, Na, Mahoney and Kolar, 2023)")]
-public sealed record Quadrics([Key("a table without a header, with a row per equation: Q row by row or its diagonal, then a, then b", Name = "quadrics")] string File) : ConvexSet
+internal sealed record Quadrics(
+    [Key("a table without a header, with a row per equation: Q row by row or its diagonal, then a, then b", Name = "quadrics")] string File)
+    : ConvexSet
 {
     private const int Most = 100;
 

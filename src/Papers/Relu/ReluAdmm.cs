@@ -11,7 +11,8 @@ namespace Gossip.Papers;
 /// random gate g, and have opposite signs; β is l2. Each node keeps the slacks of its own rows, and an all-reduce sums what needs all rows.
 /// </summary>
 [Choice("relu-admm", "trains loss: relu-network as a convex program; for small networks (Bai et al., 2023)")]
-public sealed record ReluAdmm([Key("ρ: the weight of the augmented Lagrangian; default 5·l2, at least 0.01", Above = 0)] double? Rho = null) : RoundOptions
+internal sealed record ReluAdmm(
+    [Key("ρ: the weight of the augmented Lagrangian; default 5·l2, at least 0.01", Above = 0)] double? Rho = null) : RoundOptions
 {
     // rows: the network, v, λ, the nodes' part of the right side, the gates, the matrix, t = Gu + ν
     private const int V = 1, Λ = 2, B = 3, Gates = 4, A = 5, Largest = 400;

@@ -5,7 +5,7 @@ namespace Gossip.Papers;
 
 /// <summary>The squared error of a two-layer network Σⱼ αⱼ max(0, ⟨a, Uⱼ⟩). x holds the H rows Uⱼ and then α; <c>l2</c> is its weight decay.</summary>
 [Choice("relu-network", "the squared error of a network with one hidden layer of ReLUs")]
-public sealed record ReluNetwork([Key("H: the hidden units", Least = 1, Most = 100_000)] int Units = 16) : NonlinearLoss
+internal sealed record ReluNetwork([Key("H: the hidden units", Least = 1, Most = 100_000)] int Units = 16) : NonlinearLoss
 {
     /// <inheritdoc/>
     public override IFiniteSum Of(Table data, double l2, int classes) => new Fit(data.Features, data.Targets, Units, l2);

@@ -9,7 +9,7 @@ namespace Gossip.Papers;
 /// <summary>H = ∇²F(x) on the rows of all nodes, known by exact products alone. Vectors are padded; all numbers are NaN where there are no such products.</summary>
 /// <param name="problem">F.</param>
 /// <param name="x">The point.</param>
-public sealed class Hessian(Problem problem, double[] x)
+internal sealed class Hessian(Problem problem, double[] x)
 {
     internal const string Needs = "a loss with second derivatives: a linear model, or a network without attention";
     private const int Probes = 32, MostSteps = 100;

@@ -5,7 +5,7 @@ namespace Gossip.Papers;
 
 /// <summary>tr H. With the squared loss and batches of one row, a minimum that fits all rows is stable only if tr H ≤ 2/η (Wu and Su, ICML 2023).</summary>
 [Choice("hessian-trace", "the trace of the Hessian of F, estimated from 32 products with it (Wu and Su, 2023)")]
-public sealed record HessianTrace : Measure
+internal sealed record HessianTrace : Measure
 {
     /// <inheritdoc/>
     public override string Title => "trace of H";

@@ -5,7 +5,7 @@ namespace Gossip.Papers;
 
 /// <summary>λ₁ of H. Gradient descent is stable only if λ₁ ≤ 2/η, and small batches ask for less (Granziol, Zohren and Roberts, JMLR 2022).</summary>
 [Choice("sharpness", "the largest eigenvalue of the Hessian of F (Granziol et al., 2022)")]
-public sealed record Sharpness : Measure
+internal sealed record Sharpness : Measure
 {
     /// <inheritdoc/>
     public override string Title => "sharpness λ₁";

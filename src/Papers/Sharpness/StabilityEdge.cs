@@ -5,7 +5,7 @@ namespace Gossip.Papers;
 
 /// <summary>2/η, to be read beside <see cref="Sharpness"/> and <see cref="HessianTrace"/>.</summary>
 [Choice("stability-edge", "2 divided by the step size: the largest sharpness that plain gradient steps bear")]
-public sealed record StabilityEdge : Measure
+internal sealed record StabilityEdge : Measure
 {
     /// <inheritdoc/>
     public override string Title => "edge 2/η";

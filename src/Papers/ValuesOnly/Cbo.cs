@@ -11,7 +11,7 @@ namespace Gossip.Papers;
 /// v = Σ xₖ e^(−αf(xₖ)) / Σ e^(−αf(xₖ)) by xₖ ← xₖ − λ dt (xₖ − v) + σ √dt |xₖ − v| ξ. A node's estimate is its v.
 /// </summary>
 [Choice("cbo", "consensus-based optimisation: particles, no gradients, for many minima (Pinnau et al., 2017)")]
-public sealed record Cbo(
+internal sealed record Cbo(
     [Key("true: all nodes have the same f, and particles of their own; false: f is the mean of the nodes' objectives, and all nodes move the same particles")] bool Shared = false,
     [Key("the particles at a node; default 8 if shared, or else 128", Least = 2, Most = 1000)] int? Particles = null,
     [Key("α: how strongly the mean prefers low values", Above = 0)] double Alpha = 30,

@@ -10,7 +10,7 @@ namespace Gossip.Papers;
 /// of the node's queries, μ̃ᵢ the same in random features at the start of the round, and μ̄ the mean of all μ̃ᵢ. An all-reduce stands for the server.
 /// </summary>
 [Choice("fzoos", "local steps along a Gaussian process through past values, then the global mean (Shu et al., 2023)")]
-public sealed record FZooS(
+internal sealed record FZooS(
     [Key("η; default 1/(2·steps·L), and then no step is longer than length", Name = "step-size", Above = 0)] double? Rate = null,
     [Key("local steps in a round", Least = 1, Most = 10_000)] int Steps = 5,
     [Key("values taken before each step: one at x, the others around it", Least = 2, Most = 1000)] int Queries = 3,

@@ -9,7 +9,7 @@ namespace Gossip.Papers;
 /// or d/k times that sum over k random unit vectors (FedZO: Fang et al., 2022).
 /// </summary>
 [Choice("finite-differences", "local steps along central differences of values, then the global mean")]
-public sealed record FiniteDifferences(
+internal sealed record FiniteDifferences(
     [Key("η; default 1/(steps·L), less with random directions", Name = "step-size", Above = 0)] double? Rate = null,
     [Key("local steps in a round", Least = 1, Most = 10_000)] int Steps = 1,
     [Key("h: how far from x values are taken", Above = 0)] double Radius = 1e-4,

@@ -5,7 +5,7 @@ namespace Gossip.Papers;
 
 /// <summary>A test function with a local minimum near every whole step from a centre (Rastrigin, 1974). A row holds a centre c, and as its target the height y of the ripples.</summary>
 [Choice("rastrigin", "a test function with many minima: Σ (x − c)² + y(1 − cos 2π(x − c)) for each row c1..cd,y")]
-public sealed record Rastrigin : NonlinearLoss
+internal sealed record Rastrigin : NonlinearLoss
 {
     /// <inheritdoc/>
     public override IFiniteSum Of(Table data, double l2, int classes) => new Ripples(data.Features, data.Targets, l2);

@@ -7,7 +7,7 @@ namespace Gossip.Papers;
 /// <param name="values">Their values y, length N.</param>
 /// <param name="length">ℓ.</param>
 /// <param name="nugget">λ, which is added to the diagonal of K.</param>
-public sealed class Surrogate(Matrix<double> points, Vector<double> values, double length, double nugget)
+internal sealed class Surrogate(Matrix<double> points, Vector<double> values, double length, double nugget)
 {
     /// <summary>∇μ(x) = −(1/ℓ²) Σ wⱼ (x − xⱼ) k(x, xⱼ) with w = (K + λI)⁻¹(y − min y); length d.</summary>
     public Vector<double> Gradient(Vector<double> x)

@@ -4,7 +4,7 @@ using Gossip.Topology;
 namespace Gossip.Sdp;
 
 /// <summary>The links that could be built, each with the time of an exchange and a price: those of a list, or all pairs of nodes.</summary>
-public sealed class Candidates
+internal sealed class Candidates
 {
     /// <summary>Up to so many nodes, the times between all places are kept.</summary>
     private const int MostKept = 2000;

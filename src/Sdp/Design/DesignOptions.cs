@@ -3,7 +3,7 @@ namespace Gossip.Sdp;
 /// <summary>How long to search for links. The same seed and steps give the same links on any number of cores.</summary>
 /// <param name="Steps">The most networks with rates that are evaluated; see <see cref="StepsIn"/>.</param>
 /// <param name="Seed">The seed of the search.</param>
-public sealed record DesignOptions(long Steps, ulong Seed = 1)
+internal sealed record DesignOptions(long Steps, ulong Seed = 1)
 {
     /// <summary>Told what happens, in words; from any thread.</summary>
     public Action<string>? Told { get; init; }

@@ -9,7 +9,7 @@ namespace Gossip.Sdp;
 /// <param name="Links">The most links, those that stay included.</param>
 /// <param name="Degree">The most links at a node, likewise.</param>
 /// <param name="Objective">What the links are best for; the times of exchanges are the costs of rates.</param>
-public sealed record DesignProblem(Candidates Candidates, int Links, int Degree, RateObjective Objective = RateObjective.Time)
+internal sealed record DesignProblem(Candidates Candidates, int Links, int Degree, RateObjective Objective = RateObjective.Time)
 {
     /// <summary>The most that new links may cost together.</summary>
     public double Price { get; init; } = double.PositiveInfinity;

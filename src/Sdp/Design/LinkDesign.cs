@@ -2,7 +2,7 @@ namespace Gossip.Sdp;
 
 /// <summary>The links that were found.</summary>
 /// <param name="Plan">The links with their best rates, and both proofs.</param>
-public sealed record LinkDesign(Plan Plan)
+internal sealed record LinkDesign(Plan Plan)
 {
     /// <summary>Other networks with their best rates: today's links, and the usual graphs within the same limits.</summary>
     public IReadOnlyList<Rival> Rivals { get; init; } = [];

@@ -9,7 +9,7 @@ namespace Gossip.Sdp;
 /// Chooses links and their rates. The best of some starts are annealed side by side, small problems are searched completely, and the
 /// planner gives the winner its rates.
 /// </summary>
-public static class LinkDesigner
+internal static class LinkDesigner
 {
     /// <summary>Beyond so many nodes nothing is searched: the links are those of a random graph that prefers fast ones.</summary>
     public const int MostSearched = 2000;

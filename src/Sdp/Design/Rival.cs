@@ -5,7 +5,7 @@ namespace Gossip.Sdp;
 /// <summary>A network to compare a design with.</summary>
 /// <param name="Rated">Its links with their best rates, scaled to χ₁χ₂ = ½. The graph's name says what it is.</param>
 /// <param name="Value">What they achieve.</param>
-public sealed record Rival(RatedGraph Rated, double Value)
+internal sealed record Rival(RatedGraph Rated, double Value)
 {
     /// <summary>The name of today's links.</summary>
     public const string Own = "own links";

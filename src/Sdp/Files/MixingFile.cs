@@ -8,7 +8,7 @@ using Gossip.Topology;
 namespace Gossip.Sdp;
 
 /// <summary>Plans of weights as JSON files, and their weights as a table. Numbers read back to the same bits.</summary>
-public static class MixingFile
+internal static class MixingFile
 {
     /// <summary>The word for an objective, in files and on the command line.</summary>
     public static string Word(MixingObjective objective) => JsonNamingPolicy.KebabCaseLower.ConvertName(objective.ToString());

@@ -9,7 +9,7 @@ namespace Gossip.Sdp;
 /// Costs, caps and budgets from text files: lines <c>i j value</c> for edges, <c>i value</c> for nodes, blanks, tabs or
 /// commas between, <c>#</c> begins a comment. Mistakes are told by file and line.
 /// </summary>
-public static class ValueFile
+internal static class ValueFile
 {
     /// <summary>c_e by edge number, finite and &gt; 0, one line for every edge.</summary>
     public static ImmutableArray<double> ReadCosts(string path, Graph graph) => Costs(Lines(path), path, graph);

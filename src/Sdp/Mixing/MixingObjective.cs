@@ -1,7 +1,7 @@
 namespace Gossip.Sdp;
 
 /// <summary>Which symmetric weights W may be chosen to make ρ = ‖W − 11ᵀ/n‖ small, for rounds x ← Wx.</summary>
-public enum MixingObjective
+internal enum MixingObjective
 {
     /// <summary>No entry of W is negative: the fastest mixing Markov chain (Boyd, Diaconis and Xiao, SIAM Review 46, 2004).</summary>
     FastestMixing,

@@ -7,7 +7,7 @@ namespace Gossip.Sdp;
 /// Weights for rounds x ← Wx with W = I − Σ w_e eeᵀ, and the proof that no weights are much better. With d_e = eᵀ(Z₁ − Z₂)e all weights have
 /// (1 − ρ)(Tr Z₁ + Tr Z₂) ≤ 2 Tr Z₂ + Σ w_e d_e. The last sum is at most Σ |d_e|, and for mixing at most Σ p_i + Σ max(0, d_e − p_i − p_j).
 /// </summary>
-public sealed record MixingPlan
+internal sealed record MixingPlan
 {
     /// <summary>The graph whose edges get weights.</summary>
     public required Graph Graph { get; init; }

@@ -7,7 +7,7 @@ using Gossip.Topology;
 namespace Gossip.Sdp;
 
 /// <summary>Finds the weights with which rounds of averaging converge fastest, with the proof that they do.</summary>
-public static class MixingPlanner
+internal static class MixingPlanner
 {
     internal const int MostNodes = 1500, MostEdges = 6000;
 

@@ -19,7 +19,7 @@ namespace Gossip.Sdp;
 /// <param name="W">w ≥ 0 by node for time; else empty.</param>
 /// <param name="Z">Rows z_k of n numbers: Z is a multiple of Σ z_k z_kᵀ. Without any it is Π/(n − 1).</param>
 /// <param name="Alpha">α &gt; 0.</param>
-public sealed record DesignProof(DesignProblem Problem, ImmutableArray<double> W, ImmutableArray<ImmutableArray<double>> Z, double Alpha)
+internal sealed record DesignProof(DesignProblem Problem, ImmutableArray<double> W, ImmutableArray<ImmutableArray<double>> Z, double Alpha)
 {
     /// <summary>What is claimed: from below, for connectivity from above.</summary>
     public double Bound { get; init; }

@@ -6,7 +6,7 @@ using MathNet.Numerics.LinearAlgebra;
 namespace Gossip.Sdp;
 
 /// <summary>Checks a <see cref="MixingPlan"/> from its edges, all eigenvalues of its W and its dual point, without code of the solver.</summary>
-public static class MixingCertificate
+internal static class MixingCertificate
 {
     private const double Feasible = 1e-10;
 

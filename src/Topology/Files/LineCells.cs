@@ -6,7 +6,7 @@ using Gossip.Core.Texts;
 namespace Gossip.Topology;
 
 /// <summary>Lines of tables that people write: with tabs, semicolons, commas or blanks between the cells, and quotes around some.</summary>
-public static class LineCells
+internal static class LineCells
 {
     private const string Separators = "\t;,";
 

@@ -7,7 +7,7 @@ namespace Gossip.Topology;
 /// Conjugate gradients on Λ with the weighted degrees as preconditioner, for graphs whose elimination fills too much:
 /// expanders, on which it takes few steps. Needs O(n) memory. Throws <see cref="ArithmeticException"/> after 20,000 steps.
 /// </summary>
-public sealed class ConjugateGradients(Laplacian laplacian, double tolerance = 1e-13) : ILaplacianSolver
+internal sealed class ConjugateGradients(Laplacian laplacian, double tolerance = 1e-13) : ILaplacianSolver
 {
     private const int MostSteps = 20_000;
 

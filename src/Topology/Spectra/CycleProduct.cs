@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Topology;
 
 /// <summary>The product P = W_r ⋯ W₁ of one cycle of rounds, on vectors that sum to zero. It is never formed.</summary>
-public static class CycleProduct
+internal static class CycleProduct
 {
     /// <summary>What is smaller comes from rounded weights.</summary>
     private const double Zero = 1e-9;

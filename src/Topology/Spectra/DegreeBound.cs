@@ -5,7 +5,7 @@ namespace Gossip.Topology;
 /// It is d − θ, with θ the largest root of P_l + sP_(l−1), where P₀ = 1 and P_(i+1) = xP_i − (d − 1)P_(i−1). P₁ = x + 1 gives the bound of Cioabă, Koolen, Nozaki
 /// and Vermette (SIAM J. Discrete Math. 30, 2016). Just above a Moore number their quadrature has a node below −d; P₁ = x fixes it at −d, as in Levenshtein's even bounds.
 /// </summary>
-public static class DegreeBound
+internal static class DegreeBound
 {
     /// <summary>The bound, for 2 ≤ d &lt; n.</summary>
     public static double Lambda2(int nodes, int degree)

@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Topology;
 
 /// <summary>R_e = (e_i − e_j)ᵀΛ⁺(e_i − e_j): what a circuit of conductances λ_e offers between the ends of edge e.</summary>
-public static class EffectiveResistances
+internal static class EffectiveResistances
 {
     /// <summary>R_e by edge number, for edges of rate zero too. Throws <see cref="InputException"/> where the rates leave the graph apart.</summary>
     public static double[] Of(RatedGraph rated) => Of(rated, out _);

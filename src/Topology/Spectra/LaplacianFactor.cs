@@ -5,7 +5,7 @@ namespace Gossip.Topology;
 /// <see cref="Elimination"/>, then a dense tail. Works without subtractions (see <see cref="DenseTail"/>): column k keeps the rates
 /// w_ik to the nodes eliminated after k, and p_ik = w_ik / d_k with d_k = Σ_i w_ik.
 /// </summary>
-public sealed class LaplacianFactor : ILaplacianSolver
+internal sealed class LaplacianFactor : ILaplacianSolver
 {
     private readonly Elimination _shape;
     private readonly int[] _place;

@@ -1,7 +1,7 @@
 namespace Gossip.Topology;
 
 /// <summary>Chooses how to solve Λx = b.</summary>
-public static class LaplacianSolver
+internal static class LaplacianSolver
 {
     /// <summary>
     /// A factorisation where it takes seconds at most (always up to some 4,000 nodes, and far beyond for meshes, trees and the

@@ -10,7 +10,7 @@ namespace Gossip.Topology;
 /// <param name="Fiedler">That v, one entry a node; empty where the rates leave the graph apart.</param>
 /// <param name="Chi2">χ₂, or an upper bound on it.</param>
 /// <param name="Chi2IsExact">False where χ₂ is an upper bound, which is on the safe side wherever χ₂ is used.</param>
-public sealed record Spectrum(double Lambda2, double Lambda2Residual, ReadOnlyMemory<double> Fiedler, double Chi2, bool Chi2IsExact)
+internal sealed record Spectrum(double Lambda2, double Lambda2Residual, ReadOnlyMemory<double> Fiedler, double Chi2, bool Chi2IsExact)
 {
     /// <summary>χ₁ = 1/λ₂.</summary>
     public double Chi1 => 1 / Lambda2;

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Outside;
 
 /// <summary>What a running cluster has at a moment, as the files that a run leaves; it runs on.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ClusterExport
+internal static class ClusterExport
 {
     private const string CureOfGaps = "try again, or take the other nodes' model with 'gossip export --out DIR'";
     private const int MostAttempts = 5;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Processes;
@@ -11,8 +10,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Outside;
 
 /// <summary>A running cluster as somebody sees it who comes to look, to take away what it has, or to end it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterInspector : IAsyncDisposable
+internal sealed class ClusterInspector : IAsyncDisposable
 {
     /// <summary>Time moves only at Poisson ticks. A node has none in eight units with a chance of less than 1 in 2,900.</summary>
     private const double UnitsWithoutTick = 8, MostSecondsWithoutTick = 30;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
@@ -15,8 +14,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Experiments.Outside;
 
 /// <summary>Where a running cluster stands, and what is wrong with it. Numbers that are not known are null in JSON.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterStatus
+internal sealed record ClusterStatus
 {
     private const double SafeMargin = 0.5;
 

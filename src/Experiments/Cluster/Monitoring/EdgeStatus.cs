@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Gossip.Experiments.Outside;
 
 /// <summary>An edge of a running cluster.</summary>
@@ -12,8 +10,9 @@ namespace Gossip.Experiments.Outside;
 /// <param name="LatencySeconds">How long one takes, smoothed; NaN before it is timed.</param>
 /// <param name="DeadlineSeconds">How long a message may be missing before it is sent again.</param>
 /// <param name="Backlog">1 while the first node waits at an exchange.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record EdgeStatus(int I, int J, double PlannedRate, double RealisedRate, long Exchanges, double Expected, double LatencySeconds, double DeadlineSeconds, int Backlog)
+internal sealed record EdgeStatus(
+    int I, int J, double PlannedRate, double RealisedRate, long Exchanges, double Expected, double LatencySeconds, double DeadlineSeconds,
+    int Backlog)
 {
     /// <summary>Whether it falls short of half its plan by more than chance explains: four standard deviations of a Poisson count.</summary>
     public bool IsShort => RealisedRate < 0.5 * PlannedRate && Expected - RealisedRate / PlannedRate * Expected > 4 * Math.Sqrt(Expected);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
@@ -10,8 +9,7 @@ namespace Gossip.Experiments.Outside;
 /// How long exchanges take between any two nodes of a running cluster. A measured edge takes what was measured. Another pair takes the median
 /// of the edges between the same two processes, or else the shortest way over other processes.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MeasuredLinks
+internal sealed class MeasuredLinks
 {
     private readonly Dictionary<Edge, double> _seconds;
     private readonly int[] _processOf;

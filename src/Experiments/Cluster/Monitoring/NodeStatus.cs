@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Gossip.Experiments.Outside;
 
 /// <summary>A node of a running cluster, or a client.</summary>
@@ -10,8 +8,8 @@ namespace Gossip.Experiments.Outside;
 /// <param name="Resends">Messages sent again.</param>
 /// <param name="GradientSeconds">How long a gradient takes, smoothed.</param>
 /// <param name="Staleness">Units of time since its last event.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeStatus(int Node, string Process, long Gradients, long Exchanges, long Resends, double GradientSeconds, double Staleness)
+internal sealed record NodeStatus(
+    int Node, string Process, long Gradients, long Exchanges, long Resends, double GradientSeconds, double Staleness)
 {
     /// <summary>The share of the time in which it has computed lately, from 0 to 1; null where that is not measured.</summary>
     public double? Busy { get; init; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Features.Privacy;
@@ -11,8 +10,7 @@ using Gossip.Objectives.Data.Formats;
 namespace Gossip.Experiments.Outside;
 
 /// <summary>Measures a running cluster against the optimum, for whoever has the experiment and all of its data.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class OutsideMeter
+internal sealed class OutsideMeter
 {
     private readonly Setup _setup;
     private readonly ClusterMeter _meter;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Gossip.Experiments.Outside;
@@ -13,8 +12,16 @@ namespace Gossip.Experiments.Outside;
 /// <param name="Margin">The unit over the shortest that is safe.</param>
 /// <param name="BytesSent">Bytes sent to other processes' nodes.</param>
 /// <param name="CheckpointAgeSeconds">Seconds since the oldest of its nodes' last checkpoints; NaN where none are kept.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ProcessStatus(string Name, int Pid, string Nodes, [property: JsonPropertyName("membership")] string Epoch, string State, double UnitSeconds, [property: JsonPropertyName("stability_margin")] double Margin, long BytesSent, double CheckpointAgeSeconds)
+internal sealed record ProcessStatus(
+    string Name,
+    int Pid,
+    string Nodes,
+    [property: JsonPropertyName("membership")] string Epoch,
+    string State,
+    double UnitSeconds,
+    [property: JsonPropertyName("stability_margin")] double Margin,
+    long BytesSent,
+    double CheckpointAgeSeconds)
 {
     /// <summary>Whether it is in an epoch.</summary>
     internal bool HasStarted => Epoch.AsSpan().ContainsAnyExcept('0');

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Gossip.Experiments.Outside;
 
 /// <summary>The server of a federated run.</summary>
@@ -8,5 +6,4 @@ namespace Gossip.Experiments.Outside;
 /// <param name="Rounds">Rounds that have ended.</param>
 /// <param name="Updates">Updates taken in.</param>
 /// <param name="Absent">Clients that are not there, as 0-3,7.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ServerStatus(string Process, ulong Term, long Rounds, long Updates, string Absent);
+internal sealed record ServerStatus(string Process, ulong Term, long Rounds, long Updates, string Absent);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Nodes.Wire;
@@ -6,8 +5,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Experiments.Processes;
 
 /// <summary>What lets a process into a cluster: a secret, a certificate, both or neither.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterSecurity(string? Secret, ClusterCertificate? Certificate)
+internal sealed record ClusterSecurity(string? Secret, ClusterCertificate? Certificate)
 {
     /// <summary>Whether the secret was made for one run, so that nobody else has it.</summary>
     internal bool IsRandom { get; private init; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using Gossip.Nodes.Wire;
 
@@ -9,8 +8,7 @@ namespace Gossip.Experiments.Processes;
 /// <param name="Pid">Its number on its machine.</param>
 /// <param name="Address">What others give as a seed.</param>
 /// <param name="Endpoint">Where it takes vectors, and can be asked for its state.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeReady(string Name, int Pid, string Address, string Endpoint)
+internal sealed record NodeReady(string Name, int Pid, string Address, string Endpoint)
 {
     /// <summary>As one line of JSON.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, NodeReadyJson.Default.NodeReady);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Families.Graphs;
@@ -31,8 +30,7 @@ namespace Gossip.Experiments.Processes;
 /// An experiment made ready for one process of a cluster: what all agree on, and the objectives and starts of its own nodes.
 /// The data of other nodes are read only where something that all must know has to be computed from them.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NodeSetup
+internal sealed class NodeSetup
 {
     private KeptParts _kept = KeptParts.None;
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
@@ -6,8 +5,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Experiments.Processes;
 
 /// <summary>What a process knows of itself and the others from its name, where all are named alike with a number at the end, as a StatefulSet's pods are.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PodIdentity
+internal static class PodIdentity
 {
     /// <summary>3, of <c>3</c> or of <c>gossip-3</c>.</summary>
     /// <exception cref="InputException">There is no number at the end; <paramref name="place"/> names where the text stood.</exception>

@@ -10,7 +10,7 @@ namespace Gossip.Experiments.Measures;
 /// <param name="Title">Its name for people.</param>
 /// <param name="Kind">What kind of number it is.</param>
 /// <param name="IsGoal">Whether a run may end with it.</param>
-public sealed record Column(string Name, string Title, MeasureKind Kind = MeasureKind.Number, bool IsGoal = false)
+internal sealed record Column(string Name, string Title, MeasureKind Kind = MeasureKind.Number, bool IsGoal = false)
 {
     private static readonly Column[] s_own =
     [

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Gossip.Experiments.Running;
 
 /// <summary>Numbers as terminals and logs show them: short, in plain characters.</summary>
-public static class NumberFormat
+internal static class NumberFormat
 {
     /// <summary>Three significant digits, as 0.0123, 153 or 1.23e-09.</summary>
     public static string Number(double value)

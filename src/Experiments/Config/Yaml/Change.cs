@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Core;
 
 namespace Gossip.Experiments.Yaml;
@@ -7,8 +6,7 @@ namespace Gossip.Experiments.Yaml;
 /// <param name="Path">The key: <c>problem.l2</c>.</param>
 /// <param name="Value">YAML.</param>
 /// <param name="Place">Where the change was asked for, for messages.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Change(string Path, string Value, string Place)
+internal readonly record struct Change(string Path, string Value, string Place)
 {
     /// <summary>Whether somebody typed it on the command line.</summary>
     internal bool IsTyped => Place.StartsWith("--", StringComparison.Ordinal);

@@ -4,7 +4,7 @@ using YamlDotNet.RepresentationModel;
 namespace Gossip.Experiments.Yaml;
 
 // Reading a file with the defaults that were stored for it.
-public sealed partial class Document
+internal sealed partial class Document
 {
     /// <summary>The place of a value that comes from what is stored, and not from the user.</summary>
     internal const string StoredPlace = "the stored run";

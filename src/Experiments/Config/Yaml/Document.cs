@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
@@ -18,8 +17,7 @@ namespace Gossip.Experiments.Yaml;
 /// Readers never throw for a user's mistake; they note it and return a stand-in, so that a misspelt key is told as
 /// such and not as the absence of the right one. <see cref="Check"/> throws the most telling mistake.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class Document
+internal sealed partial class Document
 {
     /// <summary>Marks the scalar that stood where <c>--set</c> needed a section: <c>method: dadao</c> with <c>--set method.chi1=2</c>.</summary>
     internal const string ShortForm = "";

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 
@@ -9,8 +8,7 @@ namespace Gossip.Experiments.Yaml;
 /// <param name="Open">Whether the lower end is left out.</param>
 /// <param name="Words">The words.</param>
 /// <param name="Below">What they are below.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Interval(double Least, bool Open, string Words, double Below = double.PositiveInfinity)
+internal readonly record struct Interval(double Least, bool Open, string Words, double Below = double.PositiveInfinity)
 {
     /// <summary>Any finite number.</summary>
     public static readonly Interval Finite = new(double.NegativeInfinity, true, "a number");

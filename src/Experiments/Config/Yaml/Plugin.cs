@@ -14,7 +14,7 @@ namespace Gossip.Experiments.Plugins;
 /// </summary>
 /// <param name="Path">The whole path of the file.</param>
 /// <param name="Hash">SHA-256 of its bytes, and of the libraries beside it that it uses: two runs agree on it, wherever the file is.</param>
-public sealed record Plugin(string Path, string Hash)
+internal sealed record Plugin(string Path, string Hash)
 {
     private static readonly Lock s_gate = new();
     private static readonly Dictionary<string, Plugin> s_loaded = new(StringComparer.Ordinal);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Stored;
@@ -12,8 +11,7 @@ namespace Gossip.Experiments.Yaml;
 /// A section of an experiment file. Each reader takes one key, notes it as known, writes what it understood to the
 /// resolved file and returns it; a key that is absent or null has its default.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Section
+internal sealed class Section
 {
     /// <summary>The keys that one word in the place of a section stands for.</summary>
     internal static readonly string[] ShortKeys = ["name", "kind", "spec", "file"];

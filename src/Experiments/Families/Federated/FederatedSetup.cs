@@ -23,7 +23,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Federated;
 
 /// <summary>An experiment of clients and servers, made ready: clients and their times are known, and weights are found.</summary>
-public sealed class FederatedSetup : Setup
+internal sealed class FederatedSetup : Setup
 {
     private const string Measured = "time,rounds,updates,loss,accuracy,gradients,relative_squared_distance,mean_squared_distance,suboptimality,test_loss,test_accuracy,consensus_distance,bytes";
 

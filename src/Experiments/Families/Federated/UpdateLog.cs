@@ -10,7 +10,7 @@ namespace Gossip.Experiments.Federated;
 /// What a process of a cluster writes down while it holds the server: from which state a term started, and every update, before anybody
 /// is told of it. Of what all have written the updates that have lasted are found in hindsight.
 /// </summary>
-public sealed class UpdateLog : IDisposable
+internal sealed class UpdateLog : IDisposable
 {
     private readonly StreamWriter _text;
 

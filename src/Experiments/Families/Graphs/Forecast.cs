@@ -3,7 +3,7 @@ using Gossip.Methods.Predictions;
 namespace Gossip.Experiments.Running;
 
 /// <summary>What a run will come to, computed from the method's matrices without running it.</summary>
-public sealed record Forecast
+internal sealed record Forecast
 {
     /// <summary>The rates of −d ln(error)/dt.</summary>
     public required Prediction Rates { get; init; }

@@ -14,7 +14,7 @@ using MathNet.Numerics.LinearAlgebra;
 namespace Gossip.Experiments.Running;
 
 /// <summary>From an experiment that is ready to run to what it will come to.</summary>
-public static class Forecasts
+internal static class Forecasts
 {
     /// <summary>d up to which Hessians are formed.</summary>
     private const int LargestDimension = 300;

@@ -27,7 +27,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Running;
 
 /// <summary>An experiment of nodes that gossip on a graph, made ready.</summary>
-public sealed class GossipSetup : Setup
+internal sealed class GossipSetup : Setup
 {
     private const string Measured = "time,gradients,exchanges,relative_squared_distance,mean_squared_distance,suboptimality,consensus_distance,bound,loss,accuracy,test_loss,test_accuracy,simulated_time,bytes";
 

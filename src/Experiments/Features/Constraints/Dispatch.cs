@@ -18,7 +18,7 @@ public sealed record Dispatch(IReadOnlyList<NodePrice> Nodes)
     internal const string Exact = "method: extra, or { name: ad-psgd, memory: true }";
 
     /// <summary>Price, supply and cost, as people read them.</summary>
-    public IEnumerable<ReportEntry> Facts() =>
+    internal IEnumerable<ReportEntry> Facts() =>
     [
         new("price", Text(Nodes.Average(node => node.Price)), $"nodes differ by {NumberFormat.Number(Nodes.Max(node => node.Price) - Nodes.Min(node => node.Price))}"),
         new("supply", Text(Nodes.Sum(node => node.Output)), $"for a demand of {Text(Nodes.Sum(node => node.Demand))}"),

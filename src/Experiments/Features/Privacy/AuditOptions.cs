@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Trust;
 /// <summary>How a run is audited.</summary>
 /// <param name="Canaries">How many made-up rows or clients there are, from 50 to 5000. More can prove a larger ε.</param>
 /// <param name="Fault">A mistake to plant.</param>
-public sealed record AuditOptions(int Canaries = 1000, AuditFault Fault = AuditFault.None)
+internal sealed record AuditOptions(int Canaries = 1000, AuditFault Fault = AuditFault.None)
 {
     /// <summary>The experiment with secret noise, in this process, and with an audit in its summary and its report.</summary>
     /// <exception cref="InputException">It has no privacy, or these options do not fit it.</exception>

@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Trust;
 /// can only raise the count. A ledger that is shared also has the other members write them down, so a move can only raise the count too.
 /// </summary>
 /// <param name="folder">The folder of checkpoints.</param>
-public sealed class Ledger(string folder)
+internal sealed class Ledger(string folder)
 {
     /// <summary>Why a process pauses whose node has nothing left.</summary>
     public const string Spent = "paused: the privacy budget is spent";

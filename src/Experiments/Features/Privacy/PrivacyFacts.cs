@@ -27,11 +27,11 @@ public sealed record PrivacyFacts(string Protects, NodePrivacy Worst, double Ren
 
     /// <summary>What a run will have spent at most at its end; null without privacy.</summary>
     /// <param name="setup">Made with <see cref="SetupOptions.OnlyPredicts"/>.</param>
-    public static PrivacyFacts? Planned(Setup setup) => setup.Account is not { } account ? null
+    internal static PrivacyFacts? Planned(Setup setup) => setup.Account is not { } account ? null
         : double.IsNaN(account.Planned(0)) ? throw setup.Experiment.Refusal("stop.time", "a time: epsilon depends on the length of the run") : Of(setup, account.Count(account.Planned));
 
     /// <summary>The same as people read it.</summary>
-    public IEnumerable<ReportEntry> Entries()
+    internal IEnumerable<ReportEntry> Entries()
     {
         yield return new("privacy", $"epsilon {NumberFormat.Number(Epsilon)}, delta {Delta:0.##e-0}, for {Protects}", $"worst at node {Worst.Name}; Rényi bound {NumberFormat.Number(RenyiBound)}");
         if (!double.IsNaN(Worst.Noise)) yield return new("noise", $"{NumberFormat.Number(Worst.Noise)} times the clip of {Key.Text(Clip)}", $"on {Worst.Releases:0.##} sums of that node, each with {Worst.SamplingRate:0.##%} of the {Protects}");

@@ -5,7 +5,7 @@ using Gossip.Sdp;
 namespace Gossip.Experiments.Designs;
 
 /// <summary>What money buys: designs for smaller limits, by their price. Without prices, or where only the links are limited, by their number.</summary>
-public sealed class DesignCurve
+internal sealed class DesignCurve
 {
     private const int Smaller = 8;
 

@@ -7,7 +7,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Designs;
 
 /// <summary>Designed links as an edge list and as a picture.</summary>
-public static class DesignFiles
+internal static class DesignFiles
 {
     /// <summary>Lines <c>i j rate time</c>; a table with a header where nodes have names. Times are in gradients; a comment has the milliseconds of a <paramref name="gradient"/>.</summary>
     public static string Links(RatedGraph rated, Candidates candidates, double? gradient = null, bool isNamed = true)

@@ -6,7 +6,7 @@ using Gossip.Sdp;
 namespace Gossip.Experiments.Designs;
 
 /// <summary>A sweep that runs DADAO on a design and on its rivals. Their links and a small regression lie in a folder beside it.</summary>
-public static class DesignSweep
+internal static class DesignSweep
 {
     private const int Features = 5, RowsEach = 20;
 

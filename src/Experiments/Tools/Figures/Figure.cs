@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Figures;
 /// <summary>Runs, or a sweep, in one picture.</summary>
 /// <param name="Svg">The picture.</param>
 /// <param name="Notes">What the reader should know, a sentence each.</param>
-public sealed record Figure(string Svg, IReadOnlyList<string> Notes)
+internal sealed record Figure(string Svg, IReadOnlyList<string> Notes)
 {
     /// <summary>Units of a drawing for each millimetre on paper: letters of 12 units are 7 points high.</summary>
     private const double Units = 12 / 7.0 * 72 / 25.4;

@@ -4,7 +4,7 @@ using Gossip.Experiments.Exports;
 namespace Gossip.Experiments.Figures;
 
 /// <summary>A picture as the kind of file that its name says.</summary>
-public static class FigureFile
+internal static class FigureFile
 {
     private const string Kinds = "a name that ends in .svg, .pdf or .png";
 

@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Experiments.Figures;
 
 /// <summary>What a figure of runs shows.</summary>
-public sealed record FigureSettings
+internal sealed record FigureSettings
 {
     /// <summary>The widths of a journal's columns, in millimetres.</summary>
     public const double OneColumn = 88, TwoColumns = 180;

@@ -13,7 +13,9 @@ namespace Gossip.Experiments.Inspection;
 /// <param name="Notes">What could be meant otherwise.</param>
 /// <param name="Shares">What each node gets; null without a number of nodes.</param>
 /// <param name="Labels">The classes, or ranges of targets.</param>
-public sealed record DataInspection(string File, int Rows, IReadOnlyList<FileColumn> Columns, IReadOnlyList<string> Notes, IReadOnlyList<NodeShare>? Shares, IReadOnlyList<string> Labels)
+internal sealed record DataInspection(
+    string File, int Rows, IReadOnlyList<FileColumn> Columns, IReadOnlyList<string> Notes, IReadOnlyList<NodeShare>? Shares,
+    IReadOnlyList<string> Labels)
 {
     /// <summary>
     /// Of a file or several, without an experiment. <paramref name="changes"/> are keys of one: <c>problem.…</c> for the columns and the split,

@@ -20,7 +20,7 @@ namespace Gossip.Experiments.Inspection;
 /// Empty for an online learner that learns alone.
 /// </param>
 /// <param name="Time">When the run stops at the latest.</param>
-public sealed record FirstExperiment(string Data, string? Target, string Network, double Time)
+internal sealed record FirstExperiment(string Data, string? Target, string Network, double Time)
 {
     /// <summary>What a network with a server begins with.</summary>
     public const string Server = FirstMethod.Server;

@@ -5,7 +5,7 @@ using Gossip.Objectives;
 namespace Gossip.Experiments.Inspection;
 
 /// <summary>An inspection as tables of text.</summary>
-public static class InspectionText
+internal static class InspectionText
 {
     private const int MostColumns = 30, MostShown = 8, MostLabels = 10, MostNodes = 64, Widest = 40;
 

@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Inspection;
 /// <param name="Name">The node's number, or its name where a column says it.</param>
 /// <param name="Rows">How many.</param>
 /// <param name="Counts">How many of each class, or of each tenth of the targets where these are numbers.</param>
-public sealed record NodeShare(string Name, int Rows, IReadOnlyList<int> Counts)
+internal sealed record NodeShare(string Name, int Rows, IReadOnlyList<int> Counts)
 {
     private const int Groups = 10;
 

@@ -3,7 +3,7 @@ using Gossip.Experiments.Report;
 namespace Gossip.Experiments.Inspection;
 
 /// <summary>A bar for each node, as long as it has rows, in the colours of their classes.</summary>
-public static class SharePicture
+internal static class SharePicture
 {
     private const double Left = 112, Width = 480, Top = 64, RowHeight = 22;
     private const int Colours = 8;

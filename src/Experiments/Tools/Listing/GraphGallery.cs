@@ -6,7 +6,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Listing;
 
 /// <summary>All graph families with a picture and numbers each, for a terminal or as one drawing.</summary>
-public static class GraphGallery
+internal static class GraphGallery
 {
     /// <summary>The name by which <c>gossip list</c> knows it.</summary>
     public const string Name = "graphs";

@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Listing;
 /// <param name="Word">Where the word stands that chooses, such as <c>method.server.kind</c>.</param>
 /// <param name="Keys">The section that has the keys of what is chosen.</param>
 /// <param name="Choices">What may stand there, by name.</param>
-public sealed record Group(string Path, string Word, string Keys, IReadOnlyList<Entry> Choices)
+internal sealed record Group(string Path, string Word, string Keys, IReadOnlyList<Entry> Choices)
 {
     /// <summary>All places where there is a choice with keys of its own, or a list of such.</summary>
     public static IReadOnlyList<Group> All => Catalogue.Derive<IReadOnlyList<Group>>(static () => [.. KnownKey.All.Select(Of).Where(group => group.Choices.Count > 0).DistinctBy(group => group.Path)]);

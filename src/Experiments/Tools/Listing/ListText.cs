@@ -8,7 +8,7 @@ using Gossip.Methods;
 namespace Gossip.Experiments.Listing;
 
 /// <summary>What an experiment file can choose, in words.</summary>
-public static class ListText
+internal static class ListText
 {
     /// <summary>A method stands under the first of these that it derives from.</summary>
     private static readonly (Type Base, string Heading)[] s_families =

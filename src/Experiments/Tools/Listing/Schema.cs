@@ -10,7 +10,7 @@ using Gossip.Experiments.Yaml;
 namespace Gossip.Experiments.Listing;
 
 /// <summary>A JSON Schema (draft 7) of experiment and sweep files, with which editors complete and check them, as the <see cref="Catalogue"/> has them.</summary>
-public static class Schema
+internal static class Schema
 {
     private static readonly JsonSerializerOptions s_readable = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 

@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Sweeps;
 /// <param name="Center">The median, or the mean.</param>
 /// <param name="Low">The band's lower end.</param>
 /// <param name="High">The band's upper end.</param>
-public readonly record struct Estimate(double Center, double Low, double High)
+internal readonly record struct Estimate(double Center, double Low, double High)
 {
     /// <summary>Nothing is known.</summary>
     public static readonly Estimate None = new(double.NaN, double.NaN, double.NaN);

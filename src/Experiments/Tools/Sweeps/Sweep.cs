@@ -15,7 +15,7 @@ namespace Gossip.Experiments.Sweeps;
 /// A sweep: one experiment with every combination of some values, each with some seeds (docs/reference/sweep.yaml has every key).
 /// A seed decides splits, graphs, clocks and starts alike in all combinations, so that cells of one seed can be compared in pairs.
 /// </summary>
-public sealed class Sweep
+internal sealed class Sweep
 {
     /// <summary>So many cells are run at most.</summary>
     private const int MostCells = 20_000;

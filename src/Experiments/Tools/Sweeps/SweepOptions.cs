@@ -1,7 +1,7 @@
 namespace Gossip.Experiments.Sweeps;
 
 /// <summary>What surrounds a sweep without changing its numbers.</summary>
-public sealed record SweepOptions
+internal sealed record SweepOptions
 {
     /// <summary>The output folder. The beginning of the same sweep in it is gone on from.</summary>
     public required string Folder { get; init; }

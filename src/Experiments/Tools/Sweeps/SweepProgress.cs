@@ -6,4 +6,4 @@ namespace Gossip.Experiments.Sweeps;
 /// <param name="Cells">All cells.</param>
 /// <param name="Remaining">Seconds to go, estimated from the cells that this process ran; null while unknown.</param>
 /// <param name="Running">The cell that began last.</param>
-public readonly record struct SweepProgress(int Done, int Failed, int Cells, double? Remaining, string Running);
+internal readonly record struct SweepProgress(int Done, int Failed, int Cells, double? Remaining, string Running);

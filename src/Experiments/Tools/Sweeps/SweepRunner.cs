@@ -11,7 +11,7 @@ namespace Gossip.Experiments.Sweeps;
 /// is done is kept at once, as a whole; whatever stops the process, the same sweep goes on with the others. No order and
 /// no number of threads changes a result.
 /// </summary>
-public static class SweepRunner
+internal static class SweepRunner
 {
     /// <summary>Problems that are kept beside those that are in use.</summary>
     private const int SpareProblems = 4;

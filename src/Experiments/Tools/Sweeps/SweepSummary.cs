@@ -5,7 +5,7 @@ using Gossip.Experiments.Running;
 namespace Gossip.Experiments.Sweeps;
 
 /// <summary>summary.json of a sweep. Numbers that are not finite are null.</summary>
-public sealed record SweepSummary
+internal sealed record SweepSummary
 {
     /// <summary>The sweep's name.</summary>
     public required string Name { get; init; }

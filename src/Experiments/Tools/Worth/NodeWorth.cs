@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Worth;
 /// <param name="Rows">How many rows it trains on.</param>
 /// <param name="Worth">By how much the validation loss rises without it, to first order. Below zero, it harms.</param>
 /// <param name="Retrained">The same by training again; null unless asked for.</param>
-public sealed record NodeWorth(string Node, int Rows, double Worth, double? Retrained)
+internal sealed record NodeWorth(string Node, int Rows, double Worth, double? Retrained)
 {
     /// <summary>Its rows, the most harmful first. They are for this node alone, and so not in the JSON.</summary>
     [JsonIgnore]

@@ -5,4 +5,4 @@ namespace Gossip.Experiments.Worth;
 /// <param name="Line">Its line there, from 1; in a file without lines, its number among the records.</param>
 /// <param name="Label">Its class or its targets.</param>
 /// <param name="Worth">By how much the validation loss rises without it, to first order.</param>
-public sealed record RowWorth(string File, int Line, string Label, double Worth);
+internal sealed record RowWorth(string File, int Line, string Label, double Worth);

@@ -6,7 +6,7 @@ using Gossip.Objectives;
 
 namespace Gossip.Experiments.Worth;
 
-public static partial class Valuation
+internal static partial class Valuation
 {
     private const string HowFarToTrust = "on our example, over ten seeds, even ek-fac had a third of the signs wrong, and a correlation with retraining of 0.13 to 0.95; --retrain measures this run";
 

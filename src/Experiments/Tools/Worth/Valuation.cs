@@ -12,7 +12,7 @@ using Gossip.Objectives.Models;
 namespace Gossip.Experiments.Worth;
 
 /// <summary>Finds what the nodes and rows of a finished run are worth, by one further run of its method over its edges; see <see cref="Influence"/>.</summary>
-public static partial class Valuation
+internal static partial class Valuation
 {
     /// <summary>The largest error of a run that still gives three digits, and the share of rows that is held out where a run has none.</summary>
     private const double Near = 1e-6, HeldOut = 0.3;

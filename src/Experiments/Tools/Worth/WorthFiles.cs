@@ -6,7 +6,7 @@ using Gossip.Experiments.Sweeps;
 namespace Gossip.Experiments.Worth;
 
 /// <summary>What <see cref="Valuation"/> leaves in the folder of a run.</summary>
-public static partial class WorthFiles
+internal static partial class WorthFiles
 {
     /// <summary>The page for all, the same as JSON, and the folder with a page and a table for each node.</summary>
     public const string Page = RunFolder.WorthPage, Json = RunFolder.WorthJson, Private = RunFolder.WorthOfNodes;

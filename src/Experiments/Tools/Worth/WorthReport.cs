@@ -15,7 +15,9 @@ namespace Gossip.Experiments.Worth;
 /// <param name="Exchanges">Those of the further run.</param>
 /// <param name="Nodes">The nodes, in the order of the graph.</param>
 /// <param name="Notes">What a reader should know, a sentence each.</param>
-public sealed record WorthReport(string Name, double ValidationLoss, int ValidationRows, double L2, double Hypergradient, long Exchanges, IReadOnlyList<NodeWorth> Nodes, IReadOnlyList<string> Notes)
+internal sealed record WorthReport(
+    string Name, double ValidationLoss, int ValidationRows, double L2, double Hypergradient, long Exchanges, IReadOnlyList<NodeWorth> Nodes,
+    IReadOnlyList<string> Notes)
 {
     /// <summary>Changes of V below this share are not worth an action, and those above the second always are.</summary>
     private const double Small = 0.02, Large = 0.05;

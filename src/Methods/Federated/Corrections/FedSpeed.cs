@@ -7,7 +7,7 @@ namespace Gossip.Methods.Federated;
 /// <param name="Ascent">ρ.</param>
 /// <param name="Mix">α.</param>
 [Choice("fedspeed", "a proximal term with a correction, and a perturbed gradient (Sun et al., 2023)")]
-public sealed record FedSpeed(
+internal sealed record FedSpeed(
     [Key("the weight of the proximal term; default 0.1, more for stale models", Above = 0)] double? Proximal = null,
     [Key("the ascent step to the perturbed gradient", Least = 0)] double Ascent = 0.1,
     [Key("the weight of the perturbed gradient", Least = 0)] double Mix = 1) : Correction

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>The gradient as it is.</summary>
 [Choice("none", "the plain gradient")]
-public sealed record NoCorrection : Correction
+internal sealed record NoCorrection : Correction
 {
     /// <inheritdoc/>
     public override LocalCorrection With(double pull) => LocalCorrection.None;

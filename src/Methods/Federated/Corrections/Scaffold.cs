@@ -7,7 +7,7 @@ namespace Gossip.Methods.Federated;
 /// c = Σ pᵢcᵢ came with the model. With exact gradients it ends at the optimum, also where clients are late or sampled.
 /// </summary>
 [Choice("scaffold", "control variates, which remove the drift for twice the bytes (Karimireddy et al., 2020)")]
-public sealed record Scaffold : Correction
+internal sealed record Scaffold : Correction
 {
     /// <inheritdoc/>
     public override LocalCorrection With(double pull) => LocalCorrection.None with { HasControls = true };

@@ -5,7 +5,8 @@ namespace Gossip.Methods.Federated;
 /// <summary>AdamW (Loshchilov and Hutter, ICLR 2019): x ← (1 − ηλ)x, and then a step of <see cref="Adam"/>, as in PyTorch.</summary>
 /// <param name="WeightDecay">λ.</param>
 [Choice("adamw", "adam with decoupled weight decay (Loshchilov and Hutter, 2019)")]
-public sealed record AdamW([Key("each step shrinks the model by this times the step size", Least = 0)] double WeightDecay = 0.01) : LocalOptimizer
+internal sealed record AdamW([Key("each step shrinks the model by this times the step size", Least = 0)] double WeightDecay = 0.01)
+    : LocalOptimizer
 {
     /// <summary>β₁.</summary>
     [Key("the decay of the gradient average", Name = "beta", Least = 0, Below = 1)]

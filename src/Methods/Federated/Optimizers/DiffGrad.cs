@@ -11,7 +11,7 @@ namespace Gossip.Methods.Federated;
 /// <param name="Beta2">β₂.</param>
 /// <param name="Epsilon">ε.</param>
 [Choice("diffgrad", "adam, with smaller steps where gradients are stable (Dubey et al., 2020)")]
-public sealed record DiffGrad(
+internal sealed record DiffGrad(
     [Key("the decay of the gradient average", Name = "beta", Least = 0, Below = 1)] double Beta1 = 0.9,
     [Key("the decay of the squares' average", Least = 0, Below = 1)] double Beta2 = 0.999,
     [Key("added to the denominator", Above = 0)] double Epsilon = 1e-8) : LocalOptimizer

@@ -6,7 +6,7 @@ namespace Gossip.Methods.Federated;
 /// <summary>v ← βv + g, x −= ηv.</summary>
 /// <param name="Beta">β.</param>
 [Choice("momentum", "v ← βv + g, x −= ηv")]
-public sealed record Momentum([Key("the decay of the velocity", Least = 0, Below = 1)] double Beta = 0.9) : LocalOptimizer
+internal sealed record Momentum([Key("the decay of the velocity", Least = 0, Below = 1)] double Beta = 0.9) : LocalOptimizer
 {
     /// <inheritdoc/>
     public override int Rows => 1;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>The program that serves the clients' objectives takes the steps of a local round itself.</summary>
 [Choice("program", "the steps of your own program (loss: process)")]
-public sealed record ProgramOptimizer : LocalOptimizer
+internal sealed record ProgramOptimizer : LocalOptimizer
 {
     /// <inheritdoc/>
     public override int Rows => StateRows;

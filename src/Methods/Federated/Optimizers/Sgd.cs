@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>x −= ηg.</summary>
 [Choice("sgd", "x −= ηg")]
-public sealed record Sgd : LocalOptimizer
+internal sealed record Sgd : LocalOptimizer
 {
     /// <inheritdoc/>
     public override int Rows => 0;

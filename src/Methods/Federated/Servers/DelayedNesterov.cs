@@ -12,7 +12,7 @@ namespace Gossip.Methods.Federated;
 /// <param name="Every">N.</param>
 /// <param name="Beta">β.</param>
 [Choice("delayed-nesterov", "Nesterov's momentum that changes rarely, for asynchronous clients (Liu et al., 2024)")]
-public sealed record DelayedNesterov(
+internal sealed record DelayedNesterov(
     [Key("rounds with updates between two steps of momentum: as many as the slowest client takes", Least = 1)] int Every = 4,
     [Key("the decay of the direction per step of momentum", Least = 0, Below = 1)] double Beta = 0.5) : ServerOptimizer
 {

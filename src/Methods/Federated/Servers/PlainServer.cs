@@ -4,7 +4,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>x ← x + ηD.</summary>
 [Choice("plain", "adds server-step-size times the aggregated update")]
-public sealed record PlainServer : ServerOptimizer
+internal sealed record PlainServer : ServerOptimizer
 {
     /// <inheritdoc/>
     protected override int Rows => 0;

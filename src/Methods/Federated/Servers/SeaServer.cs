@@ -5,7 +5,7 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>Optimistic mirror descent that plays the models: to it −D is the gradient of a round.</summary>
 [Choice("sea-omd", "optimistic mirror descent along the aggregated updates")]
-public sealed record SeaServer : ServerRule, IChecked
+internal sealed record SeaServer : ServerRule, IChecked
 {
     private const double UsualAveraging = 0.9;
 

@@ -7,7 +7,7 @@ namespace Gossip.Methods.Federated;
 /// <param name="Beta">β₁.</param>
 /// <param name="Beta2">β₂.</param>
 [Choice("adam", "step sizes from the average of squared updates (FedAdam, Reddi et al., 2021)")]
-public sealed record ServerAdam(
+internal sealed record ServerAdam(
     [Key("the decay of the direction per round", Least = 0, Below = 1)] double Beta = 0.9,
     [Key("the decay of the squares per round", Least = 0, Below = 1)] double Beta2 = 0.99) : AdaptiveServer
 {

@@ -5,7 +5,8 @@ namespace Gossip.Methods.Federated;
 /// <summary>FedAvgM (Hsu et al., 2019): b ← βb + D, x ← x + ηb.</summary>
 /// <param name="Beta">β.</param>
 [Choice("momentum", "adds the direction of earlier rounds (FedAvgM, Hsu et al., 2019)")]
-public sealed record ServerMomentum([Key("the decay of the direction per round", Least = 0, Below = 1)] double Beta = 0.9) : ServerOptimizer
+internal sealed record ServerMomentum([Key("the decay of the direction per round", Least = 0, Below = 1)] double Beta = 0.9)
+    : ServerOptimizer
 {
     /// <inheritdoc/>
     protected override int Rows => 1;

@@ -5,7 +5,8 @@ namespace Gossip.Methods.Federated;
 /// <summary>Nesterov's momentum, as in DiLoCo (Douillard et al., 2023): b ← βb + D, x ← x + η(D + βb).</summary>
 /// <param name="Beta">β.</param>
 [Choice("nesterov", "Nesterov's momentum (DiLoCo, Douillard et al., 2023)")]
-public sealed record ServerNesterov([Key("the decay of the direction per round", Least = 0, Below = 1)] double Beta = 0.9) : ServerOptimizer
+internal sealed record ServerNesterov([Key("the decay of the direction per round", Least = 0, Below = 1)] double Beta = 0.9)
+    : ServerOptimizer
 {
     /// <inheritdoc/>
     public override double UsualRate => 0.7;

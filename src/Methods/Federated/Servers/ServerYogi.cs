@@ -7,7 +7,7 @@ namespace Gossip.Methods.Federated;
 /// <param name="Beta">β₁.</param>
 /// <param name="Beta2">β₂.</param>
 [Choice("yogi", "adam, with a slower decay of large squares (FedYogi, Reddi et al., 2021)")]
-public sealed record ServerYogi(
+internal sealed record ServerYogi(
     [Key("the decay of the direction per round", Least = 0, Below = 1)] double Beta = 0.9,
     [Key("the decay of the squares per round", Least = 0, Below = 1)] double Beta2 = 0.99) : AdaptiveServer
 {

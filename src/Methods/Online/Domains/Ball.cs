@@ -5,7 +5,7 @@ namespace Gossip.Methods.Online;
 /// <summary>|x| ≤ R.</summary>
 /// <param name="Radius">R.</param>
 [Choice("ball", "points up to a distance from 0")]
-public sealed record Ball([Key("the radius", Name = "ball", Above = 0)] double Radius = 1) : Domain
+internal sealed record Ball([Key("the radius", Name = "ball", Above = 0)] double Radius = 1) : Domain
 {
     /// <inheritdoc/>
     public override double Diameter(int dimension) => 2 * Radius;

@@ -6,7 +6,7 @@ namespace Gossip.Methods.Online;
 /// <param name="Low">The least of each coordinate.</param>
 /// <param name="High">The greatest.</param>
 [Choice("box", "an interval for each coordinate")]
-public sealed record Box(double Low, double High) : Domain, IChecked
+internal sealed record Box(double Low, double High) : Domain, IChecked
 {
     /// <summary>The box of a file's list.</summary>
     public Box([Key("[low, high] for every coordinate", Name = "box")] IReadOnlyList<double> limits)

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>Σ bₖxₖ² ≤ R², the ball of a norm with weights b.</summary>
 [Choice("ellipsoid", "a ball in a weighted norm")]
-public sealed record Ellipsoid : Domain, IChecked
+internal sealed record Ellipsoid : Domain, IChecked
 {
     private readonly double[] _b, _inverse, _root;
 

@@ -6,7 +6,7 @@ namespace Gossip.Methods.Online;
 /// The point of a domain where a quadratic is least. If the quadratic is least inside, one linear system finds it. Else Newton's method follows the
 /// minimisers of the quadratic plus a barrier, whose weight falls until what is left to gain is a rounding error (Nesterov and Nemirovskii, 1994).
 /// </summary>
-public sealed class QuadraticProgram
+internal sealed class QuadraticProgram
 {
     private const double Precision = 1e-15, Rounding = 1e-12, Fall = 0.02, Near = 0.01;
     private const int MostSteps = 50;

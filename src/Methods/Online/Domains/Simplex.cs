@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>xₖ ≥ 0, Σ xₖ = s: probabilities, or shares of a budget.</summary>
 [Choice("simplex", "probabilities, or fractions of a budget")]
-public sealed record Simplex : Domain
+internal sealed record Simplex : Domain
 {
     /// <summary>s; null takes 1.</summary>
     [Key("the sum of all coordinates; default 1", Name = "simplex", Above = 0)]

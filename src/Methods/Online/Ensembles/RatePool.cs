@@ -1,7 +1,7 @@
 namespace Gossip.Methods.Online;
 
 /// <summary>The steps of an ensemble, each twice the one before.</summary>
-public static class RatePool
+internal static class RatePool
 {
     /// <summary>
     /// min{1/(8L), √(D²/(8G²T))·2^(i−1)}, i = 1..N, N = ⌈½ log₂(G²T/(8D²L²))⌉ + 1: from the best step for a comparator that stands

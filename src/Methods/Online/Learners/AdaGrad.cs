@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>AdaGrad (Duchi, Hazan and Singer, JMLR 2011).</summary>
 [Choice("adagrad", "step sizes from past gradients (Duchi et al., 2011)")]
-public sealed record AdaGrad : LearnerOptions
+internal sealed record AdaGrad : LearnerOptions
 {
     /// <summary>It expects nothing.</summary>
     public AdaGrad() => Optimism = Expectation.None;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>Two layers without hints, see <see cref="Sea.Ader"/>.</summary>
 [Choice("ader", "an ensemble without hints, for a moving optimum (Zhang, Lu and Zhou, 2018)")]
-public sealed record Ader : EnsembleOptions
+internal sealed record Ader : EnsembleOptions
 {
     /// <summary>It expects nothing.</summary>
     public Ader() => Optimism = Expectation.None;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>The optimistic leader of strongly convex losses (Sachs et al., NeurIPS 2022).</summary>
 [Choice("oftl", "optimistic FTL for strongly convex losses (Sachs et al., 2022)")]
-public sealed record Oftl : LearnerOptions
+internal sealed record Oftl : LearnerOptions
 {
     /// <summary>A leader of curved losses.</summary>
     public Oftl() => Curvature = Convexity.StronglyConvex;

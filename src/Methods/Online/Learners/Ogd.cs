@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>Online gradient descent (Zinkevich, ICML 2003).</summary>
 [Choice("ogd", "online gradient descent (Zinkevich, 2003)")]
-public sealed record Ogd : LearnerOptions
+internal sealed record Ogd : LearnerOptions
 {
     /// <summary>It expects nothing.</summary>
     public Ogd() => Optimism = Expectation.None;

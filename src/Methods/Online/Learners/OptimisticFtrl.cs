@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>The optimistic regularised leader (Sachs et al., NeurIPS 2022).</summary>
 [Choice("optimistic-ftrl", "optimistic FTRL; on the simplex, optimistic Hedge (Sachs et al., 2022)")]
-public sealed record OptimisticFtrl : LearnerOptions
+internal sealed record OptimisticFtrl : LearnerOptions
 {
     /// <inheritdoc/>
     protected override Distance[] Maps => [Distance.Euclidean, Distance.Entropy];

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>The two-layer ensemble, see <see cref="Sea.TwoLayers"/>.</summary>
 [Choice("sea-ensemble", "an ensemble with hints, for a moving optimum (Chen et al., 2024)")]
-public sealed record SeaEnsemble : EnsembleOptions
+internal sealed record SeaEnsemble : EnsembleOptions
 {
     /// <inheritdoc/>
     protected override Expectation[] Expectations => [Expectation.LastGradient];

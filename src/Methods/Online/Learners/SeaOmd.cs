@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>Optimistic online mirror descent (Chen et al., JMLR 2024), see <see cref="Sea"/>.</summary>
 [Choice("sea-omd", "optimistic mirror descent for stochastic to adversarial losses (Chen et al., 2024)")]
-public sealed record SeaOmd : LearnerOptions
+internal sealed record SeaOmd : LearnerOptions
 {
     /// <inheritdoc/>
     protected override Convexity[] Curvatures => [Convexity.Convex, Convexity.StronglyConvex, Convexity.ExpConcave];

@@ -5,7 +5,7 @@ namespace Gossip.Methods.Online;
 /// Singer, 2011).
 /// </summary>
 /// <param name="Diameter">D.</param>
-public sealed record DiagonalMap(double Diameter) : MirrorMap
+internal sealed record DiagonalMap(double Diameter) : MirrorMap
 {
     /// <inheritdoc/>
     public override string? Refusal(Domain domain) => domain is Ball or Box or AllSpace ? null : "ball, box or all";

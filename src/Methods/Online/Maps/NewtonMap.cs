@@ -6,7 +6,7 @@ namespace Gossip.Methods.Online;
 /// </summary>
 /// <param name="Beta">β; ½ min{1/(4GD), α} in theory.</param>
 /// <param name="Ridge">ε; 1 + βG²/2 in theory.</param>
-public sealed record NewtonMap(double Beta, double Ridge) : MirrorMap
+internal sealed record NewtonMap(double Beta, double Ridge) : MirrorMap
 {
     /// <inheritdoc/>
     public override string? Refusal(Domain domain) => domain is Ball or AllSpace ? null : "ball or all";

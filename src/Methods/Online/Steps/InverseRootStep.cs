@@ -1,7 +1,7 @@
 namespace Gossip.Methods.Online;
 
 /// <summary>η_t = c/√t; c = D/G for plain gradient descent (Zinkevich, 2003).</summary>
-public sealed record InverseRootStep(double Scale) : StepRule
+internal sealed record InverseRootStep(double Scale) : StepRule
 {
     /// <inheritdoc/>
     public override double At(long round, double deviation) => Scale / Math.Sqrt(round);

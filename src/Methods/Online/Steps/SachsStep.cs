@@ -6,7 +6,7 @@ namespace Gossip.Methods.Online;
 /// </summary>
 /// <param name="Diameter">D.</param>
 /// <param name="Offset">ν = LD² + DG.</param>
-public sealed record SachsStep(double Diameter, double Offset) : StepRule
+internal sealed record SachsStep(double Diameter, double Offset) : StepRule
 {
     /// <inheritdoc/>
     public override double At(long round, double deviation) => Offset + deviation > 0 ? Diameter * Diameter / (2 * (Offset + deviation)) : 0;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Trust;
 
 /// <summary>c ← c + mean shorten(vᵢ − c, τ), from the last round's c (Karimireddy, He and Jaggi, ICML 2021).</summary>
 [Choice("centred", "the mean of the updates, clipped around the last round's result (Karimireddy et al., 2021)")]
-public sealed record CentredClipping : Aggregator
+internal sealed record CentredClipping : Aggregator
 {
     /// <summary>τ.</summary>
     [Key("the largest distance of an update from the last result", Above = 0)]

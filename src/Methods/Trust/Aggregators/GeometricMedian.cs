@@ -4,7 +4,7 @@ namespace Gossip.Methods.Trust;
 
 /// <summary>argmin Σ wᵢ|z − vᵢ|, by Weiszfeld's iteration from the median of each coordinate.</summary>
 [Choice("geometric", "the point with the least sum of distances to the updates (Pillutla et al., 2022)")]
-public sealed record GeometricMedian : Aggregator
+internal sealed record GeometricMedian : Aggregator
 {
     /// <inheritdoc/>
     public override bool TakesWeights => true;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Trust;
 
 /// <summary>The update with the least weighted sum of squared distances to its n − f − 2 nearest others (Blanchard et al., NeurIPS 2017).</summary>
 [Choice("krum", "the update that is closest to its nearest others (Blanchard et al., 2017)")]
-public sealed record Krum : Aggregator
+internal sealed record Krum : Aggregator
 {
     /// <inheritdoc/>
     public override int Quorum => 2 * Liars + 3;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Trust;
 
 /// <summary>The mean of the n − f updates that <see cref="Krum"/> ranks best.</summary>
 [Choice("multi-krum", "the mean of the updates that krum ranks best (Blanchard et al., 2017)")]
-public sealed record MultiKrum : Aggregator
+internal sealed record MultiKrum : Aggregator
 {
     /// <inheritdoc/>
     public override int Quorum => 2 * Liars + 3;

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Trust;
 
 /// <summary>Per coordinate, the mean without the f least and the f greatest (Yin, Chen, Ramchandran and Bartlett, ICML 2018). With weights, each end loses the weight of the f heaviest.</summary>
 [Choice("trimmed", "per coordinate, the mean without the smallest and largest values (Yin et al., 2018)")]
-public sealed record TrimmedMean : Aggregator
+internal sealed record TrimmedMean : Aggregator
 {
     /// <summary>The weighted mean of each coordinate without the weight <paramref name="cut"/> at either end.</summary>
     internal static void Of(Updates v, double cut, Span<double> result)

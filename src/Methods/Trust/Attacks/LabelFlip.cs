@@ -4,7 +4,7 @@ namespace Gossip.Methods.Trust;
 
 /// <summary>A node that follows the protocol with wrong data.</summary>
 [Choice("label-flip", "learns from turned labels")]
-public sealed record LabelFlip : Attack
+internal sealed record LabelFlip : Attack
 {
     /// <inheritdoc/>
     public override bool FlipsLabels => true;

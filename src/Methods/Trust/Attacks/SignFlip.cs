@@ -4,7 +4,7 @@ namespace Gossip.Methods.Trust;
 
 /// <summary>−k times the honest mean. Below k = (n − f)/f it only shortens the step of a plain mean.</summary>
 [Choice("sign", "a multiple of the honest mean, turned around")]
-public sealed record SignFlip([Key("the multiple", Above = 0)] double Factor = 5) : Attack
+internal sealed record SignFlip([Key("the multiple", Above = 0)] double Factor = 5) : Attack
 {
     /// <inheritdoc/>
     protected override double Lie(Sight sight) => -Factor * sight.Mean;

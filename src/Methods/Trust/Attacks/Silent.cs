@@ -4,7 +4,7 @@ namespace Gossip.Methods.Trust;
 
 /// <summary>A node that takes and never gives.</summary>
 [Choice("silent", "contributes nothing: an update of zeros, or the receiver's own message")]
-public sealed record Silent : Attack
+internal sealed record Silent : Attack
 {
     /// <inheritdoc/>
     protected override double Lie(Sight sight) => 0;

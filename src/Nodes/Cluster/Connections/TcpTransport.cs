@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Connections;
 
 namespace Gossip.Nodes.Wire;
 
 /// <summary>The lane for vectors over TCP: one connection for each pair of processes, TLS where there is a secret or a certificate.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TcpTransport
+internal static class TcpTransport
 {
     /// <summary>Listens, and dials a peer when something is first sent to it.</summary>
     /// <exception cref="InputException">The host is unknown, the port is taken, the identity is missing, or the listener would be open to everybody.</exception>

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Vitals;
 
 /// <summary>How often edges really exchange, per unit of time, over the last <paramref name="looks"/> reports of their processes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class EdgeRates(int looks)
+internal sealed class EdgeRates(int looks)
 {
     private readonly Dictionary<(int, int), Queue<(double Time, long Exchanges)>> _edges = [];
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Vitals;
@@ -7,8 +6,7 @@ namespace Gossip.Nodes.Vitals;
 /// The health of a process of a cluster, from before it has read its data until it ends, for probes: has it started, is it alive, and
 /// does it take part.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Health : IDisposable
+internal sealed class Health : IDisposable
 {
     private const double Longest = 15;
     private volatile string _phase = "it is reading its data";

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Gossip.Nodes.Vitals;
 
@@ -7,5 +6,4 @@ namespace Gossip.Nodes.Vitals;
 /// <param name="IsOk">Whether all is well, as far as the probe looks.</param>
 /// <param name="Why">Why not, a sentence each; empty where all is well.</param>
 /// <param name="Notes">What a person should know all the same.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HealthCheckResult(bool IsOk, ImmutableArray<string> Why, ImmutableArray<string> Notes);
+internal sealed record HealthCheckResult(bool IsOk, ImmutableArray<string> Why, ImmutableArray<string> Notes);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Diagnostics.Metrics;
 using System.Globalization;
 using Gossip.Core;
@@ -10,8 +9,7 @@ namespace Gossip.Nodes.Vitals;
 /// The metrics of a process, read off its <see cref="StatusSampler"/> when somebody collects them: nothing is counted twice and an event costs
 /// nothing. Names are those of Prometheus without its endings: the exporter adds <c>_total</c> and units.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Instruments : IDisposable
+internal sealed class Instruments : IDisposable
 {
     /// <summary>The name of the meter.</summary>
     public const string Name = "Gossip";

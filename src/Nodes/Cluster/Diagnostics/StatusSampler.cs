@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Vitals;
@@ -7,8 +6,7 @@ namespace Gossip.Nodes.Vitals;
 /// Feels the pulse of a process once a second: asks its nodes where they stand, through their mailboxes as everybody does, and
 /// keeps the last answer. Health and metrics are read off it, so they cost the nodes nothing more, however often they are asked for.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StatusSampler : IDisposable
+internal sealed class StatusSampler : IDisposable
 {
     private const int Looks = 30;
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(1);

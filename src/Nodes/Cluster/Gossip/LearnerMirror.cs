@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Online;
 /// Learners of a cluster in real time, looked at from outside: of every node a copy, as it was when it was last heard of. What is
 /// measured is measured of the nodes that take part, by the losses of all.
 /// </summary>
-public sealed class LearnerMirror : LearnerGroup, IDisposable
+internal sealed class LearnerMirror : LearnerGroup, IDisposable
 {
     private readonly OnlineNode[] _nodes;
     private readonly JointStream _streams;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Akka.Cluster;
 using Gossip.Core;
@@ -20,8 +19,7 @@ using Gossip.Objectives.Losses;
 namespace Gossip.Nodes.Live;
 
 /// <summary>A process of a gossip run in real time: its nodes, and their Poisson clocks. It takes part in one epoch after another.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LiveHost : ProcessHost
+internal sealed class LiveHost : ProcessHost
 {
     /// <summary>Numbers that an exchange is taken to carry in a second until one has been measured. Messages that are repeated too early cost a copy each.</summary>
     private const double NumbersPerSecond = 1e7;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
 using Gossip.Objectives.Losses;
@@ -8,8 +7,7 @@ using Gossip.Topology;
 namespace Gossip.Nodes.Live;
 
 /// <summary>What all processes of a cluster agree on; the objectives are each node's own.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LiveRun
+internal sealed record LiveRun
 {
     /// <summary>The graph when everybody is there.</summary>
     public required Graph Graph { get; init; }

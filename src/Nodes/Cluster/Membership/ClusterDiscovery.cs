@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
@@ -10,8 +9,7 @@ namespace Gossip.Nodes.Live;
 /// The way to a running cluster for somebody who knows the addresses that its processes give each other as seeds: asks them what they
 /// run and where they can be asked for their state. Whoever asks has the cluster's secret or certificate, and does not become a member.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ClusterDiscovery
+internal static class ClusterDiscovery
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
@@ -15,8 +14,7 @@ namespace Gossip.Nodes.Live;
 /// A process of a cluster: its lane, its way into the membership and out of it, and back when the rest of the cluster has gone on without it. What it
 /// does as a member is said by who derives from it.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class ClusterHost : ICandidate, IAsyncDisposable
+internal abstract class ClusterHost : ICandidate, IAsyncDisposable
 {
     private static readonly TimeSpan LeavePatience = TimeSpan.FromSeconds(8), EndPatience = TimeSpan.FromSeconds(0.5), Glance = TimeSpan.FromMilliseconds(50);
     private readonly TaskCompletionSource<HostExit> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);

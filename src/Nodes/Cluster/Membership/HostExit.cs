@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Live;
 
 /// <summary>Why a process ends: its exit code, and one line for people.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HostExit(int Code, string Line)
+internal sealed record HostExit(int Code, string Line)
 {
     /// <summary>The share that the process is to go on with as another; null where it is to end.</summary>
     public NodeAssignment? Next { get; init; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
@@ -11,8 +10,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Live;
 
 /// <summary>Where a process of the cluster listens, whom it knows, and how patient it is.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HostOptions
+internal sealed record HostOptions
 {
     /// <summary>Name of this process in messages.</summary>
     public required string Name { get; init; }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Akka.Actor;
 using Akka.Cluster.Serialization;
 
@@ -8,8 +7,7 @@ namespace Gossip.Nodes.Live;
 /// What members of the cluster tell each other, and nothing else that Akka's serialiser of that name reads: no orders that somebody is to leave or
 /// is down, and no routers.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MembershipSerializer(ExtendedActorSystem system) : ClusterMessageSerializer(system)
+internal sealed class MembershipSerializer(ExtendedActorSystem system) : ClusterMessageSerializer(system)
 {
     private static readonly HashSet<string> Known =
     [

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Live;
 
 /// <summary>
@@ -9,8 +7,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Replica">The process's number, from 0.</param>
 /// <param name="Replicas">How many processes there are.</param>
 /// <param name="Since">When the layout began, in seconds since 1970.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeAssignment(int Replica, int Replicas, uint Since)
+internal sealed record NodeAssignment(int Replica, int Replicas, uint Since)
 {
     /// <summary>The process's nodes; none where its number is beyond the layout.</summary>
     public IReadOnlyList<int> Share(int nodes) => [.. Enumerable.Range(0, nodes).Where(node => (long)node * Replicas / nodes == Replica)];

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Akka.Actor;
 using Akka.Dispatch;
 using Akka.Event;
@@ -7,8 +6,7 @@ using Gossip.Nodes.Actors;
 namespace Gossip.Nodes.Live;
 
 /// <summary>Hands Akka's errors to the process's notices; its warnings are about what the cluster mends by itself.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NoticeLogger : UntypedActor, IRequiresMessageQueue<ILoggerMessageQueueSemantics>
+internal sealed class NoticeLogger : UntypedActor, IRequiresMessageQueue<ILoggerMessageQueueSemantics>
 {
     /// <inheritdoc/>
     protected override void OnReceive(object message)

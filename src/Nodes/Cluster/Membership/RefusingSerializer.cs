@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Serialization;
@@ -9,8 +8,7 @@ namespace Gossip.Nodes.Live;
 /// Stands in the place of every serialiser of Akka's that is not needed here, and refuses: what they read may name any type, deploy
 /// actors, or end them. It has the number of Akka's own for null, which would look types up by their names too.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RefusingSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
+internal sealed class RefusingSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
 {
     /// <summary>For those names that Akka has settings for.</summary>
     public RefusingSerializer(ExtendedActorSystem system, Config _)

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Akka.Actor;
 using Akka.Remote.Serialization;
 using Akka.Serialization;
@@ -6,8 +5,7 @@ using Akka.Serialization;
 namespace Gossip.Nodes.Live;
 
 /// <summary>A message to an actor that is named by its path. One inside another is refused: thousands of them would use up the stack.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SelectionSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
+internal sealed class SelectionSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
 {
     [ThreadStatic]
     private static bool _isInside;

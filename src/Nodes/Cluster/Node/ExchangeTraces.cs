@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Nodes.Live;
@@ -10,8 +9,7 @@ namespace Gossip.Nodes.Vitals;
 /// Exchanges as traces: one span at each end, both in one trace though nothing is sent along, because the trace's name follows from what
 /// both ends know, epoch, era, edge and number. Which ones are taken follows from it too, so an exchange is seen at both ends or at none.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ExchangeTraces(double share)
+internal sealed class ExchangeTraces(double share)
 {
     /// <summary>The name of the source.</summary>
     public const string Name = "Gossip";

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Akka.Actor;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
@@ -16,8 +15,7 @@ using Gossip.Objectives.Programs;
 namespace Gossip.Nodes.Live;
 
 /// <summary>A process of a cluster in real time, with its clock, its checkpoints and the orders in force. What its nodes do is said by who derives from it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class ProcessHost : ClusterHost, IOrderKeeper
+internal abstract class ProcessHost : ClusterHost, IOrderKeeper
 {
     private static readonly TimeSpan CertificateWarning = TimeSpan.FromDays(3), QuitAfter = TimeSpan.FromSeconds(2), ShowDivergenceFor = TimeSpan.FromSeconds(5);
     private readonly Lock _ordering = new();

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
@@ -12,8 +11,7 @@ namespace Gossip.Nodes.Live;
 /// Looks at a cluster from outside, through the lane of any of its processes, with the same secret or certificate as they.
 /// It takes no part.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterClient : IAsyncDisposable
+internal sealed class ClusterClient : IAsyncDisposable
 {
     private static readonly TimeSpan Unexplained = TimeSpan.FromSeconds(0.5), Again = TimeSpan.FromSeconds(1);
     private readonly Transport _lane;

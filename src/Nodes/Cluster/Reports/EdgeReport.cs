@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Gossip.Nodes.Live;
@@ -10,8 +9,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="RoundTrip">How long one takes, smoothed, seconds. Probes time an edge that has none.</param>
 /// <param name="Waiting">1 while this end waits at an exchange, else 0.</param>
 [JsonConverter(typeof(EdgeReportJson))]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct EdgeReport(int Peer, double Rate, long Exchanges, double RoundTrip, int Waiting)
+internal readonly record struct EdgeReport(int Peer, double Rate, long Exchanges, double RoundTrip, int Waiting)
 {
     /// <summary>How long a message may be under way before it counts as lost, seconds.</summary>
     public double Deadline { get; init; }

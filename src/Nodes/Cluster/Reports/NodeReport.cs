@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Gossip.Nodes.Live;
@@ -12,8 +11,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Resends">Messages that were sent again.</param>
 /// <param name="Edges">Its edges to nodes with higher numbers.</param>
 /// <param name="Rows">Its estimate x, or all its rows one after another, each of length d; behind them what its objective remembers.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeReport(
+internal sealed record NodeReport(
     int Node, double Time, long Gradients, long Exchanges, double GradientSeconds, long Resends, EdgeReport[] Edges, double[] Rows)
 {
     /// <summary>Units of time since its last event.</summary>

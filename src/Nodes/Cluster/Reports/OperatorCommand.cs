@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Live;
 
 /// <summary>
@@ -7,8 +5,7 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 /// <param name="Word">pause, resume, stop, rates or exclude.</param>
 /// <param name="Rates">Of rates: which, as <see cref="RateOrder"/> writes them; empty for the experiment's own.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record OperatorCommand(string Word, string Rates = "")
+internal sealed record OperatorCommand(string Word, string Rates = "")
 {
     /// <summary>Clocks stand still at all processes, at those that come later too; the state stays.</summary>
     public static readonly OperatorCommand Pause = new("pause");

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 
 namespace Gossip.Nodes.Live;
@@ -10,8 +9,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Members">How many peers it knows to be there, with itself.</param>
 /// <param name="BytesSent">The bytes that it has sent.</param>
 /// <param name="Every">The achieved H: its steps for each exchange of the whole model; null before the first exchange.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PeerReport(string Name, string State, double Steps, int Members, long BytesSent, double? Every)
+internal sealed record PeerReport(string Name, string State, double Steps, int Members, long BytesSent, double? Every)
 {
     /// <summary>The state with the counts, in a line.</summary>
     internal string Describe()

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Wire;
@@ -18,8 +17,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="BytesSent">Bytes sent to other processes' nodes.</param>
 /// <param name="Others">The lanes of the other members.</param>
 /// <param name="Nodes">Its nodes.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ProcessReport(
+internal sealed record ProcessReport(
     string Name, int ProcessId, ulong Epoch, int Members, string Paused, double Time, double Unit, double Margin, long BytesSent,
     ImmutableArray<PeerAddress> Others, ImmutableArray<NodeReport> Nodes)
 {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Topology;
@@ -10,8 +9,7 @@ namespace Gossip.Nodes.Live;
 /// Rates that a running cluster is to take, as one line of text: nothing for the experiment's own, <c>uniform</c>, <c>optimal</c>, or
 /// <c>plan i j rate;i j rate;…</c> with exactly the edges of its graph, or <c>links i j rate;…</c> with other edges between the same nodes. Every process plans from the same line.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RateOrder
+internal sealed record RateOrder
 {
     private const string Plan = "plan ", Links = "links ";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Gossip.Core;
 using Gossip.Methods.Federated;
@@ -13,8 +12,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Rounds">Rounds that have ended.</param>
 /// <param name="Updates">Updates taken in.</param>
 /// <param name="Absent">Clients whose processes are not there.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ServerReport(ulong Term, long Version, long Rounds, long Updates, ImmutableArray<int> Absent)
+internal sealed record ServerReport(ulong Term, long Version, long Rounds, long Updates, ImmutableArray<int> Absent)
 {
     /// <summary>The most releases that a protected client has cost; 0 without privacy.</summary>
     public double Releases { get; init; }

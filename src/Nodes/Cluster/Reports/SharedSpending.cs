@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 
 namespace Gossip.Nodes.Live;
@@ -14,8 +13,7 @@ namespace Gossip.Nodes.Live;
 /// </remarks>
 /// <param name="stored">What the process's disk knows.</param>
 /// <param name="store">Writes the whole table to disk; its first argument is the process's first node.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SharedSpending(IReadOnlyDictionary<int, Spending> stored, Action<int, IReadOnlyDictionary<int, Spending>> store)
+internal sealed class SharedSpending(IReadOnlyDictionary<int, Spending> stored, Action<int, IReadOnlyDictionary<int, Spending>> store)
 {
     private readonly object _gate = new();
     private readonly Dictionary<int, Spending> _table = new(stored);

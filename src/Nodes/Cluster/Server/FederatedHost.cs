@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Akka.Cluster;
 using Gossip.Core;
@@ -16,8 +15,7 @@ namespace Gossip.Nodes.Federated.Live;
 /// <summary>
 /// A process of a federated run in real time: its clients, and the server while it is the oldest process that lives.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FederatedHost : ProcessHost
+internal sealed class FederatedHost : ProcessHost
 {
     private const double CheckSeconds = 0.002;
     private string _members = "";

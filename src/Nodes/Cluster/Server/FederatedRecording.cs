@@ -1,9 +1,6 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>Told by the process that holds the server, on its actor's thread, what it does.</summary>
 /// <param name="Began">A term has begun here.</param>
 /// <param name="Counted">An update has been taken in; nobody else knows of it before this returns.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FederatedRecording(Action<TermRecord> Began, Action<UpdateRecord> Counted);
+internal sealed record FederatedRecording(Action<TermRecord> Began, Action<UpdateRecord> Counted);

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>What all processes of a federated run in real time agree on.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LiveFederation
+internal sealed record LiveFederation
 {
     /// <summary>The method, the clients, and what their updates count.</summary>
     public required Federation Federation { get; init; }

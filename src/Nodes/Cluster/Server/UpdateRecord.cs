@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>
@@ -10,5 +8,4 @@ namespace Gossip.Nodes.Federated.Live;
 /// <param name="Version">The version of its book that is the first with the update.</param>
 /// <param name="LocalRound">The client's local round.</param>
 /// <param name="Update">The update.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct UpdateRecord(ulong Term, long Version, long LocalRound, ClientUpdate Update);
+internal readonly record struct UpdateRecord(ulong Term, long Version, long LocalRound, ClientUpdate Update);

@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Rounds;
 /// Rounds on several processes, each a <see cref="VirtualHost"/>, driven from here. Bit-identical to <see cref="SequentialRounds"/>, however the
 /// nodes are divided.
 /// </summary>
-public sealed class ClusterRounds : RoundRuntime, IClusterRuntime
+internal sealed class ClusterRounds : RoundRuntime, IClusterRuntime
 {
     private readonly ProcessDriver _driver;
 

@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Virtual;
 /// A run that runs in virtual time on several processes, each a <see cref="VirtualHost"/>, driven from here. Bit-identical to
 /// <see cref="SequentialRuntime"/>, however the nodes are divided.
 /// </summary>
-public sealed class ClusterRuntime : VirtualRuntime, IClusterRuntime
+internal sealed class ClusterRuntime : VirtualRuntime, IClusterRuntime
 {
     private readonly ProcessDriver _driver;
     private long _gradients, _exchanges;

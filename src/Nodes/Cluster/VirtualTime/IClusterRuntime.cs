@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Nodes.Virtual;
 
 /// <summary>A run in virtual time whose nodes live in other processes.</summary>
-public interface IClusterRuntime : IRuntime
+internal interface IClusterRuntime : IRuntime
 {
     /// <summary>Whether it has been disposed of, or cannot go on.</summary>
     bool HasEnded { get; }

@@ -10,7 +10,7 @@ using Gossip.Topology;
 namespace Gossip.Nodes.Virtual;
 
 /// <summary>A run by events in virtual time.</summary>
-public sealed record VirtualEventRun : VirtualRun
+internal sealed record VirtualEventRun : VirtualRun
 {
     /// <summary>The method, the same at every node.</summary>
     public required LinearMethod Method { get; init; }

@@ -13,7 +13,7 @@ namespace Gossip.Nodes.Virtual;
 /// its nodes as far as it is told to (see <see cref="ClusterRuntime"/>). The numbers are those of every other runtime, bit
 /// for bit, so nothing can go on without a node: when a process is lost, the run ends.
 /// </summary>
-public sealed class VirtualHost : ClusterHost
+internal sealed class VirtualHost : ClusterHost
 {
     private readonly ProcessNodes _nodes;
     private readonly RunCommandHandler _desk;

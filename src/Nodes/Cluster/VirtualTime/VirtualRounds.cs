@@ -12,7 +12,7 @@ using Gossip.Topology;
 namespace Gossip.Nodes.Rounds;
 
 /// <summary>A run in rounds in virtual time.</summary>
-public sealed record VirtualRounds : VirtualRun
+internal sealed record VirtualRounds : VirtualRun
 {
     /// <summary>The method, the same at every node.</summary>
     public required RoundMethod Method { get; init; }

@@ -5,7 +5,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Virtual;
 
 /// <summary>What all processes of a run in virtual time agree on; the objectives are each node's own.</summary>
-public abstract record VirtualRun
+internal abstract record VirtualRun
 {
     /// <summary>SHA-256 of what must be equal at all processes, the kind of time included.</summary>
     public required ReadOnlyMemory<byte> Digest { get; init; }

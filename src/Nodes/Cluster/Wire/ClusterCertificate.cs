@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Gossip.Core;
@@ -10,8 +9,7 @@ namespace Gossip.Nodes.Wire;
 /// This process's certificate with its key, and whose certificates the cluster accepts: those of its authorities, under a name that they
 /// bear, or those with a key that an invitation lists. The system's store is never asked.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterCertificate : IDisposable
+internal sealed class ClusterCertificate : IDisposable
 {
     private readonly X509Certificate2Collection _others, _authorities;
 

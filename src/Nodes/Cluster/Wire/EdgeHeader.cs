@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 
 namespace Gossip.Nodes.Wire;
 
@@ -15,8 +14,7 @@ namespace Gossip.Nodes.Wire;
 /// <param name="Sequence">Number of the exchange on its edge.</param>
 /// <param name="Time">Time of the event, in units of the method.</param>
 /// <param name="Unit">Seconds in one unit of the method's time, as the sender has it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct EdgeHeader(
+internal readonly record struct EdgeHeader(
     EdgeMessageKind Kind, int From, int To, ulong Epoch, ulong Era, long Sequence, double Time, double Unit)
 {
     /// <summary>Most bytes of a header.</summary>

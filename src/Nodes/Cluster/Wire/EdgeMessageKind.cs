@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Wire;
 
 /// <summary>What a message on an edge says.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum EdgeMessageKind : byte
+internal enum EdgeMessageKind : byte
 {
     /// <summary>Not sent on a graph, where an exchange is a <see cref="Message"/> each way.</summary>
     Offer = 1,

@@ -1,6 +1,6 @@
 namespace Gossip.Nodes.Wire;
 
-/// <summary>Makes and takes connections of ordered bytes: lines of a switchboard, or packets of Akka.Remote.</summary>
+/// <summary>Makes and takes connections of ordered bytes, such as the lines of a switchboard.</summary>
 internal interface ILinks : IAsyncDisposable
 {
     PeerAddress Address { get; }

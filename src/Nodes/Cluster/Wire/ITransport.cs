@@ -1,22 +1,17 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Called for every message with a vector, on the transport's threads; <paramref name="vector"/> is valid only during the call.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public delegate void EdgeReceiver(PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector);
+internal delegate void EdgeReceiver(PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector);
 
 /// <summary>Called for every control message, on the transport's threads; <paramref name="bytes"/> is valid only during the call.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public delegate void ControlReceiver(PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes);
+internal delegate void ControlReceiver(PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes);
 
 /// <summary>
 /// Carries the messages of edges between processes. A message arrives whole and as it was sent, once or not at all:
 /// the protocol above sends again what it still needs. A receiver that takes its time holds back its senders, whose
 /// queues are bounded.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface ITransport : IAsyncDisposable
+internal interface ITransport : IAsyncDisposable
 {
     /// <summary>Where peers reach this process.</summary>
     PeerAddress Address { get; }

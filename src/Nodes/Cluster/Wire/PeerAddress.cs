@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Net;
 using Akka.Actor;
@@ -9,8 +8,7 @@ namespace Gossip.Nodes.Wire;
 /// <summary>Where a process is reached by its peers: a host name or address, and a port. The one place where addresses are read and written.</summary>
 /// <param name="Host">Host name, IPv4 or IPv6 address, in any of its spellings.</param>
 /// <param name="Port">1 to 65535; 0 only before a listener has chosen one.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct PeerAddress(string Host, int Port) : IComparable<PeerAddress>
+internal readonly record struct PeerAddress(string Host, int Port) : IComparable<PeerAddress>
 {
     /// <summary>Host name, IPv4 or IPv6 address, without brackets; an IPv6 address in its usual spelling.</summary>
     public string Host { get; init; } = Literal(Host)?.ToString() ?? Host;

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Wire;
 
 /// <summary>The traffic with one peer since it was first known.</summary>
@@ -14,7 +12,6 @@ namespace Gossip.Nodes.Wire;
 /// <param name="QueuedMessages">Messages that wait.</param>
 /// <param name="QueuedBytes">Bytes that wait.</param>
 /// <param name="Problem">Why the last attempt or connection ended, if it ended badly.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct PeerCounters(
+internal readonly record struct PeerCounters(
     PeerAddress Peer, string Identity, bool Connected, long MessagesSent, long MessagesReceived, long BytesSent,
     long BytesReceived, long Dropped, int QueuedMessages, long QueuedBytes, string? Problem);

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Two processes that do not talk, and why.</summary>
@@ -7,5 +5,4 @@ namespace Gossip.Nodes.Wire;
 /// <param name="Line">One line for people: who, and what differs.</param>
 /// <param name="Peer">The peer, where it is known.</param>
 /// <param name="ByPeer">Whether the peer turned this process away, and not the other way round.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Refusal(RefusalCause Cause, string Line, PeerAddress? Peer, bool ByPeer);
+internal sealed record Refusal(RefusalCause Cause, string Line, PeerAddress? Peer, bool ByPeer);

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Why two processes do not talk.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum RefusalCause : byte
+internal enum RefusalCause : byte
 {
     /// <summary>The other end does not speak this protocol at all, or TLS is on at one end only.</summary>
     NotGossip = 1,

@@ -1,7 +1,4 @@
-using System.ComponentModel;
-
 namespace Gossip.Nodes.Wire;
 
 /// <summary>A link between two members whose bytes a third one carries. All three are given by their names.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RelayedLink(string From, string To, string Through);
+internal sealed record RelayedLink(string From, string To, string Through);

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -10,8 +9,7 @@ namespace Gossip.Nodes.Wire;
 /// The key that a cluster's secret stands for. From text it is derived slowly, once in a process, since whoever sees what is proved with it may try
 /// out words; a secret that this program has made is the key itself.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SecretKey
+internal static class SecretKey
 {
     /// <summary>Fewer characters are refused beyond loopback.</summary>
     public const int LeastLength = 16;

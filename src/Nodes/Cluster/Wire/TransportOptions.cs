@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Net.Sockets;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Wire;
@@ -6,8 +5,7 @@ using Gossip.Nodes.Cluster.Wire;
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Who this process is, whom it trusts, and how much it takes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TransportOptions
+internal sealed record TransportOptions
 {
     internal const int UsualMaxVector = 1 << 24;
     internal const long UsualMaxQueuedBytes = 64 << 20;
@@ -48,7 +46,10 @@ public sealed record TransportOptions
     /// <summary>Lets a process without certificate and secret listen beyond loopback.</summary>
     public bool Insecure { get; init; }
 
-    /// <summary>Sends vectors as 32-bit floats: half the bytes, each entry rounded by at most 2^-24 of itself (see <see cref="Float32"/>).</summary>
+    /// <summary>
+    /// Sends vectors as 32-bit floats: half the bytes, each entry rounded by at most 2^-24 of itself. Both ends of an exchange must apply
+    /// the same numbers, so what is also applied at home goes through <see cref="Methods.Messages.SinglePrecision.Round"/> first.
+    /// </summary>
     public bool Float32 { get; init; }
 
     /// <summary>Longest vector taken, in numbers; set it to the dimension of the experiment.</summary>

@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Clocks;
 /// graph by graph in the order of their edge numbers. A clock's ticks are a stream of its own, keyed by (seed, number),
 /// so that everybody who needs them can draw them.
 /// </summary>
-public sealed class ClockTable
+internal sealed class ClockTable
 {
     private readonly int[] _graphOf;
 

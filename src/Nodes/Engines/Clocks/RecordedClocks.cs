@@ -4,7 +4,7 @@ using Gossip.Core;
 namespace Gossip.Nodes.Clocks;
 
 /// <summary>Events given in a file instead of being drawn: in order of time, on the edges of a clock table's graphs.</summary>
-public sealed class RecordedClocks
+internal sealed class RecordedClocks
 {
     private RecordedClocks(ImmutableArray<RecordedEvent> events) => Events = events;
 

@@ -4,7 +4,7 @@ namespace Gossip.Nodes.Virtual;
 /// Runs a run in virtual time. Every node handles its own events strictly in order, so the numbers are the same on
 /// every runtime, whatever the number of threads and however the run is cut into slices.
 /// </summary>
-public interface IRuntime : IDisposable
+internal interface IRuntime : IDisposable
 {
     /// <summary>The name an experiment file knows it by.</summary>
     string Name { get; }

@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Federated;
 /// the order of virtual time, whichever is done first. Bit-identical to <see cref="SequentialFederation"/> for any number of
 /// threads.
 /// </summary>
-public sealed class ActorFederation : FederatedRuntime
+internal sealed class ActorFederation : FederatedRuntime
 {
     private readonly ActorSystem _system;
     private readonly LocalRound[] _rounds;

@@ -14,7 +14,9 @@ namespace Gossip.Nodes.Federated;
 /// <param name="importance">pᵢ.</param>
 /// <param name="seed">The root seed.</param>
 /// <param name="graph">Who hears whom; null for one server.</param>
-public sealed class AveragedShare(double left, double horizon, FederatedMethod method, ClientDurations times, IReadOnlyList<double> importance, ulong seed, Graph? graph) : IDisposable
+internal sealed class AveragedShare(
+    double left, double horizon, FederatedMethod method, ClientDurations times, IReadOnlyList<double> importance, ulong seed,
+    Graph? graph) : IDisposable
 {
     private readonly Lock _gate = new();
     private readonly FederationSchedule.Play _play = new(method, times, graph, _ => importance, seed);

@@ -6,4 +6,4 @@ namespace Gossip.Nodes.Federated;
 /// <param name="Round">The round that it counts for.</param>
 /// <param name="Base">The model that it started from; <paramref name="Round"/> − <paramref name="Base"/> is its delay.</param>
 /// <param name="Weight">ω, what it counts.</param>
-public readonly record struct ClientUpdate(double Time, int Client, long Round, long Base, double Weight);
+internal readonly record struct ClientUpdate(double Time, int Client, long Round, long Base, double Weight);

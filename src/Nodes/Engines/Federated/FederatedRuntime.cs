@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Federated;
 /// Runs a federation in virtual time. The server takes updates strictly in order, so the numbers are the same on every runtime,
 /// whatever the number of threads and however the run is cut into slices.
 /// </summary>
-public abstract class FederatedRuntime : IDisposable
+internal abstract class FederatedRuntime : IDisposable
 {
     private protected FederatedRuntime(Federation federation, FederationState state)
     {

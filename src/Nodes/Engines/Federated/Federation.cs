@@ -10,7 +10,7 @@ namespace Gossip.Nodes.Federated;
 /// What a federated runtime runs: a method, clients with their objectives and times, and one server; or, with a graph, a server
 /// at every node, which hears its own client and its neighbours'.
 /// </summary>
-public sealed record Federation
+internal sealed record Federation
 {
     /// <summary>The method.</summary>
     public required FederatedMethod Method { get; init; }

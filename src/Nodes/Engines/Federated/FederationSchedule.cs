@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Federated;
 /// </summary>
 /// <param name="Rounds">Rounds that ended, by server.</param>
 /// <param name="Counts">Updates of each client in these rounds, by server and by client among those that it hears, ascending.</param>
-public sealed record FederationSchedule(IReadOnlyList<long> Rounds, IReadOnlyList<long[]> Counts)
+internal sealed record FederationSchedule(IReadOnlyList<long> Rounds, IReadOnlyList<long[]> Counts)
 {
     /// <summary>The share of each client's updates that were not dropped as stale; null without a limit on staleness.</summary>
     internal double[]? AppliedShares { get; private init; }

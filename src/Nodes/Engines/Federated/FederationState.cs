@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Federated;
 /// The servers' states and what each client is at: when its update arrives, and the update itself. A client holds d numbers, what it
 /// keeps from round to round (<see cref="LocalUpdate.MemoryLength"/>), and some 80 bytes.
 /// </summary>
-public sealed class FederationState : IDisposable
+internal sealed class FederationState : IDisposable
 {
     private readonly AlignedBuffer _slots;
     private readonly AlignedBuffer? _memory, _references;

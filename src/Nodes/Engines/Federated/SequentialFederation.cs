@@ -1,7 +1,7 @@
 namespace Gossip.Nodes.Federated;
 
 /// <summary>One loop on the calling thread: a client's local round is done at the moment when it receives its model.</summary>
-public sealed class SequentialFederation : FederatedRuntime
+internal sealed class SequentialFederation : FederatedRuntime
 {
     private readonly LocalRound _round;
 

@@ -23,7 +23,7 @@ internal sealed record UnevenTolerance(double LeastRate, double AwayShare)
 /// The machines and links that a run in virtual time is imagined on. The unit of all times is what a gradient takes on a node of speed 1.
 /// Speeds and absences change which events happen; the rest only changes how long it would all take.
 /// </summary>
-public sealed record Machines
+internal sealed record Machines
 {
     /// <summary>sᵢ, gradients per unit of time of each node that never waits.</summary>
     public required IReadOnlyList<double> Speeds { get; init; }

@@ -5,7 +5,7 @@ using Gossip.Objectives.Streams;
 namespace Gossip.Nodes.Online;
 
 /// <summary>The point of a domain that would have been best over some rounds of a stream, found by looking at them again.</summary>
-public static class BestPoint
+internal static class BestPoint
 {
     /// <summary>The largest dimension in which Hessians cost less than the steps that they save.</summary>
     public const int MostCurved = 200;

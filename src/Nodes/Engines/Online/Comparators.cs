@@ -11,7 +11,7 @@ namespace Gossip.Nodes.Online;
 /// <param name="Fixed">u; null where nobody knows the losses beforehand.</param>
 /// <param name="Sequence">u₁, u₂, …; empty where the environment's own minimisers are taken.</param>
 /// <param name="Rounds">T, over which the sequence is spread.</param>
-public sealed record Comparators(double[]? Fixed, IReadOnlyList<double[]> Sequence, long Rounds)
+internal sealed record Comparators(double[]? Fixed, IReadOnlyList<double[]> Sequence, long Rounds)
 {
     /// <summary>Of a stream that nobody knows beforehand.</summary>
     public static Comparators None { get; } = new(null, [], 0);

@@ -10,7 +10,7 @@ namespace Gossip.Nodes.Online;
 /// <param name="Method">What is shared, the same at all processes.</param>
 /// <param name="Dimension">Length of the one row.</param>
 /// <param name="Nodes">The learners before their first round.</param>
-public sealed record HostedLearners(LinearMethod Method, int Dimension, IReadOnlyList<HostedNode> Nodes)
+internal sealed record HostedLearners(LinearMethod Method, int Dimension, IReadOnlyList<HostedNode> Nodes)
 {
     /// <summary>Some of the learners that meet all nodes' streams; those of the others are only looked at, to measure.</summary>
     /// <param name="own">Their numbers.</param>

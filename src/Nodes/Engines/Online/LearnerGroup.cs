@@ -3,7 +3,7 @@ using Gossip.Methods;
 namespace Gossip.Nodes.Online;
 
 /// <summary>What is measured of learners on a graph, whoever runs them.</summary>
-public abstract class LearnerGroup
+internal abstract class LearnerGroup
 {
     /// <summary>Rounds played, by all of them together.</summary>
     public long Gradients => Learners.Sum(node => node.Rounds);

@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Online;
 /// Learners on a graph, each with a stream of its own, that share their hidden iterates (or sums of gradients) with their neighbours: the noise of n nodes
 /// averages out, and with tracked gradients so do their differences.
 /// </summary>
-public abstract class LearnerNetwork : LearnerGroup, IDisposable
+internal abstract class LearnerNetwork : LearnerGroup, IDisposable
 {
     private protected LearnerNetwork(
         JointStream streams, OnlineMethod method, NetworkMixing mixing, Comparators comparators, Outbox? outbox)

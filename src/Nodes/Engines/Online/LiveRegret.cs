@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Online;
 /// Regret against the best fixed point so far, on a stream whose rounds do not come twice. While it runs, the point is looked for again when there are
 /// so many times more rounds, whenever somebody asks.
 /// </summary>
-public abstract class LiveRegret
+internal abstract class LiveRegret
 {
     private readonly double[] _best, _now = new double[1];
     private long _next = 1;

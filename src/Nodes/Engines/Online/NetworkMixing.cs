@@ -1,7 +1,7 @@
 namespace Gossip.Nodes.Online;
 
 /// <summary>When neighbours average their hidden iterates, and what they step along.</summary>
-public enum NetworkMixing
+internal enum NetworkMixing
 {
     /// <summary>Average, then step along one's own gradient: decentralised gradient descent.</summary>
     CombineThenAdapt,

@@ -9,7 +9,7 @@ using Gossip.Topology;
 namespace Gossip.Nodes.Online;
 
 /// <summary>Learners that play and average in step: every round, with all neighbours. A round allocates nothing.</summary>
-public sealed class OnlineNetwork : LearnerNetwork
+internal sealed class OnlineNetwork : LearnerNetwork
 {
     private readonly OnlineNode[] _nodes;
     private readonly MixingWeights[] _weights;

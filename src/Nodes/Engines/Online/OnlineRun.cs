@@ -5,7 +5,7 @@ using Gossip.Objectives.Streams;
 namespace Gossip.Nodes.Online;
 
 /// <summary>A learner that meets a stream. A round allocates nothing.</summary>
-public sealed class OnlineRun : IDisposable
+internal sealed class OnlineRun : IDisposable
 {
     private readonly double[] _gradient, _before;
 

@@ -13,7 +13,7 @@ namespace Gossip.Nodes.Online;
 /// virtual time: the same bits on one loop and on actors with any number of threads. A node that has played all its rounds goes on
 /// exchanging until the last one has.
 /// </summary>
-public sealed partial class PoissonNetwork : LearnerNetwork
+internal sealed partial class PoissonNetwork : LearnerNetwork
 {
     private readonly OnlineNode[] _nodes;
     private readonly JointStream?[] _wholes;

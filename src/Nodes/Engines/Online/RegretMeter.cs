@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Online;
 /// Sums a run up round by round: what the learner paid and what comparators would have, how the environment varied, and what the
 /// path-wise inequality needs. Allocates nothing.
 /// </summary>
-public sealed class RegretMeter
+internal sealed class RegretMeter
 {
     private enum Sums { Loss, Fixed, Moving, Along, Moves, Deviation, LargestGradient, Square, Variance, Variation, LargestVariance, LargestVariation, Count }
 

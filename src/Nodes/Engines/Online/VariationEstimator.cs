@@ -10,7 +10,7 @@ namespace Gossip.Nodes.Online;
 /// 2s²/w that noise alone would give counts once for Σ², as if it had jumped.
 /// </summary>
 /// <remarks>Drift that is even over a window's w rounds has a Σ² w times smaller; between the two nobody can tell.</remarks>
-public sealed class VariationEstimator
+internal sealed class VariationEstimator
 {
     /// <summary>w.</summary>
     public const int Window = 50;

@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Rounds;
 /// One actor per node, or per group of nodes, which go through the parts of a round together. Bit-identical to
 /// <see cref="SequentialRounds"/> for any number of threads.
 /// </summary>
-public sealed class ActorRounds : RoundRuntime
+internal sealed class ActorRounds : RoundRuntime
 {
     private readonly ActorSystem _system;
     private readonly RoundWorker[] _workers;

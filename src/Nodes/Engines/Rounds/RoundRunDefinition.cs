@@ -6,7 +6,7 @@ using Gossip.Topology;
 namespace Gossip.Nodes.Rounds;
 
 /// <summary>What a runtime of rounds runs: a method on every node, each with its own objective, over a schedule of weighted graphs.</summary>
-public sealed record RoundRunDefinition
+internal sealed record RoundRunDefinition
 {
     /// <summary>The method, the same at every node.</summary>
     public required RoundMethod Method { get; init; }

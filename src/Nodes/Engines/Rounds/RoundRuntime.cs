@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Rounds;
 /// Runs a method in rounds in virtual time; a round takes one unit, and is there from its end on. The numbers are the same on every
 /// runtime, whatever the number of threads and however the run is cut into slices.
 /// </summary>
-public abstract class RoundRuntime : IRuntime
+internal abstract class RoundRuntime : IRuntime
 {
     private protected RoundRuntime(RoundRunDefinition definition, RoundState state)
     {

@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Nodes.Rounds;
 
 /// <summary>The rows of all nodes between two rounds.</summary>
-public sealed unsafe class RoundState : StateVectors
+internal sealed unsafe class RoundState : StateVectors
 {
     private RoundState(RoundRunDefinition definition) : base(definition.Method.Rows, definition.Method.Estimate, definition.Dimension, StrideOf(definition.Dimension), definition.Nodes)
     {

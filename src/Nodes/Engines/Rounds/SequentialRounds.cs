@@ -1,7 +1,7 @@
 namespace Gossip.Nodes.Rounds;
 
 /// <summary>One loop over all nodes on the calling thread.</summary>
-public sealed class SequentialRounds : RoundRuntime
+internal sealed class SequentialRounds : RoundRuntime
 {
     private readonly RoundWorker _worker;
 

@@ -1,7 +1,7 @@
 namespace Gossip.Nodes.Clocks;
 
 /// <summary>The events of a run without running it: they depend on clocks only.</summary>
-public static class EventLog
+internal static class EventLog
 {
     /// <summary>All events earlier than <paramref name="until"/>, in order.</summary>
     public static IEnumerable<RecordedEvent> Of(RunDefinition definition, double until)

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
 
@@ -8,8 +7,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Node">Its number.</param>
 /// <param name="Objective">Its objective.</param>
 /// <param name="Start">Its rows at the start, R rows of length d one after another.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HostedNode(int Node, IObjective Objective, double[] Start)
+internal sealed record HostedNode(int Node, IObjective Objective, double[] Start)
 {
     /// <summary>Its rows at the start, R rows of length d one after another.</summary>
     public double[] Start { get => field.Length == 0 && Origin is { } origin ? origin.RowsOf(Objective) : field; init; } = Start;

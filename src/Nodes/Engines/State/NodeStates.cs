@@ -17,7 +17,7 @@ public sealed unsafe class NodeStates : StateVectors
         : base(kernel.Method.Rows, kernel.Method.Estimate, kernel.Dimension, kernel.Stride, nodes) => (Kernel, _duals) = (kernel, duals);
 
     /// <summary>The method compiled for this dimension.</summary>
-    public LinearKernel Kernel { get; internal set; }
+    internal LinearKernel Kernel { get; set; }
 
     /// <summary>The gradients under way; null where gradients take no time.</summary>
     internal StartedGradients? Started { get; set; }
@@ -58,7 +58,7 @@ public sealed unsafe class NodeStates : StateVectors
     }
 
     /// <summary>Takes over the rows, times and gradient counts that a cluster has reported with all rows, one report for each node.</summary>
-    public void TakeOver(IReadOnlyList<Live.NodeReport> reports)
+    internal void TakeOver(IReadOnlyList<Live.NodeReport> reports)
     {
         for (int i = 0; i < Nodes; i++) Put(i, reports[i].Rows, reports[i].Time, reports[i].Gradients);
     }

@@ -23,13 +23,13 @@ public sealed record RunDefinition
     public required ulong Seed { get; init; }
 
     /// <summary>Events to replay instead of drawing them from Poisson clocks, or null.</summary>
-    public RecordedClocks? Recorded { get; init; }
+    internal RecordedClocks? Recorded { get; init; }
 
     /// <summary>Machines whose speeds and absences decide which events happen; null where all nodes are alike and always there.</summary>
-    public Machines? Machines { get; init; }
+    internal Machines? Machines { get; init; }
 
     /// <summary>What messages go through before they leave; null where they travel as they are.</summary>
-    public Outbox? Outbox { get; init; }
+    internal Outbox? Outbox { get; init; }
 
     /// <summary>Number of nodes n.</summary>
     public int Nodes => Objectives.Count;

@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Simulated;
 /// With <see cref="Machines.TimesGradients"/>, a unit is also as long as <see cref="UnitRule"/> says.
 /// Without <see cref="Machines.Overlap"/>, a unit lasts a gradient and the exchanges of the busiest node, 1 + B.
 /// </summary>
-public sealed class EventTimingModel : TimingModel
+internal sealed class EventTimingModel : TimingModel
 {
     private readonly double _unit;
 

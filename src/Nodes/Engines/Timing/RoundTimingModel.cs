@@ -12,7 +12,7 @@ namespace Gossip.Nodes.Simulated;
 /// Tᵢ = max(Tᵢ, maxⱼ Tⱼ + ℓᵢⱼ), average T = max Tⱼ + 2⌈log₂ n⌉ max ℓ. Without <see cref="Machines.Overlap"/>, a node's exchanges of a step follow
 /// each other: Tᵢ = max(Tᵢ, maxⱼ Tⱼ) + Σⱼ 2ℓᵢⱼ, where 2ℓ is the time of an exchange; a message in one direction takes ℓ at both ends.
 /// </summary>
-public sealed class RoundTimingModel : TimingModel
+internal sealed class RoundTimingModel : TimingModel
 {
     private readonly RoundRunDefinition _definition;
     private readonly (int From, int To, int Edge)[][] _messages;

@@ -8,7 +8,7 @@ namespace Gossip.Objectives;
 /// <param name="Files">The files in natural order: site-2 before site-10. A table in several parts is given by its folder.</param>
 /// <param name="PerNode">Whether each file is one node's: the path is a folder or has wildcards.</param>
 /// <param name="Folder">The folder in which they are.</param>
-public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, string Folder)
+internal sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, string Folder)
 {
     /// <summary>The name of each file's site: the file's name without its ending, or the name of its folder.</summary>
     internal IReadOnlyList<string> Sites => SiteFiles.Names(Files, Folder);

@@ -10,7 +10,7 @@ namespace Gossip.Objectives;
 /// object from names to type, shape and place; then the numbers, row-major and little-endian
 /// (github.com/huggingface/safetensors).
 /// </summary>
-public static class Safetensors
+internal static class Safetensors
 {
     /// <summary>How such files are called.</summary>
     public const string Ending = ".safetensors";

@@ -8,7 +8,8 @@ namespace Gossip.Objectives;
 /// <param name="Test">Rows that nobody learns from; null where there is no file of them.</param>
 /// <param name="Categories">The texts of columns that became several features, by the columns' names and in the order of the features.</param>
 /// <param name="Notes">What could have been meant otherwise, a sentence each.</param>
-public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnlyDictionary<string, IReadOnlyList<string>> Categories, IReadOnlyList<string> Notes)
+internal sealed record TableSet(
+    IReadOnlyList<Table> Tables, Table? Test, IReadOnlyDictionary<string, IReadOnlyList<string>> Categories, IReadOnlyList<string> Notes)
 {
     /// <summary>Whether the numbers in these tables follow from the texts and gaps of all files.</summary>
     internal bool NeedsAll { get; private init; }

@@ -12,7 +12,7 @@ namespace Gossip.Objectives;
 /// <param name="Gaps">How many rows have no value.</param>
 /// <param name="Values">From where to where numbers go, or the first texts.</param>
 /// <param name="First">The first rows as they are understood.</param>
-public sealed record FileColumn(string Name, string Role, string Kind, int Gaps, string Values, IReadOnlyList<string> First)
+internal sealed record FileColumn(string Name, string Role, string Kind, int Gaps, string Values, IReadOnlyList<string> First)
 {
     private const int Rows = 5, Texts = 5, MostLabels = 100;
 

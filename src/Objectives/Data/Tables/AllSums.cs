@@ -5,7 +5,7 @@ using Gossip.Objectives.Models;
 namespace Gossip.Objectives;
 
 /// <summary>What is known of the rows of all nodes together, where each has only its own.</summary>
-public sealed class AllSums
+internal sealed class AllSums
 {
     private readonly Dictionary<string, ColumnSums> _columns = [];
 

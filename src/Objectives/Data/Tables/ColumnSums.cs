@@ -7,7 +7,7 @@ namespace Gossip.Objectives;
 /// <param name="Mean">The mean of numbers.</param>
 /// <param name="Squares">Σ (number − mean)².</param>
 /// <param name="Texts">How many rows have each text; null for numbers.</param>
-public sealed record ColumnSums(long Count, double Mean, double Squares, IReadOnlyDictionary<string, long>? Texts)
+internal sealed record ColumnSums(long Count, double Mean, double Squares, IReadOnlyDictionary<string, long>? Texts)
 {
     /// <summary>The weight of the rows that have a value; null where rows have none. With it, the mean and the squares are weighted.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

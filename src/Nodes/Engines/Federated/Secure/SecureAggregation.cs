@@ -5,7 +5,7 @@ namespace Gossip.Nodes.Federated.Secure;
 /// and are summed modulo 2³². It holds against a server that is curious, but follows the protocol.
 /// </summary>
 /// <param name="Range">c.</param>
-public sealed record SecureAggregation(double Range = SecureAggregation.UsualRange)
+internal sealed record SecureAggregation(double Range = SecureAggregation.UsualRange)
 {
     /// <summary>c where nobody says another.</summary>
     public const double UsualRange = 8;
