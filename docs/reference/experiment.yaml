@@ -8,8 +8,6 @@ name: null                  # the name of the run; default: the file's name with
                             #   an earlier run
 seed: 1                     # the seed of random graphs, splits, minibatches and clocks
 folder: .                   # the base of relative paths in this file, itself relative to this file
-reading: 9                  # the rules by which data and graph files are read, and defaults are chosen: 9 | 1 to 8, those of earlier releases, which
-                            #   their stored runs keep (docs/how-to/upgrading.md)
 plugins: null               # files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights
                             #   (docs/how-to/plug-ins.md)
 
@@ -495,7 +493,6 @@ privacy:                    # differential privacy; default: none (docs/how-to/p
 cluster:                    # options of a cluster in real time
   time-scale: 0.02          # seconds per unit of time at the start; it adapts to the duration of gradients and exchanges
   min-time-scale: 0.0002    # the minimum seconds per unit of time
-  float32: false            # replaced by messages: float32, which also applies in virtual time
   checkpoint: null          # a folder for checkpoints, from which the next start continues
   checkpoint-every: 2       # seconds between two checkpoints
   secret-file: null         # a file with the cluster's secret, such as from gossip secret

@@ -37,6 +37,8 @@ internal static class EarlierNames
         foreach ((string owner, string was, string now) in s_options)
             if (owner == command.Name && words.Contains(was))
                 return InputException.At(was, "an earlier name", $"'{now}'");
-        return null;
+        return words.Contains("--reading") && command.Name is "graph" or "optimize-rates" or "design"
+            ? InputException.At("--reading", "an option of earlier releases", "no such option: there is one set of rules")
+            : null;
     }
 }
