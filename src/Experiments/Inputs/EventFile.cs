@@ -12,13 +12,7 @@ internal static class EventFile
     internal const string Header = "time,event,i,j";
     private const int NumbersEach = 2;
 
-    /// <summary>Writes all events of a run earlier than <paramref name="until"/>.</summary>
-    public static void Write(TextWriter text, RunDefinition definition, double until)
-    {
-        foreach (string line in Lines(definition, until)) text.WriteLine(line);
-    }
-
-    /// <summary>The lines of such a file.</summary>
+    /// <summary>The lines of all events of a run earlier than <paramref name="until"/>.</summary>
     public static IEnumerable<string> Lines(RunDefinition definition, double until) => EventLog.Of(definition, until).Select(Line).Prepend(Header);
 
     /// <summary>

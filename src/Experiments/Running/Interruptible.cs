@@ -10,12 +10,4 @@ internal static class Interruptible
     /// <exception cref="OperationCanceledException">asked to stop</exception>
     public static T Run<T>(Func<T> work, CancellationToken stop) =>
         stop.CanBeCanceled ? Task.Run(work, stop).WaitAsync(stop).GetAwaiter().GetResult() : work();
-
-    /// <summary>The same for work without a result.</summary>
-    /// <exception cref="OperationCanceledException">asked to stop</exception>
-    public static void Run(Action work, CancellationToken stop) => Run(() =>
-    {
-        work();
-        return true;
-    }, stop);
 }

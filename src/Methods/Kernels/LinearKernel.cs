@@ -130,11 +130,7 @@ internal sealed unsafe class LinearKernel
         }
     }
 
-    /// <summary><see cref="Gradient"/> at a time, as far as the method's schedule lets it go then.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Step(double* rows, double* f, double* v, double time) => Step(rows, f, v, time, 1);
-
-    /// <summary>The same for a step that is <paramref name="weight"/> times as long.</summary>
+    /// <summary><see cref="Gradient"/> at a time, <paramref name="weight"/> times as far as the method's schedule lets it go.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Step(double* rows, double* f, double* v, double time, double weight)
     {
@@ -144,12 +140,9 @@ internal sealed unsafe class LinearKernel
     }
 
     /// <summary>
-    /// After <see cref="Step(double*, double*, double*, double)"/>: x ← prox_γr(x) of the first row, and all other rows follow as if the gradient had led there.
+    /// After <see cref="Step"/>: x ← prox_γr(x) of the first row, and all other rows follow as if the gradient had led there.
     /// <paramref name="room"/> is a padded vector to work in.
     /// </summary>
-    public void Prox(double* rows, IProximal term, double* room, double time) => Prox(rows, term, room, time, 1);
-
-    /// <summary>The same after a step that was <paramref name="weight"/> times as long.</summary>
     internal void Prox(double* rows, IProximal term, double* room, double time, double weight)
     {
         Span<double> x = new(rows, Padding.Of(Dimension)), moved = new(room, x.Length);

@@ -96,9 +96,6 @@ internal sealed class LiveStream : RowStream
     /// <summary>Reads it.</summary>
     public void Load(BinaryReader from) => _features.Load(from);
 
-    /// <summary>Answers the present line.</summary>
-    public void Answer(IReadOnlyList<double> predictions, double loss) => _feed.Answer(Prediction.OfValues([.. predictions]), (Round, loss));
-
     /// <summary>Answers the present line; <paramref name="loss"/> is null for one without a label.</summary>
     internal void Answer(Prediction prediction, double? loss) => _feed.Answer(prediction, loss is { } paid ? (Round, paid) : null);
 

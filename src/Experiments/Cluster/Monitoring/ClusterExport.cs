@@ -13,13 +13,9 @@ internal static class ClusterExport
     internal static TimeSpan Apart { get; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Writes the model, all rows of all nodes to state.csv, the latest measurement to metrics.csv, the measured links to measured-links.csv, and where the cluster stands to summary.json.
-    /// Without a meter, a process of the cluster names the model's numbers, and the measurement is the members' own.
+    /// Writes the model, state.csv, the latest measurement, the measured links and the summary. Without a meter, the measurement is the
+    /// members' own. Whoever unpacks an archive sees no exit code, so its model <paramref name="mustBeWhole"/>.
     /// </summary>
-    public static Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, CancellationToken stop = default) =>
-        Write(visit, status, meter, folder, mustBeWhole: false, stop);
-
-    /// <summary>The same. Whoever unpacks an archive sees no exit code, so its model <paramref name="mustBeWhole"/>.</summary>
     /// <exception cref="Core.RunFailedException">The model must be whole, and nodes are missing.</exception>
     internal static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, bool mustBeWhole, CancellationToken stop)
     {

@@ -10,10 +10,10 @@ internal static class DesignSweep
 {
     private const int Features = 5, RowsEach = 20;
 
-    /// <summary>Writes the sweep to <paramref name="path"/>, and what it needs to a folder named after it.</summary>
-    public static void Write(string path, LinkDesign design, Candidates candidates) => Write(path, design, candidates, gradient: 1);
-
-    /// <summary>The same for a gradient of so many milliseconds. Each file of links begins with <paramref name="mark"/>.</summary>
+    /// <summary>
+    /// Writes the sweep for a gradient of so many milliseconds to <paramref name="path"/>, and what it needs to a folder named after it.
+    /// Each file of links begins with <paramref name="mark"/>.
+    /// </summary>
     internal static void Write(string path, LinkDesign design, Candidates candidates, double gradient, string mark = "")
     {
         string folder = $"{Path.GetFileNameWithoutExtension(path)}-inputs", above = Path.GetDirectoryName(Path.GetFullPath(path))!;

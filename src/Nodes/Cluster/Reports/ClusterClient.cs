@@ -156,9 +156,6 @@ internal sealed class ClusterClient : IAsyncDisposable
         })).ConfigureAwait(false)).All(isTaken => isTaken) && reports.Sum(report => report.Nodes.Length) >= reports.Max(report => report.Members);
     }
 
-    /// <summary>Asks a process to leave in good order; the others go on.</summary>
-    public bool Leave(PeerAddress process) => _lane.TrySendControl(process, ReportWire.Header, new ReportWire { Ask = "leave" }.ToBytes());
-
     /// <summary>Asks every second until there is an answer; false where there is none in time, or nobody listens. A report that is on its way renews the patience.</summary>
     private async Task<bool> Repeat(PeerAddress process, ReportWire question, Task answer, TimeSpan patience, CancellationToken stop, Download? report = null)
     {

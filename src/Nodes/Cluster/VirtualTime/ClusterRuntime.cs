@@ -17,9 +17,6 @@ internal sealed class ClusterRuntime : VirtualRuntime, IClusterRuntime
     /// <inheritdoc/>
     public override string Name => "cluster";
 
-    /// <summary>Number of processes.</summary>
-    public int Processes => _driver.Processes;
-
     /// <summary>The rows of all nodes, asked for where they have changed; to be read between calls only.</summary>
     public override NodeStates State
     {

@@ -45,9 +45,6 @@ internal struct RoundTrip(double first, double least)
     /// <summary>An answer came to one of several offers, nobody knows to which.</summary>
     public void Answered() => _patience = 1;
 
-    /// <summary>The same, so long after the first of them. Until one is measured, the next may take as long: or a slow link never would be (Karn's rule).</summary>
-    public void Answered(double seconds) => _patience = Math.Max(1, 1.25 * seconds * _patience / Deadline);
-
     /// <summary>No answer came in time.</summary>
     public void Missed() => _patience = Math.Max(_patience, Math.Min(MostPatience, 2 * _patience));
 }

@@ -30,9 +30,6 @@ internal sealed class ActorFederation : FederatedRuntime
     /// <inheritdoc/>
     public override string Name => "actors";
 
-    /// <summary>Number of actors beside the server.</summary>
-    public int Actors => _rounds.Length;
-
     private protected override FederatedEngine Engine { get; }
 
     /// <inheritdoc/>

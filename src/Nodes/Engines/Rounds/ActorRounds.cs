@@ -25,9 +25,6 @@ internal sealed class ActorRounds : RoundRuntime
     /// <inheritdoc/>
     public override string Name => "actors";
 
-    /// <summary>Number of actors.</summary>
-    public int Actors => _actors.Length;
-
     /// <inheritdoc/>
     public override void Dispose()
     {

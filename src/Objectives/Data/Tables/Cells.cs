@@ -52,9 +52,6 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
 
     public int Width => _width;
 
-    /// <summary>The column that names clients; −1 for none.</summary>
-    public int Client => _client;
-
     /// <summary>Whether the cells of a column are texts even where they look like numbers: those of clients and of codes.</summary>
     public bool HasNames(int column) => column == _client || options.Codes.Contains(column);
 
