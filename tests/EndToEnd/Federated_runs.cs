@@ -144,7 +144,8 @@ public sealed class Federated_runs : IDisposable
     [InlineData("method={name: fedavg, sampling: uniform, sample: 4, local: {steps: 2, step-size: 0.05, batch: 16, correction: fedspeed}}")]
     public void Actors_give_the_same_bits(string method)
     {
-        string[] arguments = ["softmax.yaml", "--set", method, "--set", "stop.time=20", "--set", "clients={times: F50, distribution: log-normal, lost-updates: 0.1}"];
+        string[] arguments = ["softmax.yaml", "--set", method, "--set", "stop.time=20", "--set",
+            "clients={round-times: F50, distribution: log-normal, lost-updates: 0.1}"];
         string digest = Run(arguments)["digest"]!.GetValue<string>(), metrics = _shell.Read("runs/softmax/metrics.csv");
         Run([.. arguments, "--set", "runtime=actors", "--threads", "3"])["digest"]!.GetValue<string>().ShouldBe(digest);
         _shell.Read("runs/softmax/metrics.csv").ShouldBe(metrics);

@@ -32,7 +32,8 @@ public sealed class Online_networks : IDisposable
 
     [Theory]
     [InlineData("ring:8", "{kind: iid, sigma: 0.5}", "{name: sea-omd, mixing: gradient-tracking}", 4.43039346, 16.32925233)]
-    [InlineData("ring:8", "{kind: iid, sigma: 0.5, heterogeneity: 1}", "{name: sea-omd, mixing: plain}", 22.36035511, 172.38900987)]
+    [InlineData("ring:8", "{kind: iid, sigma: 0.5, heterogeneity: 1}", "{name: sea-omd, mixing: adapt-then-combine}", 22.36035511,
+        172.38900987)]
     [InlineData("grid:2x4", "{kind: shift, segments: 10, sigma: 0.3, heterogeneity: 1}", "{name: sea-omd, mixing: adapt-then-combine}", -223.55541309, -64.42345717)]
     [InlineData("complete:8", "{kind: alternating, amplitude: 0.5, sigma: 0, heterogeneity: 1}", "{name: sea-omd, mixing: gradient-tracking}", 60.18825612, 219.72316089)]
     [InlineData("ring:8", "{kind: iid, sigma: 1}", "{name: ogd, mixing: combine-then-adapt}", 5.65238099, 18.61209762)]
@@ -79,8 +80,8 @@ public sealed class Online_networks : IDisposable
     }
 
     [FullTheory]
-    [LongData("in-step", "sequential")]
-    [InlineData("poisson", "actors")]
+    [LongData("synchronous", "sequential")]
+    [InlineData("asynchronous", "actors")]
     public void Go_on_after_an_interruption_to_the_same_bits(string pace, string runtime)
     {
         string[] settings = ["--set", "stop.rounds=40000", "--set", "graph=ring:4", "--set", $"method.schedule={pace}"];

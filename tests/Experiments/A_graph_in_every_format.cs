@@ -62,7 +62,7 @@ public sealed class A_graph_in_every_format : IDisposable
         _bench.Write("net.gml", Shuffled);
         _bench.Write("now.edges", "2 0\n0 1");
         _bench.Run("graph=net.gml").Error.ShouldBe(_bench.Run("graph=now.edges").Error);
-        Notes("graph=net.gml").ShouldBeEmpty();
+        Notes("graph=net.gml").ShouldContain("ascending order of their labels");
     }
 
     [Theory]

@@ -87,7 +87,7 @@ public sealed class Defaults_that_have_changed : IDisposable
         foreach (string file in Directory.GetFiles(Repository.PathOf("examples"), "*.yaml"))
         {
             string text = File.ReadAllText(file);
-            if (Regex.IsMatch(text, @"(?m)^(plugins:|method: \[)"))
+            if (Regex.IsMatch(text, @"(?m)^(plugins:|method:\s+[\[-])"))
                 continue;
             Func<string, string, string> store = Regex.IsMatch(text, "(?m)^experiment:")
                 ? (keys, path) => Sweep.Parse(keys, path).ResolvedFor(_bench["out"])
@@ -118,7 +118,7 @@ public sealed class Defaults_that_have_changed : IDisposable
         IEnumerable<string> askers =
             from file in Directory.EnumerateFiles(Repository.PathOf("src"), "*.cs", SearchOption.AllDirectories)
             where !Regex.IsMatch(file.Replace('\\', '/'), "/(Stored|obj|bin|Dashboard)/")
-            where Regex.IsMatch(File.ReadAllText(file), @"(?i:\bedition\w*)|\bReleases\.|""reading""|reading: [\d{]")
+            where Regex.IsMatch(File.ReadAllText(file), @"(?i:\bedition\w*)|(?<!State\.)\bReleases\.|reading: \d")
             select Path.GetFileName(file);
 
         askers.ShouldBeEmpty();

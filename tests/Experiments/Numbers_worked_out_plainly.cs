@@ -39,9 +39,9 @@ public sealed class Numbers_worked_out_plainly
         draft.Text["problem"] = new JsonObject { ["loss"] = loss, ["l2"] = l2, ["data"] = "shards" };
         if (hasServer)
         {
-            method["local"] = new JsonObject { ["steps"] = steps, ["rate"] = rate };
+            method["local"] = new JsonObject { ["steps"] = steps, ["step-size"] = rate };
             if (name == "fedfix") method["interval"] = 0.3;
-            draft.Text["clients"] = new JsonObject { ["times"] = new JsonArray([.. times.Select(t => (JsonNode)t)]) };
+            draft.Text["clients"] = new JsonObject { ["round-times"] = new JsonArray([.. times.Select(t => (JsonNode)t)]) };
         }
         else
         {

@@ -88,7 +88,8 @@ public sealed class Training_with_few_messages : IDisposable
     public void Falling_steps_meet_the_reference(int number)
     {
         Dictionary<string, string> row = Reference.Rows("training", "schedules.csv").ElementAt(number);
-        Run(["problem={ loss: quadratic, data: nodes.csv }", Ring, $"method={row["case"]}", $"stop.time={row["step"]}", .. row["settings"].Split(' ')[..3].Select(key => $"method.{key}"),
+        IEnumerable<string> keys = row["settings"].Replace("rate=", "step-size=").Split(' ')[..3].Select(key => $"method.{key}");
+        Run(["problem={ loss: quadratic, data: nodes.csv }", Ring, $"method={row["case"]}", $"stop.time={row["step"]}", .. keys,
             .. row["case"] == "dgd" ? [] : (string[])["replay-events=schedule_events.csv"]]);
         Models().SelectMany(x => x).ShouldBe(Reference.Numbers(row["values"]), 1e-12);
     }

@@ -104,7 +104,7 @@ internal static class GraphRules
             },
             new Rule<GossipOptions>("speeds-without-gradients", Reason.NoEffect)
             {
-                Example = Example.Graph("method=gossip", "nodes.speed={ 0: 2 }"),
+                Example = Example.Graph("method=gossip", "nodes.speed={ 0: 0.5 }"),
                 Check = (e, method) =>
                     !method.TakesGradients
                     && Array.Find(["speed", "gradient-times", "timed-gradients"], key => e.Source.Has($"nodes.{key}")) is { } key

@@ -65,8 +65,8 @@ internal sealed class Draft(Dice dice)
         for (Draft draft = draw(seed); ; draft = draw(draft.Dice.Between(0, int.MaxValue - 1)))
         {
             JsonNode steps = draft.Text["method"]!["local"] ?? draft.Text["method"]!;
-            if (steps["rate"] is null) continue;
-            steps["rate"] = draft.Dice.Scale(1, draft.Dice.Pick(1e3, 1e10, 1e200));
+            if (steps["step-size"] is null) continue;
+            steps["step-size"] = draft.Dice.Scale(1, draft.Dice.Pick(1e3, 1e10, 1e200));
             return draft;
         }
     }

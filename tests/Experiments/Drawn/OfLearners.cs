@@ -24,7 +24,7 @@ internal static class OfLearners
         draft.RunsOnActors = draft.RunsOnProcesses = isOnGraph && dice.Chance(0.5);
         draft.RunsOnProcesses &= nodes > 1;
         JsonObject method = Method(draft, isOnGraph);
-        if (draft.RunsOnActors) method["pace"] = "poisson";
+        if (draft.RunsOnActors) method["schedule"] = "asynchronous";
         else if (isOnGraph) draft.Maybe(method, "deviation", 0.2, "own", "shared");
         draft.Text["method"] = method;
         draft.Text["stop"] = new JsonObject { ["rounds"] = draft.MayBeLive ? dice.Pick(7, 20) : dice.Pick(1, 7, 50, 100) };
@@ -43,9 +43,9 @@ internal static class OfLearners
         draft.Maybe(method, "domain", 0.5, new JsonObject { ["ball"] = dice.Scale(0.1, 10) }, new JsonObject { ["box"] = new JsonArray(-1, 2) }, "simplex", "ball");
         if (name == "sea-omd") draft.Maybe(method, "curvature", 0.3, "strongly-convex", "exp-concave");
         if (name is "sea-omd" or "optimistic-ftrl" or "oftl") draft.Maybe(method, "optimism", 0.4, "none", "average", name == "sea-omd" ? "middle-gradient" : "last-gradient");
-        if (name is "sea-omd" or "ogd" && !method.ContainsKey("curvature")) draft.Maybe(method, "rate", 0.2, dice.Scale(0.001, 0.5));
-        if (isOnGraph) draft.Maybe(method, "mixing", 0.4, "plain", "tracked", "combine-first");
-        if (!draft.MayBeLive || method.ContainsKey("rate")) return method;
+        if (name is "sea-omd" or "ogd" && !method.ContainsKey("curvature")) draft.Maybe(method, "step-size", 0.2, dice.Scale(0.001, 0.5));
+        if (isOnGraph) draft.Maybe(method, "mixing", 0.4, "adapt-then-combine", "gradient-tracking", "combine-then-adapt");
+        if (!draft.MayBeLive || method.ContainsKey("step-size")) return method;
         // live rows do not say these
         if (name != "adagrad" && name != "oftl" && (string?)method["curvature"] != "strongly-convex") method["gradient-bound"] = 3;
         if (name is "sea-omd" or "optimistic-ftrl" or "sea-ensemble" && !method.ContainsKey("curvature")) method["smoothness"] = 2;
@@ -63,8 +63,8 @@ internal static class OfLearners
         draft.Maybe(stream, "order", 0.4, "file", "random");
         draft.Maybe(stream, "passes", 0.4, 1, 2, 4);
         draft.Maybe(stream, "batch", 0.2, 1, 3, new JsonArray(1, 4));
-        if (loss != "least-squares") draft.Maybe(stream, "label-shift", 0.1, 1, 2);
-        draft.Maybe(stream, "turns", 0.1, 0.5, 1, 2);
+        if (loss != "least-squares") draft.Maybe(stream, "label-shift-periods", 0.1, 1, 2);
+        draft.Maybe(stream, "feature-rotation", 0.1, 0.5, 1, 2);
         return stream;
     }
 
@@ -72,7 +72,9 @@ internal static class OfLearners
     {
         string kind = draft.Dice.Pick("iid", "alternating", "drift", "shift", "corrupt", "label-shift", "random-order");
         JsonObject stream = new() { ["kind"] = kind };
-        if (kind is "alternating" or "shift" or "corrupt" or "label-shift") draft.Maybe(stream, "par", 0.9, 1, 2, 5);
+        string? parameter = kind switch { "alternating" => "amplitude", "shift" => "segments", "corrupt" => "corrupted-rounds",
+            "label-shift" => "periods", _ => null };
+        if (parameter is not null) draft.Maybe(stream, parameter, 0.9, 1, 2, 5);
         if (kind == "random-order") draft.Maybe(stream, "passes", 0.4, 1, 2, 4);
         else draft.Maybe(stream, "batch", 0.2, 1, 3, new JsonArray(1, 4));
         draft.Maybe(stream, "loss", 0.7, "quadratic", "linear", "regression", "experts");

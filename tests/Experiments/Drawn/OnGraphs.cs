@@ -19,7 +19,9 @@ internal static class OnGraphs
         draft.Maybe(draft.Text, "exchange", 0.25, new JsonObject { ["bits"] = draft.Dice.Pick(2, 4, 8) });
         draft.RunsOnProcesses &= name is "dadao" or "a2cid2" or "ad-psgd";
         draft.Maybe(record, "events", 0.4, true);
-        draft.Maybe(draft.Text, "rates", 0.4, "uniform", "optimal", new JsonObject { ["total"] = draft.Dice.Scale(nodes, 60 * nodes) }, new JsonObject { ["kind"] = "optimal", ["objective"] = "connectivity", ["total"] = 10 * nodes });
+        draft.Maybe(draft.Text, "edge-rates", 0.4, "uniform", "optimal",
+            new JsonObject { ["total"] = draft.Dice.Scale(nodes, 60 * nodes) },
+            new JsonObject { ["kind"] = "optimal", ["objective"] = "connectivity", ["total"] = 10 * nodes });
     }
 
     public static void DrawRounds(Draft draft, params string[] losses)
@@ -74,7 +76,7 @@ internal static class OnGraphs
         JsonObject method = new() { ["name"] = name };
         if (name is "a2cid2" or "ad-psgd" or "dgd" or "d-sgd" or "extra" or "gradient-tracking" or "allreduce-gd")
         {
-            draft.Maybe(method, "rate", losses is ["torch"] ? 0.8 : 0.2, dice.Scale(1e-4, 0.01));
+            draft.Maybe(method, "step-size", losses is ["torch"] ? 0.8 : 0.2, dice.Scale(1e-4, 0.01));
             draft.Maybe(method, "decay", 0.2, 0.25, 1);
             draft.Maybe(method, "warm-up", 0.1, 0.1);
         }
@@ -96,8 +98,8 @@ internal static class OnGraphs
     {
         JsonObject machines = [];
         draft.Maybe(machines, "speed", 0.6, new JsonObject { [$"{draft.Dice.Between(0, nodes - 1)}"] = draft.Dice.Pick(0.1, 0.5, 1) });
-        draft.Maybe(machines, "times", 0.3, "fixed", "exponential", "log-normal");
-        draft.Maybe(machines, "away", 0.4, new JsonObject { ["share"] = draft.Dice.Pick(0.05, 0.2, 0.5) });
+        draft.Maybe(machines, "gradient-times", 0.3, "fixed", "exponential", "log-normal");
+        draft.Maybe(machines, "downtime", 0.4, new JsonObject { ["fraction"] = draft.Dice.Pick(0.05, 0.2, 0.5) });
         if (machines.Count > 0) draft.Text["nodes"] = machines;
         draft.Maybe(draft.Text, "links", 0.5, new JsonObject { ["latency"] = draft.Dice.Pick(0.01, 0.1, 2) });
     }

@@ -33,7 +33,9 @@ internal sealed class Trial(Draft draft)
             if (refusal is not null)
                 return Directory.Exists(whole) ? $"refused, and left a folder: {refusal}" : refusal.Contains('\n') ? $"refused in several lines: {refusal}" : null;
             // steps that somebody chose may be too long, which the run then says
-            bool mayDiverge = (draft.Text["method"]!["rate"] ?? draft.Text["method"]!["local"]?["rate"] ?? draft.Text["problem"]!["l"]) is not null && summary is { StopReason: StopReason.Diverged };
+            object? steps =
+                draft.Text["method"]!["step-size"] ?? draft.Text["method"]!["local"]?["step-size"] ?? draft.Text["problem"]!["l"];
+            bool mayDiverge = steps is not null && summary is { StopReason: StopReason.Diverged };
             if (!mayDiverge && Lost(File.ReadAllLines(Path.Combine(whole, RunFolder.Metrics))) is { } line) return $"lost a number: {line}";
             return OnActors(file, whole, temp) ?? OnProcesses(whole) ?? Replayed(whole, "the run") ?? Resolved(whole, temp) ?? Swept(whole, temp) ?? Live(file, whole, temp) ?? Interrupted(file, whole, temp);
         }
@@ -49,7 +51,8 @@ internal sealed class Trial(Draft draft)
     {
         if (!draft.RunsOnActors) return null;
         string[] changes =
-            ["runtime=actors", $"runtime.threads={draft.Dice.Between(1, 2)}", $"actors.nodes-per-actor={draft.Dice.Pick("auto", "1", "3")}"];
+            ["runtime=actors", $"runtime.threads={draft.Dice.Between(1, 2)}",
+                $"actors.nodes-per-actor={draft.Dice.Pick("auto", "1", "3")}"];
         return Refusal(() => Run(file, temp["actors"], changes)) is { } refusal ? $"refused on actors: {refusal}" : Difference(whole, temp["actors"], "on actors");
     }
 
