@@ -304,9 +304,8 @@ public sealed class Latest_models
         later.Load(new(new MemoryStream(table)));
 
         Enumerable.Range(0, 3).Where(later.IsOverdue).ShouldBe(atWork == 3 ? [2] : []);
-        later.IsSampled.ShouldBe(atWork == 1);
-        if (!later.IsSampled)
-            later.Influences.Staleness(0, now: 20).ShouldBe(1);
+        later.IsSampled.ShouldBeFalse();
+        later.Influences.Staleness(0, now: 20).ShouldBe(1);
         later.HandOut(0);
         x[0].ShouldBePositive();
         later.HandedTo(0)[0].ShouldBe(x[0]);

@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The section <c>cluster</c>: what processes of a cluster in real time agree on beside the experiment.</summary>
 public sealed record ClusterSettings(
     [Key("seconds per unit of time at the start; it adapts to the duration of gradients and exchanges", Above = 0)] double TimeScale = 0.02,
-    [Key("the minimum seconds per unit of time", Above = 0)] double MinTimeScale = 0.002,
+    [Key("the minimum seconds per unit of time", Above = 0)] double MinTimeScale = ClusterSettings.UsualMinTimeScale,
     [Key("a folder for checkpoints, from which the next start continues")] string? Checkpoint = null,
     [Key("seconds between two checkpoints", Above = 0)] double CheckpointEvery = 2,
     [Key("a file with the cluster's secret, such as from gossip secret")] string? SecretFile = null,
@@ -14,7 +14,7 @@ public sealed record ClusterSettings(
     [Key("the PEM file of its key")] string? CertificateKey = null,
     [Key("the authority's certificate, if the other files do not contain it")] string? Authority = null)
 {
-    /// <summary>The <see cref="MinTimeScale"/> of a file that names none. The constructor's default is that of earlier releases, which programs have compiled in.</summary>
+    /// <summary>The shortest unit that clocks can keep.</summary>
     internal const double UsualMinTimeScale = 0.0002;
 
     /// <summary>Whether <see cref="TimeScale"/> differs from its default.</summary>

@@ -159,6 +159,7 @@ internal sealed record Difference(IdentityPart? Now, IdentityPart? Then)
         {
             PartKind.Setting or PartKind.End => ($"'{Now?.Value ?? "nothing"}'", $"'{Then?.Value ?? "nothing"}', as in"),
             PartKind.Code => ("different contents: the code gives other answers", "those of"),
+            PartKind.Built when item == "" => ("different contents, from other data or by the rules of another release", "those of"),
             _ when Now is null => ("a file less", "the files of"),
             _ when Then is null => ("a file more", "the files of"),
             _ => ("different contents", "the contents of"),

@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Running;
 
 /// <summary>
 /// Keeps measurements and reference points cheap beside the training, unless the user asks for them. Work is counted in multiplications and
-/// never timed, so the same file gives the same run. Stored runs of earlier releases keep what they had.
+/// never timed, so the same file gives the same run.
 /// </summary>
 internal static class SideWork
 {

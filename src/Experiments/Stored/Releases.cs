@@ -20,8 +20,11 @@ internal static class Releases
     /// <summary>The first edition in which <c>d-sgd</c> was no name of <c>dgd</c>.</summary>
     public const int OfOwnDSgd = 7;
 
-    /// <summary>The first edition in which the learner of a file had the state of today.</summary>
-    public const int OfPresentLearner = 8;
+    /// <summary>The first edition in which the learners of a file had the state of today, on a graph.</summary>
+    public const int OfPresentLearners = 7;
+
+    /// <summary>The same for a learner that is alone, which also learns how far to trust its scores.</summary>
+    public const int OfPresentLoneLearner = 8;
 
     /// <summary>The last edition, whose rules are those of today.</summary>
     public const int Last = 9;

@@ -119,12 +119,15 @@ internal sealed record StoredFile(int? Edition, YamlMappingNode Defaults)
         StoredKeys.Rename(tree, "", kind: null, edition);
         if ($"{tree.Take(StoredKeys.Float32)}" == "true" && isReal)
             tree.Children.TryAdd("messages", "float32");
+        string? method = tree.WordAt("method.name") ?? tree.WordAt("method");
+        // This was a default, and has no effect on peers.
+        if (method == "peers" && tree.WordAt("cluster.min-time-scale") == "0.002")
+            tree.Take("cluster.min-time-scale");
         if (!isOfFirstCommit)
             return;
         // That commit took live lines as they came, and always saved the state of a server or a learner.
         if (tree.At("problem.stream.input") is not null)
             Array.ForEach(["problem.standardise", "problem.bias", "problem.scale"], key => tree.Take(key));
-        string? method = tree.WordAt("method.name") ?? tree.WordAt("method");
         if (Catalogue.Of<GossipOptions>().All(choice => choice.Name != method))
             tree.Take("record.state");
     }

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
 
@@ -23,6 +24,18 @@ internal static class StoredIdentity
         string release = ReferenceEquals(stored, Missing) ? "0.3.0 or earlier" : Releases.NameOf(edition);
         return $"this run was stored by the rules of release {release}: "
             + "a finished run keeps that result, and an unfinished one goes on from its models by today's rules";
+    }
+
+    /// <summary>For a run whose inputs are the same, and whose set-up is not: earlier rules are no reason to replace it.</summary>
+    /// <exception cref="InputException">The run was stored by earlier rules.</exception>
+    public static void RefuseOtherSetup(RunIdentity? stored, string folder)
+    {
+        if (stored is not null && EditionOf(stored) is < Releases.Last and var edition)
+            throw InputException.At(
+                folder,
+                $"a run of release {Releases.NameOf(edition)}, which set the same data up otherwise",
+                "another folder for a new run; the files of this one stay as they are, and its model predicts as it did"
+            );
     }
 
     /// <summary>The defaults of an earlier release that an identity does not have.</summary>

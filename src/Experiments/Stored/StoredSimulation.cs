@@ -49,10 +49,16 @@ internal static class StoredSimulation
         checkpoint.Earlier?.RequireSame(setup, folder);
         if (edition == Releases.Last)
             return true;
+        int ofPresentLearner = experiment.Graph.Specs.Count > 0 ? Releases.OfPresentLearners : Releases.OfPresentLoneLearner;
         bool hasOtherState =
             (experiment.Profile.KeepsLatestModels && edition == Releases.OfOtherLatestModels)
-            || (LiveDefaults.LearnsFile(experiment) && edition < Releases.OfPresentLearner);
-        return difference is null && !hasOtherState && (!CanRepeat(experiment) || BeginsAlike(checkpoint, experiment, folder));
+            || (LiveDefaults.LearnsFile(experiment) && edition < ofPresentLearner);
+        // New runs of these methods take other steps today. A fit's state suits any steps, and a table of latest models brings its rule.
+        bool bringsItsSteps = experiment.Profile.EndsByItself || experiment.Profile.KeepsLatestModels;
+        bool isSameProblem = bringsItsSteps && checkpoint.Earlier?.Fingerprint == setup.Fingerprint;
+        if (difference is not null || hasOtherState)
+            return false;
+        return isSameProblem || !CanRepeat(experiment) || BeginsAlike(checkpoint, experiment, folder);
     }
 
     /// <summary>Moves the stored run aside, and returns the experiment of the run that takes its place.</summary>
@@ -71,9 +77,26 @@ internal static class StoredSimulation
         return started ?? experiment;
     }
 
+    /// <summary>The experiment with the start that <see cref="Restarted"/> has given the run in a folder; null for any other run.</summary>
+    public static Experiment? AsRestarted(Experiment experiment, RunFolder folder)
+    {
+        if (!Directory.Exists(folder[UnfinishedRun.Earlier]) || !File.Exists(folder[RunFolder.Experiment]))
+            return null;
+        Experiment stored = Experiment.Read(folder[RunFolder.Experiment]);
+        FileInfo model = new(stored.Locate(stored.Start.From));
+        bool isAside =
+            model.Directory is { Parent: { } above } aside
+            && UnfinishedRun.IsAside(aside.Name)
+            && Path.GetRelativePath(folder.Path, above.FullName) == ".";
+        return isAside ? StartingFrom(experiment, model.FullName) : null;
+    }
+
     /// <summary>A live stream cannot be read twice, secret noise cannot be repeated, and a program may have a state of its own.</summary>
     public static bool CanRepeat(Experiment experiment) =>
         experiment is { HasSecretNoise: false, Problem: { Program: null, Stream: null or { IsLive: false } } };
+
+    private static Experiment StartingFrom(Experiment experiment, string model) =>
+        experiment.With(new Change("start.from", YamlText.Flow(model), "--resume"));
 
     private static Experiment? FromModel(Experiment experiment, string folder)
     {
@@ -82,7 +105,7 @@ internal static class StoredSimulation
             return null;
         try
         {
-            Experiment started = experiment.With(new Change("start.from", YamlText.Flow(model), Document.StoredPlace));
+            Experiment started = StartingFrom(experiment, model);
             Setup.Of(started, new() { Predicts = false }).Dispose();
             return started;
         }

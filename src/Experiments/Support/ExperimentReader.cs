@@ -105,7 +105,6 @@ internal static class ExperimentReader
             Problem = Config.FormulaKeys.Apply(read.Problem, root.Child("problem")),
             Start = read.Start.Settled(root.Child("start"), root.IsWord("start")),
             Messages = SendsFloat32(read) ? new SinglePrecision() : read.Messages,
-            Cluster = WithUsualPace(read.Cluster, root.Child("cluster")),
             Stop = WithEnd(read, root.Child("stop")),
             Record = WithUsualOutput(read, root.Child("record")),
             Source = document,
@@ -157,14 +156,6 @@ internal static class ExperimentReader
             ?? (isOpen && goals is null && experiment.Privacy is null && !experiment.Profile.IsFit ? StopSettings.Default.Error : null);
         double? time = stop.Time ?? (isOpen || (!isSure && goals is not null) ? StopSettings.Default.Time : null);
         return new(section.Fill("error", error), section.Fill("time", time), null, goals) { AtOnce = stop.AtOnce };
-    }
-
-    /// <summary>The section <c>cluster</c>, with the shortest unit that clocks can keep unless the file asks for another.</summary>
-    private static ClusterSettings WithUsualPace(ClusterSettings cluster, Section section)
-    {
-        double least = section.Has("min-time-scale") ? cluster.MinTimeScale : ClusterSettings.UsualMinTimeScale;
-        section.Fill<double>("min-time-scale", least);
-        return cluster with { MinTimeScale = least };
     }
 
     /// <summary>The section <c>record</c>, with the defaults of the method's family.</summary>

@@ -43,7 +43,9 @@ public static class Runner
         if (!experiment.Runtime.IsReal)
         {
             bool continues = (options.Resume || experiment.Serves) && Checkpoint.IsIn(folder);
-            return continues ? KeptDefaults.For(experiment, Checkpoint.Load(folder).Identity, options.Notice) : null;
+            if (!continues) return null;
+            Experiment? restarted = options.Resume ? StoredSimulation.AsRestarted(experiment, folder) : null;
+            return KeptDefaults.For(restarted ?? experiment, Checkpoint.Load(folder).Identity, options.Notice) ?? restarted;
         }
         string? kept = options.Cluster?.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
         kept ??= options.Resume ? folder[RunFolder.Checkpoints] : null;

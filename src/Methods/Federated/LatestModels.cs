@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -51,13 +52,16 @@ internal sealed class LatestModels : IDisposable
     private readonly double[] _p;
     private readonly int _length;
     private readonly int _rowsEach;
-    private readonly SampledClients? _sample;
-    private readonly AlignedBuffer _rows;
-    private readonly Place[] _places;
+    private SampledClients? _sample;
+
+    /// <summary>Whether every client keeps an entry and its whole weight. Only a stored table without influences does so.</summary>
+    private bool _keepsAllShares;
+    private AlignedBuffer _rows;
+    private Place[] _places;
     private Totals _totals;
 
     /// <summary>λ of each entry, see <see cref="Stretch"/>.</summary>
-    private readonly double[] _stretches;
+    private double[] _stretches;
 
     /// <summary>The sum of the entries' weights times their λ, with which their differences count.</summary>
     private double _stretchedWeight;
@@ -70,9 +74,7 @@ internal sealed class LatestModels : IDisposable
         Influences = new(_p.Length, (method.Trigger as BufferTrigger)?.Concurrency ?? _p.Length);
         int places = method.TablePlaces(_p.Length);
         _sample = places < _p.Length ? new(_p, method.OddsOfDraws(_p), places) : null;
-        _rows = new((places + 1L) * _rowsEach * _length);
-        _places = new Place[places];
-        _stretches = [.. Enumerable.Repeat(1.0, places)];
+        Allocate(places);
         FillWith(x);
     }
 
@@ -139,7 +141,7 @@ internal sealed class LatestModels : IDisposable
         Release(client);
         if (_sample is null && _places[client].IsAbsent)
             return;
-        double usualLength = Influences.MeanLength(client);
+        double usualLength = _keepsAllShares ? 0 : Influences.MeanLength(client);
         Influences.Answer(client, _totals.Updates);
         if (_sample is null)
             ReplaceOwn(client, δ, stride);
@@ -170,7 +172,7 @@ internal sealed class LatestModels : IDisposable
     /// <summary>Takes a client's influence until it answers. A refill no longer waits for it.</summary>
     public void Silence(int client)
     {
-        if (IsSampled)
+        if (IsSampled || (_keepsAllShares && !IsRefilling))
             return;
         Influences.Silence(client);
         Remove(client);
@@ -209,31 +211,49 @@ internal sealed class LatestModels : IDisposable
     /// <summary>Writes the table. A NaN in front tells it from a table without influences, which begins with the totals.</summary>
     public void Save(BinaryWriter to)
     {
-        to.Write(double.NaN);
-        to.Write(Influences.Bytes);
-        _sample?.Save(to);
+        if (!_keepsAllShares)
+        {
+            to.Write(double.NaN);
+            to.Write(Influences.Bytes);
+            _sample?.Save(to);
+        }
         to.Write(MemoryMarshal.AsBytes(new Span<Totals>(ref _totals)));
         to.Write(MemoryMarshal.AsBytes(_places.AsSpan()));
         for (long at = 0; at < Numbers; at += _length)
             to.Write(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
+        if (_keepsAllShares)
+            return;
         to.Write(_stretchedWeight);
         to.WriteNumbers(_stretches, _sample?.Waits ?? []);
     }
 
-    /// <summary>Reads a table, with or without influences.</summary>
+    /// <summary>Reads a table, which goes on under the rule that it was written with.</summary>
     public void Load(BinaryReader from)
     {
-        double first = from.ReadDouble();
-        if (!double.IsNaN(first))
+        Span<byte> totals = MemoryMarshal.AsBytes(new Span<Totals>(ref _totals));
+        _totals.Weight = from.ReadDouble();
+        _keepsAllShares = !double.IsNaN(_totals.Weight);
+        if (_keepsAllShares)
         {
-            LoadWithoutInfluences(from, weight: first);
-            return;
+            _sample = null;
+            _rows.Dispose();
+            Allocate(_p.Length);
         }
-        from.BaseStream.ReadExactly(Influences.Bytes);
-        _sample?.Load(from);
-        LoadEntries(from, weight: from.ReadDouble());
-        _stretchedWeight = from.ReadDouble();
-        from.ReadNumbers(_stretches, _sample?.Waits ?? []);
+        else
+        {
+            from.BaseStream.ReadExactly(Influences.Bytes);
+            _sample?.Load(from);
+            _totals.Weight = from.ReadDouble();
+        }
+        from.BaseStream.ReadExactly(totals[sizeof(double)..]);
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_places.AsSpan()));
+        for (long at = 0; at < Numbers; at += _length)
+            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
+        _stretchedWeight = _keepsAllShares ? _totals.Weight : from.ReadDouble();
+        if (_keepsAllShares)
+            CompleteTable();
+        else
+            from.ReadNumbers(_stretches, _sample?.Waits ?? []);
     }
 
     public void Dispose() => _rows.Dispose();
@@ -242,32 +262,17 @@ internal sealed class LatestModels : IDisposable
 
     private Span<double> Sum(int row) => Row(Server, row);
 
-    /// <summary>Reads the totals behind their first number, the places and the rows.</summary>
-    private void LoadEntries(BinaryReader from, double weight)
+    [MemberNotNull(nameof(_rows), nameof(_places), nameof(_stretches))]
+    private void Allocate(int places)
     {
-        _totals.Weight = weight;
-        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(new Span<Totals>(ref _totals))[sizeof(double)..]);
-        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_places.AsSpan()));
-        for (long at = 0; at < Numbers; at += _length)
-            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
+        _rows = new((places + 1L) * _rowsEach * _length);
+        _places = new Place[places];
+        _stretches = [.. Enumerable.Repeat(1.0, places)];
     }
 
-    /// <summary>
-    /// Such a table has an entry for every client, so a sample begins anew from its model. It does not say who is at work, and with a
-    /// penalty it may lack the server's x.
-    /// </summary>
-    private void LoadWithoutInfluences(BinaryReader from, double weight)
+    /// <summary>A table without influences does not say who is at work, and with a penalty it may lack the server's x.</summary>
+    private void CompleteTable()
     {
-        if (IsSampled)
-        {
-            using LatestModels whole = new(_method with { Trigger = new BufferTrigger(1) }, _p, Z);
-            whole.LoadWithoutInfluences(from, weight);
-            _totals.Updates = whole._totals.Updates;
-            FillWith(whole.Row(whole.Server, HandedX));
-            return;
-        }
-        LoadEntries(from, weight);
-        _stretchedWeight = weight;
         for (int i = 0; i < _p.Length; i++)
         {
             Influences.Begin(i, _places[i].HandedAt);
@@ -314,7 +319,7 @@ internal sealed class LatestModels : IDisposable
     {
         double λ = 1;
         // An entry without a difference is that of the start, or has been removed.
-        if (Row(client, D).ContainsAnyExcept(0.0))
+        if (!_keepsAllShares && Row(client, D).ContainsAnyExcept(0.0))
         {
             λ = Stretch(client, δ);
             Influences[client] = 1;
@@ -322,7 +327,7 @@ internal sealed class LatestModels : IDisposable
         else if (Influences[client] < 1)
         {
             double distance = Math.Sqrt(Vectors.SquaredDistance(Z, Row(client, HandedZ)));
-            Influences.Restore(client, _method.ServerRate * Vectors.Norm(δ), distance);
+            Influences.Restore(client, _method.ServerRate * Vectors.Norm(δ), _keepsAllShares ? 0 : distance);
         }
         Reweigh(client, Influences[client] * _p[client] / λ);
         _stretchedWeight += _places[client].Weight * (λ - _stretches[client]);
@@ -400,7 +405,7 @@ internal sealed class LatestModels : IDisposable
 
     private void SilenceOverdue()
     {
-        if (IsRefilling)
+        if (IsRefilling || _keepsAllShares)
             return;
         for (int i = 0; i < _p.Length; i++)
         {

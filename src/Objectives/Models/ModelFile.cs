@@ -54,6 +54,7 @@ internal static class ModelFile
         if (model.Units.Count > 0) json["units"] = new JsonArray([.. model.Units.Select(Unit)]);
         if (features.Matrix?.For(features.Columns) is { } matrix) json["formula"] = FormulaOf(matrix, isOfCox: model.Loss is CoxLoss);
         json["preparation"] = PreparationOf(features, names);
+        if (model.Loss is CoxLoss) json["preparation"]!["ties_near_times"] = true;
         return json;
 
         JsonArray Outputs(IEnumerable<LinearOutput> terms) => new([.. terms.Select(Output)]);
@@ -62,8 +63,6 @@ internal static class ModelFile
     }
 
     /// <summary>What belongs to the parameters of a neural network in the file <paramref name="parameters"/>.</summary>
-    public static string ToJson(FeatureMap features, string parameters) => TreeOf(features, parameters).ToJsonString(s_options) + "\n";
-
     internal static JsonObject TreeOf(FeatureMap features, string parameters)
     {
         string[] names = Unique(features.Columns);

@@ -181,6 +181,70 @@ public sealed class Runs_of_earlier_rules : IDisposable
         Number("again/summary.json", "loss").ShouldBe(Number($"{Run}/summary.json", "loss"));
     }
 
+    [Fact]
+    public void A_run_that_has_gone_on_from_its_model_can_be_interrupted_again()
+    {
+        _shell.CopyAll(Repository.Data("releases", Runs_of_the_seventh_release.Commit));
+        const string Run = "stored/late-interrupted";
+        Directory.CreateDirectory(_shell["stored/twice"]);
+        foreach (string file in Directory.GetFiles(_shell[Run]))
+            File.Copy(file, _shell[$"stored/twice/{Path.GetFileName(file)}"]);
+        Experiments.Experiment first = Experiments.Experiment.Read(_shell[$"{Run}/experiment.yaml"]);
+        Midway.Stop(first, new() { Folder = _shell["stored/twice"], Resume = true }, at: 1);
+
+        Succeeds("run", $"{Run}/experiment.yaml", "--resume", "stored/twice");
+        Succeeds("run", "--resume", Run);
+
+        Number("stored/twice/summary.json", "loss").ShouldBe(Number($"{Run}/summary.json", "loss"));
+    }
+
+    /// <summary>Its rules took the codes 038 and 38 for one.</summary>
+    [FullFact]
+    public void A_finished_job_whose_table_has_other_features_today_is_not_replaced()
+    {
+        string model = _shell.Read("codes/job/model.json");
+
+        Finished again = _shell.Gossip("node", "codes/run.yaml", "--nodes", "0-2", "--port", "0", "--out", "codes/job");
+
+        again.Code.ShouldBe(2);
+        again.Error.ShouldContain("a run of release 0.1.0, which set the same data up otherwise");
+        _shell.Read("codes/job/model.json").ShouldBe(model);
+    }
+
+    /// <summary>Only the cells with absent nodes come out otherwise today.</summary>
+    [Fact]
+    public void An_interrupted_sweep_does_not_mix_the_cells_of_two_rules()
+    {
+        File.Delete(_shell["codes/absences/cells/000003.json"]);
+
+        Succeeds("sweep", "codes/sweep.yaml", "--out", "codes/absences").ShouldContain("all cells run again");
+        Succeeds("sweep", "codes/sweep.yaml", "--out", "fresh", "--fresh");
+
+        Times("codes/absences").ShouldBe(Times("fresh"));
+
+        string[] Times(string folder) => [.. Reference.Rows(_shell[folder], "results.csv").Select(row => row["simulated_time_to_target"])];
+    }
+
+    [Fact]
+    public void An_interrupted_sweep_does_not_run_its_private_cells_again()
+    {
+        File.Delete(_shell["codes/private/cells/000001.json"]);
+        string cell = _shell.Read("codes/private/cells/000002.json");
+
+        Finished again = _shell.Inside("sweep", "codes/private.yaml", "--out", "codes/private");
+
+        again.Code.ShouldBe(2);
+        again.Error.ShouldContain("would spend their privacy again");
+        _shell.Read("codes/private/cells/000002.json").ShouldBe(cell);
+    }
+
+    [Fact]
+    public void A_finished_sweep_names_its_release_every_time()
+    {
+        for (int start = 0; start < 2; start++)
+            Succeeds("sweep", "codes/sweep.yaml", "--out", "codes/absences").ShouldContain("run by the rules of release 0.7.0");
+    }
+
     /// <summary>Release 0.5.0 has played nine of the ten rounds.</summary>
     [Fact]
     public void Repeat_sweeps_of_learners_gives_all_rounds()

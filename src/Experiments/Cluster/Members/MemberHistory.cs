@@ -133,7 +133,10 @@ internal sealed class MemberHistory : IMemberHistory
     public Verdict CompareTopic(string topic)
     {
         bool hasTrainedCode = Agreement is not null && Found.Own is not null && IdentityParts.CodeOf(_experiment) is not null;
-        return Agreement is { State.IsOver: true } || hasTrainedCode ? _start.Anew($"its set-up had no {topic}") : Verdict.Keep;
+        if (Agreement is not { State.IsOver: true } && !hasTrainedCode)
+            return Verdict.Keep;
+        _start.RefuseEarlierSetup();
+        return _start.Anew($"its set-up had no {topic}");
     }
 
     /// <summary>Whether this process alone can tell that the inputs of all nodes are the same.</summary>

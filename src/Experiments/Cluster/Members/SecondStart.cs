@@ -47,6 +47,8 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
         bool hasDiverged = Found.Members.Any(member => member.Phase == RunPhase.Diverged);
         if (checkpoints.IsInvited && Found.Own is { } own)
             RequireSameData(now, own.Identity, hasDiverged);
+        if (difference is { Part: { Kind: PartKind.Built, Item: "" } })
+            RefuseEarlierSetup();
         if (difference is not null)
             return Found.HasEnded ? Anew($"{difference.Part.Name} has changed") : throw difference.Refusal(checkpoints.Folder, Cure);
         if (hasDiverged)
@@ -68,6 +70,9 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
             );
         return new(WhyAnew: reason);
     }
+
+    /// <inheritdoc cref="StoredIdentity.RefuseOtherSetup"/>
+    public void RefuseEarlierSetup() => StoredIdentity.RefuseOtherSetup(Found.Members.FirstOrDefault()?.Identity, checkpoints.Folder);
 
     /// <summary>Whether this process has seen the inputs of all nodes of the stored run.</summary>
     public bool SeesAll(RunIdentity now, int nodes) =>

@@ -34,12 +34,14 @@ internal sealed partial class Document
         return fresh;
     }
 
-    /// <summary>Takes a key out of the file.</summary>
+    /// <summary>Takes a key out of the file, and its section if that has no other.</summary>
     internal void Remove(string path)
     {
         LacksKeys = true;
         if (_tree.Take(path) is null && WordOf(path) is not null)
             _ = _tree.Take($"{SectionOf(path)}.{ShortForm}") ?? _tree.Take(SectionOf(path));
+        if (_tree.At(SectionOf(path)) is YamlMappingNode { Children.Count: 0 })
+            _tree.Take(SectionOf(path));
     }
 
     /// <summary>Whether the user has left a key to its default, be that today's or a stored one.</summary>

@@ -137,12 +137,7 @@ internal static class PeerRules
                         ("nodes.speed", e.Nodes.Speed is not null),
                         ("edge-rates.costs", e.Rates.Plan is { MeasuresCosts: true }),
                         ("cluster.time-scale", e.Cluster.TimeScale != new ClusterSettings().TimeScale),
-                        // Stored runs have the default of their release written down.
-                        (
-                            "cluster.min-time-scale",
-                            e.Cluster.MinTimeScale != ClusterSettings.UsualMinTimeScale
-                                && e.Cluster.MinTimeScale != new ClusterSettings().MinTimeScale
-                        ),
+                        ("cluster.min-time-scale", e.Cluster.MinTimeScale != ClusterSettings.UsualMinTimeScale),
                     ]
             ) with
             {

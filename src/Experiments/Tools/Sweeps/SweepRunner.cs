@@ -29,12 +29,12 @@ internal static class SweepRunner
         if (stored is not null) SweepResumeGuard.Require(sweep, stored, inputs, folder);
         if (KeptDefaults.NoteOn(sweep.Experiments.OfType<Experiment>()) is { } note) options.Notice?.Invoke(note);
         folder.RefuseToReplace();
-        if (stored is not null) StoredSweep.Check(sweep, stored, folder, options);
+        bool keepsFile = stored is not null && StoredSweep.Check(sweep, stored, folder, options);
         folder.Open();
         if (stored is null) folder.Clear();
         string resolved = sweep.ResolvedFor(folder.Path);
         folder.Write(SweepFolder.Inputs, text => text.WriteLine(SweepInputs.ToJson(inputs)));
-        folder.Write(SweepFolder.Sweep, text => text.Write(resolved));
+        if (!keepsFile) folder.Write(SweepFolder.Sweep, text => text.Write(resolved));
 
         SweepCell[] cells = [.. sweep.AllCells()];
         SweepRow?[] rows = [.. cells.Select(cell => folder.Kept(cell) is { } kept ? new SweepRow(cell, kept) : null)];

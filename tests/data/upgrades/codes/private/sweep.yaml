@@ -1,0 +1,16 @@
+name: private
+experiment:
+  problem: {data: rows.csv, loss: least-squares, l2: 0.1, categories: 10, columns: [code, dose], bias: true}
+  method: {name: ad-psgd, step-size: 0.01}
+  graph: path:3
+  stop: {time: 5}
+  reading: 2
+  folder: ..
+variants:
+  kind:
+    plain: {}
+    private: {privacy: {noise: 2, generator: system}}
+seeds: [1, 2]
+measure: auto
+band: quantiles
+confidence: 0.95
