@@ -89,11 +89,11 @@ internal static class Libtorch
         {
             foreach (string file in Outside?.Companions ?? []) NativeLibrary.TryLoad(file, out _);
             // those that are loaded are not searched for again
-            foreach (string file in Outside?.Files ?? FilesByPath()) NativeLibrary.Load(file);
+            foreach (string file in Outside?.Files ?? FilesByPath()) LoadFile(file);
             // first by itself: TorchSharp would search packages and copy half a gigabyte before it gave up
             if (OperatingSystem.IsLinux())
             {
-                NativeLibrary.Load(OwnPath("libLibTorchSharp.so") ?? "libLibTorchSharp.so");
+                LoadFile(OwnPath("libLibTorchSharp.so") ?? "libLibTorchSharp.so");
                 SilenceWarnings();
                 EndWithoutIt();
                 // Exit handlers run in reverse order, and libtorch registers more of them as it is used. So ours is registered again at the end.
@@ -107,6 +107,12 @@ internal static class Libtorch
         {
             return LoadersWords(cause.GetBaseException());
         }
+    }
+
+    /// <summary>Only the overload that searches reports the loader's reason for a failure, so it repeats a failed attempt.</summary>
+    private static void LoadFile(string path)
+    {
+        if (!NativeLibrary.TryLoad(path, out _)) NativeLibrary.Load(path, typeof(Libtorch).Assembly, searchPath: null);
     }
 
     /// <summary>The program's libraries that no search would find: fetched ones, and the Mac's OpenMP, which libtorch expects from Homebrew.</summary>
