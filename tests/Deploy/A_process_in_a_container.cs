@@ -125,7 +125,11 @@ public sealed class A_process_in_a_container : IDisposable
     public void Lets_buffers_that_no_count_foresaw_take_most_of_its_limit_and_no_more()
     {
         // The steps keep 1680Mi in all: 82% of the first limit, and more than the second.
-        const string Keep = "GCHandle.Alloc(new byte[2 << 20]); GCHandle.Alloc(new AlignedBuffer((54 << 20) / sizeof(double)));";
+        const string Keep = """
+            GCHandle.Alloc(new byte[2 << 20]);
+            System.Type buffer = System.Type.GetType("Gossip.Core.AlignedBuffer, Gossip.Core")!;
+            GCHandle.Alloc(System.Activator.CreateInstance(buffer, (54L << 20) / sizeof(double)));
+            """;
         ShouldEndWith(0, StartWithServerStep(Keep, mebibytes: 2048));
 
         Running node = StartWithServerStep(Keep, mebibytes: 1024);

@@ -59,8 +59,10 @@ public sealed class Bad_input_is_one_line_and_leaves_nothing : IDisposable
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:4\nedge-rates: { total: -3 }", "edge-rates.total: found '-3', expected a number > 0")]
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: { schedule: [ring:4, star:5], every: 1 }", "found 5 nodes in graph 1 (star:5), expected 4")]
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: { schedule: [ring:4, star:4] }", "graph.every: found nothing, expected the duration of each graph")]
-    [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:4\nrates: optimum", "bad.yaml:3: edge-rates: found 'optimum', which is not a file in")]
-    [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:4\nrates: optimum", "auto, uniform, optimal, or a file with rates (did you mean 'optimal'?)")]
+    [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:4\nedge-rates: optimum",
+        "bad.yaml:3: edge-rates: found 'optimum', which is not a file in")]
+    [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:4\nedge-rates: optimum",
+        "auto, uniform, optimal, or a file with rates (did you mean 'optimal'?)")]
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:4\nedge-rates: { costs: costs.txt }", "edge-rates.costs: found 'costs.txt', expected kind: optimal as well")]
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:4\nedge-rates: { kind: optimal, objective: conectivity }", "edge-rates.objective: found 'conectivity', expected one of communications, connectivity, resistance, time (did you mean 'connectivity'?)")]
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:4\nedge-rates: { kind: optimal, gap: 1 }", "edge-rates.gap: found '1', expected a number > 0 and below 1")]

@@ -38,7 +38,7 @@ public sealed class Seconds_on_a_measured_network : IDisposable
     [Theory]
     [InlineData("latency_ms", "200", 200, "count as one way")]
     [InlineData("rtt_ms", "400", 200, null)]
-    [InlineData("latency_ms,bandwidth_mbps", "200,0.1", 264, null)]
+    [InlineData("latency_ms,bandwidth_mbps", "200,0.1", 264, "count as one way")]
     [InlineData("rtt_ms,bandwidth_kbps", "400,100", 264, null)]
     [InlineData("bandwidth_mbps", "0.1", 64, "count as 0")]
     [InlineData("time_ms,latency_ms,bandwidth_mbps", "999,200,0.1", 264, "the round trips are not used")]
