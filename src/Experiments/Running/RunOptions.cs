@@ -48,4 +48,7 @@ public sealed record RunOptions
 
     /// <summary>Ends what an interrupted run is still busy with: what it computes, or writes when its state is saved.</summary>
     public CancellationToken Late { get; init; }
+
+    /// <summary>Whether the run in the folder has been copied aside, so that the new one may remove it.</summary>
+    internal bool HasKeptCopy { get; init; }
 }

@@ -25,7 +25,9 @@ internal static class RunOutput
         Check(setup.Experiment, folder, isNew, atSite: setup.Study is not null);
         if (setup.SavesTorchState)
             RunFiles.RefuseToReplace(folder, [RunFolder.TorchState]);
-        if (isNew)
+        if (options.HasKeptCopy)
+            folder.Clear();
+        else if (isNew)
             MakeRoom(folder, options, keepsResult: setup.Study is not null, keepsNodes);
         ListFiles(setup, folder, isNew);
         string stamp = setup.Study is { } study ? RunFiles.Stamp(study) : "";

@@ -75,8 +75,14 @@ internal static class StoredDefaults
             return null;
         if (document.IsFromFile("problem.stream.par"))
             return document.Edited(fresh => fresh.Remove("problem.stream.par"));
-        string? key = document.Refusals.FirstOrDefault(each => IsIgnored(each.Path, each.Expected) && document.IsFromFile(each.Path)).Path;
-        return key is null ? null : document.Edited(fresh => Ignore(fresh, key));
+        IEnumerable<string> idle =
+            from each in document.Refusals
+            where document.IsFromFile(each.Path) && (IsIgnored(each.Path, each.Expected) || HasEarlierDefault(each.Path))
+            select each.Path;
+        return idle.FirstOrDefault() is { } key ? document.Edited(fresh => Ignore(fresh, key)) : null;
+
+        // They wrote some defaults down where these did not apply.
+        bool HasEarlierDefault(string path) => s_defaults.TryGetValue(path, out string? usual) && document.Given.WordAt(path) == usual;
     }
 
     /// <summary>Whether an earlier release ignored a setting in an experiment that lacks it today.</summary>

@@ -67,7 +67,7 @@ internal static class StoredKeys
     public static string? InsteadOf(string path) =>
         path switch
         {
-            Float32 => "messages: float32",
+            Float32 => "messages: float32, for true",
             Parameter => string.Join(", ", s_parameters.Select(kind => $"{kind.Value} for {kind.Key}")),
             _ => s_names.GetValueOrDefault(path),
         };

@@ -50,27 +50,29 @@ internal static class StoredSimulation
         if (edition == Releases.Last)
             return true;
         int ofPresentLearner = experiment.Graph.Specs.Count > 0 ? Releases.OfPresentLearners : Releases.OfPresentLoneLearner;
+        // Earlier rules did not wait for absent nodes, which the first measurements need not show.
+        bool hasOtherHistory = experiment is { IsAdaptive: true, Nodes.Downtime: not null };
         bool hasOtherState =
             (experiment.Profile.KeepsLatestModels && edition == Releases.OfOtherLatestModels)
             || (LiveDefaults.LearnsFile(experiment) && edition < ofPresentLearner);
         // New runs of these methods take other steps today. A fit's state suits any steps, and a table of latest models brings its rule.
         bool bringsItsSteps = experiment.Profile.EndsByItself || experiment.Profile.KeepsLatestModels;
         bool isSameProblem = bringsItsSteps && checkpoint.Earlier?.Fingerprint == setup.Fingerprint;
-        if (difference is not null || hasOtherState)
+        if (difference is not null || hasOtherState || hasOtherHistory)
             return false;
         return isSameProblem || !CanRepeat(experiment) || BeginsAlike(checkpoint, experiment, folder);
     }
 
-    /// <summary>Moves the stored run aside, and returns the experiment of the run that takes its place.</summary>
+    /// <summary>Copies the stored run aside, and returns the experiment of the run that replaces it once it is set up.</summary>
     /// <exception cref="InputException">The run is private.</exception>
     public static Experiment Restarted(Experiment experiment, RunFolder folder, RunOptions options)
     {
-        const string Cause = "an earlier release began this run, and today's rules give another problem for its inputs";
+        const string Cause = "an earlier release began this run, and today's rules give another problem for its present inputs";
         if (experiment.Privacy is not null)
             throw new InputException(
                 $"--resume {folder.Path}: {Cause}; finish it with that release, since a new run would spend its privacy again"
             );
-        string aside = UnfinishedRun.SetResultAside(folder, staying: []);
+        string aside = UnfinishedRun.SetResultAside(folder, staying: [.. folder.Files()]);
         Experiment? started = FromModel(experiment, Path.GetFullPath(folder[aside]));
         string how = started is null ? "it begins anew, since it has no model that suits" : "it goes on from its model";
         options.Notice?.Invoke($"{Cause}; {how}, and its files are kept in {Path.Combine(options.Folder, aside)}");

@@ -112,7 +112,10 @@ public static class Runner
         if (checkpoint is null) ExactStatistics.Refuse(setup.Experiment);
         bool isAnyRun = checkpoint is null || (experiment.Serves && checkpoint.IsOfService);
         if (!isAnyRun && !StoredSimulation.GoesOnExactly(checkpoint!, setup, folder))
-            return RunInVirtualTime(StoredSimulation.Restarted(experiment, folder, options), options with { Resume = false }, services);
+        {
+            Experiment restarted = StoredSimulation.Restarted(experiment, folder, options);
+            return RunInVirtualTime(restarted, options with { Resume = false, HasKeptCopy = true }, services);
+        }
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);
         // processes read what they run from the folder
         bool isPrepared = experiment.Runtime.IsVirtualCluster;

@@ -198,6 +198,28 @@ public sealed class Runs_of_earlier_rules : IDisposable
         Number("stored/twice/summary.json", "loss").ShouldBe(Number($"{Run}/summary.json", "loss"));
     }
 
+    [Fact]
+    public void A_run_that_is_stopped_before_it_goes_on_from_its_model_stays_resumable()
+    {
+        _shell.CopyAll(Repository.Data("releases", Runs_of_the_seventh_release.Commit));
+        const string Run = "stored/late-interrupted";
+        using CancellationTokenSource stop = new();
+        Experiments.Running.RunOptions options = new()
+        {
+            Folder = _shell[Run],
+            Resume = true,
+            Stop = stop.Token,
+            Notice = _ => stop.Cancel(),
+        };
+
+        Should.Throw<OperationCanceledException>(() =>
+            Experiments.Running.Runner.Run(Experiments.Experiment.Read(_shell[$"{Run}/experiment.yaml"]), options)
+        );
+
+        Directory.Exists(_shell[$"{Run}/earlier"]).ShouldBeTrue();
+        Succeeds("run", "--resume", Run).ShouldContain("it goes on from its model");
+    }
+
     /// <summary>Its rules took the codes 038 and 38 for one.</summary>
     [FullFact]
     public void A_finished_job_whose_table_has_other_features_today_is_not_replaced()
@@ -243,6 +265,8 @@ public sealed class Runs_of_earlier_rules : IDisposable
     {
         for (int start = 0; start < 2; start++)
             Succeeds("sweep", "codes/sweep.yaml", "--out", "codes/absences").ShouldContain("run by the rules of release 0.7.0");
+
+        JsonNode.Parse(_shell.Read("codes/absences/summary.json"))!["version"]!.ToString().ShouldBe("0.8.0");
     }
 
     /// <summary>Release 0.5.0 has played nine of the ten rounds.</summary>

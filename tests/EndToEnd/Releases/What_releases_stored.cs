@@ -90,17 +90,21 @@ public sealed class What_releases_stored : IDisposable
         StoredNumbers.FileShouldStay(_shell[$"stored/{run}.expected.json"], _shell[$"stored/{run}/summary.json"], relative, absolute);
     }
 
+    /// <summary>The first release stored no hashes of its data, so nothing tells other data from other rules.</summary>
     [Theory]
     [InlineData("gossip")]
     [InlineData("rounds")]
     [InlineData("learners")]
-    public void An_interrupted_run_refuses_data_with_one_other_digit(string run)
+    public void An_interrupted_run_does_not_take_its_state_to_data_with_one_other_digit(string run)
     {
         Open(First);
         _shell.Write("data/two.csv", _shell.Read("data/two.csv").Replace("0.095,1.250", "0.095,1.251", StringComparison.Ordinal));
-        Finished refused = _shell.Inside("run", "--resume", $"stored/{run}{Interrupted}");
-        refused.Code.ShouldBe(2);
-        refused.Error.ShouldContain("problem.data: found different contents");
+        string folder = $"stored/{run}{Interrupted}";
+        byte[] checkpoint = File.ReadAllBytes(_shell[$"{folder}/checkpoint.bin"]);
+        Finished again = _shell.Inside("run", "--resume", folder);
+        again.Code.ShouldBe(0, again.Error);
+        again.Error.ShouldContain("another problem for its present inputs");
+        File.ReadAllBytes(_shell[$"{folder}/earlier/checkpoint.bin"]).ShouldBe(checkpoint);
     }
 
     [Theory]
@@ -209,6 +213,10 @@ public sealed class What_releases_stored : IDisposable
         _shell.CopyAll(Repository.Data("releases", release));
         if (release == Runs_of_the_seventh_release.Commit)
             Runs_of_the_seventh_release.RestoreStartingModel(_shell);
+        // Today's messages at the end of a stage have further numbers, by which the goal tests each coordinate.
+        if (release == "80d3d3d8")
+            foreach (string file in (string[])["stored/adaptive/summary.json", "stored/adaptive-interrupted.expected.json"])
+                _shell.Write(file, string.Join('\n', _shell.Read(file).Split('\n').Where(line => !line.Contains("\"bytes_sent\""))));
         if (release == First)
             foreach (string file in Directory.GetFiles(_shell["files"], "*.yaml"))
                 File.WriteAllText(file, Upgraded(File.ReadAllText(file)));

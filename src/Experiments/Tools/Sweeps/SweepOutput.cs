@@ -62,7 +62,9 @@ internal static class SweepOutput
                     p.IsRatio ? "ratio" : "difference", p.Pairs, p.Difference, p.Verdict))],
             Threads = threads,
             Seconds = seconds,
-            Version = typeof(SweepOutput).Assembly.GetName().Version!.ToString(3),
+            // Cells that an earlier release has run name that release.
+            Version = rows.Min(row => row.Result?.Summary.Version is { } text ? Version.Parse(text) : null)?.ToString()
+                ?? typeof(SweepOutput).Assembly.GetName().Version!.ToString(3),
             Folder = folder.Path,
         };
     }
