@@ -1,5 +1,8 @@
 # Reads the results of test projects (.trx). Prints each reason for a skip, and below it the classes with their counts of skipped tests.
-/<UnitTestResult / {
+# A file may be one long line, so each tag is a record.
+BEGIN { RS = "<" }
+
+/^UnitTestResult / {
   skipped = /outcome="NotExecuted"/
   reason = "no reason is given"
   class = $0
@@ -9,12 +12,12 @@
   sub(/\.Tests/, "", class)
 }
 
-skipped && sub(/.*<StdOut>/, "") {
-  sub(/<\/StdOut>.*/, "")
+skipped && sub(/^StdOut>/, "") {
+  sub(/\n.*/, "")
   reason = $0
 }
 
-skipped && /<\/UnitTestResult>|<UnitTestResult .*\/>/ {
+skipped && /^\/UnitTestResult>|^UnitTestResult .*\/>/ {
   if (count[reason, class]++ == 0) classes[reason] = classes[reason] " " class
   skipped = 0
 }

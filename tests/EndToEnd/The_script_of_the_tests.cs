@@ -8,7 +8,7 @@ public sealed class The_script_of_the_tests : IDisposable
     private const string Project = """
         #!/bin/sh
         if [ "$3" = -list ]; then printf 'Gossip.%s\n' A B C; exit; fi
-        cat >"$4" <<END
+        tr -d '\n' >"$4" <<END
         <UnitTestResult testName="Gossip.Core.Tests.Drawings.Open" outcome="NotExecuted" duration="00:00:00">
           <StdOut>no dot here</StdOut>
         </UnitTestResult>
