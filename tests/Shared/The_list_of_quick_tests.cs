@@ -30,5 +30,7 @@ public sealed class The_list_of_quick_tests
     }
 
     private static IEnumerable<string> TestsOf(Type type) =>
-        type.GetMethods().Where(method => method.IsDefined(typeof(FactAttribute))).Select(method => $"{type.FullName}.{method.Name}");
+        type.GetMethods(BindingFlags.Instance | BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
+            .Where(method => method.IsDefined(typeof(FactAttribute)))
+            .Select(method => $"{type.FullName}.{method.Name}");
 }
