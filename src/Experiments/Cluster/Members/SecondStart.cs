@@ -72,7 +72,8 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
     }
 
     /// <inheritdoc cref="StoredIdentity.RefuseOtherSetup"/>
-    public void RefuseEarlierSetup() => StoredIdentity.RefuseOtherSetup(Found.Members.FirstOrDefault()?.Identity, checkpoints.Folder);
+    public void RefuseEarlierSetup() =>
+        StoredIdentity.RefuseOtherSetup(Found.Members is [var first, ..] ? first.Identity : null, checkpoints.Folder);
 
     /// <summary>Whether this process has seen the inputs of all nodes of the stored run.</summary>
     public bool SeesAll(RunIdentity now, int nodes) =>
