@@ -36,7 +36,8 @@ public sealed class A_cell_is_its_run : IDisposable
                 continue;
             }
             Trial.InSweep(temp["whole"], temp).ShouldBeNull(draft.Text.ToJsonString());
-            notes.Except(NotesInSweep("drawn.yaml", temp)).ShouldBeEmpty(draft.Text.ToJsonString());
+            foreach (string folder in (string[])["notes", "cached-notes"])
+                notes.Except(NotesInSweep("drawn.yaml", temp, folder)).ShouldBeEmpty(draft.Text.ToJsonString());
             ran++;
         }
     }
@@ -118,10 +119,12 @@ public sealed class A_cell_is_its_run : IDisposable
         File.ReadAllText(_temp["out/report.html"]).ShouldContain("load of the busiest node");
     }
 
-    private static string[] NotesInSweep(string file, TempFolder temp)
+    /// <summary>It has a cache of its own, since a resolved file words its advice on keys that it has written down otherwise.</summary>
+    private static string[] NotesInSweep(string file, TempFolder temp, string folder = "notes")
     {
         Sweep sweep = Sweep.Parse($"experiment: {file}\nseeds: 1", temp["notes.yaml"]);
-        return [.. SweepRunner.Run(sweep, new() { Folder = temp["notes"], Cache = temp["cache"] }).Notes.Select(note => note.Text)];
+        SweepOptions options = new() { Folder = temp[folder], Cache = temp["cache-of-notes"] };
+        return [.. SweepRunner.Run(sweep, options).Notes.Select(note => note.Text)];
     }
 
     private static Draft Draw(string family, int seed)

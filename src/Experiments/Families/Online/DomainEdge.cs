@@ -25,8 +25,7 @@ internal static class DomainEdge
             : null;
         if (held is null)
             return null;
-        // Writing the default down changes no note, since sweeps take the notes of equal cells from their cache.
-        bool isGiven = setup.Experiment.Source.Root.Child("method").Has("domain") && domain is not Ball { Radius: 1 };
+        bool isGiven = setup.Experiment.Source.Root.Child("method").Has("domain");
         string shape = domain is Ball ball ? $"a ball of radius {Key.Text(ball.Radius)}" : $"its {Catalogue.NameOf(domain)}";
         string cure = isGiven ? "a larger method.domain" : "method.domain: { ball: 100 }";
         return $"{held} on the edge of the {(isGiven ? "" : "default ")}domain, {shape}, which may hold the model back; {cure} allows larger coefficients";
