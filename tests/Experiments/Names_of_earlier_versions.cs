@@ -39,7 +39,7 @@ public sealed class Names_of_earlier_versions : IDisposable
     [Theory]
     [InlineData("graph: ring:3\nrates: optimal", "run.yaml:3: rates: unknown key 'rates'; it is now edge-rates")]
     [InlineData("graph: ring:3\nmethod: { name: extra, rate: 0.1 }", "method.rate: unknown key 'rate'; it is now step-size")]
-    [InlineData("graph: ring:3\ncluster: { float32: true }", "unknown key 'float32'; it is now messages: float32")]
+    [InlineData("graph: ring:3\ncluster: { float32: true }", "unknown key 'float32'; it is now messages: float32, for true")]
     [InlineData("method: { name: fedavg, sampling: md, sample: 2 }", "found 'md', expected multinomial, as it is now called")]
     public void Get_one_line_with_the_name_of_today(string keys, string expected) =>
         Should.Throw<InputException>(() => Read(keys)).Message.ShouldEndWith(expected);

@@ -49,6 +49,9 @@ internal static class StoredIdentity
     /// <summary>A stored identity as it compares with that of an experiment.</summary>
     public static RunIdentity For(Experiment experiment, RunIdentity stored)
     {
+        // Where nothing is known, the lack of a key does not say that it had its default.
+        if (ReferenceEquals(stored, Missing))
+            return stored;
         IEnumerable<IdentityPart> parts = EditionOf(stored) is null ? stored.Parts : Upgraded(experiment, stored.Parts);
         return new(
             [.. parts.Select(part => OpenKeys.Respelt(experiment, part.Key, part.Value) is { } word ? part with { Value = word } : part)],

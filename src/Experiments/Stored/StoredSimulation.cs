@@ -204,7 +204,7 @@ internal sealed record EarlierInputs(
             // A default that is written down today need not have been, and the other way round.
             bool isSame =
                 then is null ? experiment.Source.IsOpen(keys.LongForm(key)) || OpenKeys.IsUsual(experiment, key, found!)
-                : found is null ? KnownKey.IsUsual(key, then) || StoredDefaults.WasIgnored(experiment, key, then)
+                : found is null ? WasIdle(key, then)
                 : then == found || OpenKeys.Respelt(experiment, key, then) == found;
             // The first release saved the state of servers and learners in any case, and took live lines as they came.
             bool wasIgnored =
@@ -217,6 +217,11 @@ internal sealed record EarlierInputs(
                     $"'{then ?? "nothing"}', as in the interrupted run"
                 );
         }
+
+        bool WasIdle(string key, string value) =>
+            KnownKey.IsUsual(key, value)
+            || StoredDefaults.Of(experiment).GetValueOrDefault(key) == value
+            || StoredDefaults.WasIgnored(experiment, key, value);
 
         static bool IsLive(Experiment experiment) => experiment.Problem.Stream is { IsLive: true };
     }

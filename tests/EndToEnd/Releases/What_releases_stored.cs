@@ -208,15 +208,24 @@ public sealed class What_releases_stored : IDisposable
         return ((string[])["two.csv", "three.csv", "sparse.svm"]).FirstOrDefault(experiment.Contains, usual);
     }
 
+    /// <summary>Today's messages at the end of a stage have further numbers, by which the goal tests each coordinate.</summary>
+    private void ForgetBytesOfAdaptiveRuns()
+    {
+        foreach (string file in (string[])["stored/adaptive/summary.json", "stored/adaptive-interrupted.expected.json"])
+            _shell.Write(file, string.Join('\n', _shell.Read(file).Split('\n').Where(line => !line.Contains("\"bytes_sent\""))));
+        const string Metrics = "stored/adaptive/metrics.csv";
+        string[][] rows = [.. File.ReadLines(_shell[Metrics]).Select(line => line.Split(','))];
+        int bytes = Array.IndexOf(rows[0], "bytes");
+        File.WriteAllLines(_shell[Metrics], rows.Select(row => string.Join(',', row.Where((_, column) => column != bytes))));
+    }
+
     private void Open(string release)
     {
         _shell.CopyAll(Repository.Data("releases", release));
         if (release == Runs_of_the_seventh_release.Commit)
             Runs_of_the_seventh_release.RestoreStartingModel(_shell);
-        // Today's messages at the end of a stage have further numbers, by which the goal tests each coordinate.
         if (release == "80d3d3d8")
-            foreach (string file in (string[])["stored/adaptive/summary.json", "stored/adaptive-interrupted.expected.json"])
-                _shell.Write(file, string.Join('\n', _shell.Read(file).Split('\n').Where(line => !line.Contains("\"bytes_sent\""))));
+            ForgetBytesOfAdaptiveRuns();
         if (release == First)
             foreach (string file in Directory.GetFiles(_shell["files"], "*.yaml"))
                 File.WriteAllText(file, Upgraded(File.ReadAllText(file)));
