@@ -61,12 +61,14 @@ public sealed class What_releases_stored : IDisposable
     {
         Open(release);
         Succeeds("run", $"stored/{run}/experiment.yaml", "--out", "again");
+        Succeeds("plot", $"stored/{run}", "--out", "plot.svg");
         (double relative, double absolute) = ToleranceOf(run);
+        if ((release, run) is ("80d3d3d8", "adaptive"))
+            ForgetBytesOfAdaptiveRuns();
         if (s_corrected.ContainsKey((release, run)))
             _shell.Read(release == First ? "again/summary.json" : "again/model.json").ShouldNotBeEmpty();
         else
             StoredNumbers.FolderShouldStay(_shell[$"stored/{run}"], _shell["again"], relative, absolute);
-        Succeeds("plot", $"stored/{run}", "--out", "plot.svg");
         if (!File.Exists(_shell[$"stored/{run}/scores.expected.csv"]))
             return;
         Succeeds("score", $"stored/{run}", $"data/{ScoredTable(release, run)}", "--out", "scores.csv");
@@ -87,6 +89,8 @@ public sealed class What_releases_stored : IDisposable
             return;
         }
         (double relative, double absolute) = ToleranceOf(run);
+        if ((release, run) is ("80d3d3d8", "adaptive-interrupted"))
+            ForgetBytesOfAdaptiveRuns();
         StoredNumbers.FileShouldStay(_shell[$"stored/{run}.expected.json"], _shell[$"stored/{run}/summary.json"], relative, absolute);
     }
 
@@ -224,8 +228,6 @@ public sealed class What_releases_stored : IDisposable
         _shell.CopyAll(Repository.Data("releases", release));
         if (release == Runs_of_the_seventh_release.Commit)
             Runs_of_the_seventh_release.RestoreStartingModel(_shell);
-        if (release == "80d3d3d8")
-            ForgetBytesOfAdaptiveRuns();
         if (release == First)
             foreach (string file in Directory.GetFiles(_shell["files"], "*.yaml"))
                 File.WriteAllText(file, Upgraded(File.ReadAllText(file)));
