@@ -662,9 +662,8 @@ def _complete(path: str, arrays: Dict[str, Any]) -> None:
         numbers += array.tobytes()
     text = json.dumps(header).encode()
     text += b" " * (-len(text) % 8)
-    with open(path + ".part", "wb") as file:
+    with _new_file(path, mode=0o666) as file:
         file.writelines([len(text).to_bytes(8, "little"), text, numbers])
-    os.replace(path + ".part", path)
 
 
 class _Modes:
@@ -913,15 +912,15 @@ def join(model: Any, optimizer: Any = None, *, seeds: Union[str, List[str], Tupl
                                                       outboundOnly=None if outbound_only is None else bool(outbound_only)))
 
 
-def run(experiment=None, set={}, out=None, resume=None, processes=None):
+def run(experiment=None, set={}, out=None, resume=None, processes=None, replace=False):
     """Runs an experiment, a file or a dict of its keys, and returns its summary with the table `metrics`. A model of rows is in `model`, by the names of
     their columns; the arrays of a network or of your own program are in `parameters`.
 
     `set` overrides keys: {"problem.l2": 0.1}. An array, a DataFrame, a pair (X, y) or a networkx graph may stand where a file is expected. Ctrl-C ends the
     run and keeps its state: run(resume=folder) continues it. `processes` divides the nodes among as many processes of this machine; if some die, the others
-    continue."""
+    continue. Another result that is in the folder moves to its subfolder `earlier`, unless you ask to `replace` it."""
     processes = None if resume else processes    # the folder of a run says how many it has
-    said = _said("cluster" if processes else "run", experiment, set, out, resume, processes)
+    said = _said("cluster" if processes else "run", experiment, set, out, resume, processes, replace)
     said["metrics"] = _table(os.path.join(said.folder, "metrics.csv"))
     model, parameters = (os.path.join(said.folder, file) for file in ("model.json", "model.safetensors"))
     if os.path.exists(model):
@@ -1348,7 +1347,7 @@ def _with_head(matrix: Any, names: List[Any], texts: List[Any], lists: List[Any]
     return {**head, "texts": texts, "lists": lists}, matrix
 
 
-def _said(command, experiment, set, out=None, resume=None, processes=None):
+def _said(command, experiment, set, out=None, resume=None, processes=None, replace=False):
     with tempfile.TemporaryDirectory() as folder:
         if isinstance(experiment, dict):
             name = experiment.get("name", command)
@@ -1361,7 +1360,7 @@ def _said(command, experiment, set, out=None, resume=None, processes=None):
             words += ["--set", f"{key}={json.dumps(_plain(value, key.split('.')[-1]))}"]
         for option, value in (("--out", out), ("--resume", resume), ("--processes", processes)):
             words += [option, str(value)] if value else []
-        return _call(command, *words, "--json")
+        return _call(command, *words, "--json", *["--replace"] * bool(replace))
 
 
 def _here(experiment):
@@ -1550,7 +1549,8 @@ def _folder_of_nodes(parts: List[Any]) -> str:
     folder = os.path.join(os.path.dirname(tables[0]), hashlib.sha256(" ".join(map(os.path.basename, tables)).encode()).hexdigest()[:16])
     os.makedirs(folder, exist_ok=True)
     for node, table in enumerate(tables):
-        shutil.copyfile(table, os.path.join(folder, f"{node}{os.path.splitext(table)[1]}"))
+        with open(table, "rb") as rows, _new_file(os.path.join(folder, f"{node}{os.path.splitext(table)[1]}")) as file:
+            shutil.copyfileobj(rows, file)
     return folder
 
 
@@ -1666,11 +1666,24 @@ def _keep(ending, content, name=""):
     name = "".join(letter if letter.isalnum() else "-" for letter in str(name)[:60]).strip("-")
     path = os.path.abspath(os.path.join(_inputs.get(), f"{os.path.join(digest, name) if name else digest}.{ending}"))
     os.makedirs(os.path.dirname(path), exist_ok=True)
-    # Another thread may be reading the same input.
-    with open(part := f"{path}.{os.urandom(4).hex()}.part", "wb") as file:
+    with _new_file(path) as file:
         file.write(content)
-    os.replace(part, path)
     return path
+
+
+@contextlib.contextmanager
+def _new_file(path: Any, mode: int = 0o600) -> Iterator[Any]:
+    """Writes a file that takes the place of another only once it is on the disk. By default, only its owner can read it."""
+    part = f"{path}.{os.urandom(4).hex()}.part"
+    try:
+        with open(part, "xb", opener=lambda name, flags: os.open(name, flags, mode)) as file:
+            yield file
+            file.flush()
+            os.fsync(file.fileno())
+        os.replace(part, path)
+    finally:
+        with contextlib.suppress(FileNotFoundError):
+            os.remove(part)
 
 
 def _table(path):

@@ -75,7 +75,7 @@ def write_table(X: Any, y: Any, folder: Path) -> tuple[Path, dict[str, Any]]:
     columns = gossip._samples((X, y))
     targets = [name for name, _ in columns[-len(gossip._columns(y, "y")) :]]
     path = folder / "fit-rows.arrow"
-    with path.open("wb") as file:
+    with gossip._new_file(path) as file:
         file.writelines(gossip._arrow(columns))
     # New rows without names go by position, so the model must take every column.
     has_names = [name for name, _ in columns[: -len(targets)]] != [f"x{k + 1}" for k in range(len(columns) - len(targets))]
@@ -91,7 +91,8 @@ def write_sparse(X: Any, y: Any, folder: Path) -> tuple[Path, dict[str, Any]]:
         raise gossip.Error(f"(X, y): found {X.shape[0]} rows and {len(targets)} targets, expected a target for each row")
     rows = X.tocsr()
     path = folder / "fit-rows.npz"
-    np.savez(path, format="csr", shape=rows.shape, data=rows.data.astype(float), indices=rows.indices, indptr=rows.indptr, y=targets)
+    with gossip._new_file(path) as file:
+        np.savez(file, format="csr", shape=rows.shape, data=rows.data.astype(float), indices=rows.indices, indptr=rows.indptr, y=targets)
     if len(columns) > 1:
         return path, {"problem.loss": "multi-output-least-squares"}
     return path, {"problem.loss": "softmax"} if has_classes and len(columns[0].values) > 2 else {}
@@ -133,7 +134,8 @@ def name_classes(path: Path, words: list[str]) -> None:
     # A class may also be "not 1".
     labels = [re.sub(r"\d+", lambda place: words[int(place[0])], name) for name in model["classes"]]
     model.update(labels=labels, labels_are_texts=True)
-    path.write_text(json.dumps(model), encoding="utf-8")
+    with gossip._new_file(path, mode=0o666) as file:
+        file.write(json.dumps(model).encode())
 
 
 def as_given(labels: Any, y: Any, notes: list[str]) -> Any:

@@ -110,9 +110,9 @@ internal static class App
         {
             return Tell("interrupted before anything was written", ExitCode.Interrupted);
         }
-        catch (IOException error) when (error.Message.StartsWith("No space left on device", StringComparison.Ordinal))
+        catch (IOException error) when (DiskWrite.WhatIsFull(error) is { } full)
         {
-            return Tell($"the disk is full: {error.Message}; free some space, or choose another folder", ExitCode.Failed);
+            return Tell($"{full}: {error.Message}; free some space, or choose another folder", ExitCode.Failed);
         }
         catch (IOException error) when (DiskFile.IsHeld(error))
         {

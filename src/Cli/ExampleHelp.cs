@@ -83,7 +83,7 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
         ["list"] = ["gossip list", "gossip list fedbuff", "gossip list --schema > experiment.schema.json"],
         ["install"] = ["gossip install torch", "gossip install torch --cuda"],
         ["doctor"] = ["gossip doctor", "gossip doctor --device cuda:0 examples/neural-network.yaml --json > doctor.json"],
-        ["secret"] = ["gossip secret > secret.txt"],
+        ["secret"] = ["gossip secret --out secret.txt"],
         ["dashboard"] =
             ["gossip dashboard runs/quickstart", "gossip dashboard --seeds 127.0.0.1:4053 --secret-file secret.txt --http 127.0.0.1:8081"],
     };

@@ -1,7 +1,6 @@
 using System.Formats.Tar;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 
@@ -74,17 +73,41 @@ internal static class ResultFiles
     /// <summary>Copies them to another folder.</summary>
     public static void Copy(string folder, string target)
     {
+        if (Path.GetRelativePath(folder, target) == ".")
+            return;
         using FolderLock held = FolderLock.Take(target);
         if (RunFiles.StudyOf(new(folder)) is { } study)
             RunFiles.KeepStudy(new(target), study);
         // The files of a script may have any names.
         if (File.Exists(Path.Combine(folder, RunFolder.Experiment)))
             RunFiles.RefuseToReplace(new(target), Of(folder));
-        foreach (string file in Of(folder))
-        {
-            using FileStream from = DiskFile.OpenRead(Path.Combine(folder, file));
-            new RunFolder(target).Put(file, path => AtomicFile.WriteBytes(path, from.CopyTo));
-        }
+        string[] files = Of(folder);
+        using EarlierResult earlier = MakeRoom(target, files);
+        foreach (string file in files)
+            new RunFolder(target).Put(file, path => AtomicFile.Copy(Path.Combine(folder, file), path));
+        earlier.Settle(endedWell: true);
+    }
+
+    /// <summary>Moves the run aside that an export finds in its folder, or else those files that it would replace.</summary>
+    public static EarlierResult MakeRoom(string target, string[] files)
+    {
+        Action<string> notice = note => Console.Error.WriteLine($"note: {note}");
+        EarlierResult earlier = new(target, replace: false, notice);
+        RunFolder folder = new(target);
+        string[] present = [.. files.Where(file => File.Exists(folder[file]))];
+        if (RunFiles.IsOwn(folder, RunFolder.Experiment))
+            RunOutput.MakeRoom(
+                folder,
+                new()
+                {
+                    Folder = target,
+                    Notice = notice,
+                    Earlier = earlier,
+                }
+            );
+        else if (present is not [])
+            earlier.Hold(Path.Combine(target, UnfinishedRun.SetFilesAside(folder, present)));
+        return earlier;
     }
 
     private static string[] Of(string folder)
@@ -98,7 +121,7 @@ internal static class ResultFiles
     private static bool IsOfRun(string folder) =>
         (File.Exists(Path.Combine(folder, RunFolder.Experiment)) && File.Exists(Path.Combine(folder, RunFolder.Summary)))
         || RunFiles.IsOwn(new(folder), RunFolder.Experiment)
-        || PoolFolders.IsOfPool(folder)
+        || RunFiles.IsOfPool(folder)
         || RunFiles.IsOwn(new(Path.Combine(folder, UnfinishedRun.Earlier)), RunFolder.Experiment);
 
     private static bool IsOfResult(string file) =>

@@ -21,6 +21,19 @@ internal static class AtomicFile
         write(text);
     }, stop);
 
+    /// <summary>The same for lines.</summary>
+    public static void WriteLines(string path, IEnumerable<string> lines) => Write(path, text =>
+    {
+        foreach (string line in lines) text.WriteLine(line);
+    });
+
+    /// <summary>Copies a file in the same way.</summary>
+    public static void Copy(string from, string to)
+    {
+        using FileStream source = DiskFile.OpenRead(from);
+        WriteBytes(to, source.CopyTo);
+    }
+
     /// <summary>The same for bytes.</summary>
     public static void WriteBytes(string path, Action<Stream> write, CancellationToken stop = default)
     {
@@ -30,13 +43,15 @@ internal static class AtomicFile
         string unfinished = UnfinishedOf(full);
         try
         {
-            using (StoppableFile to = new(unfinished, stop)) write(to);
-            Replace(unfinished, full);
+            DiskWrite.To(new StoppableFile(unfinished, stop), write);
+            if (TryMove(unfinished, full)) return;
         }
-        finally
+        catch
         {
             DiskFile.Delete(unfinished);
+            throw;
         }
+        CopyInPlace(unfinished, full);
     }
 
     /// <summary>A hidden name beside a file that no other writer takes. Processes in containers often have the same number.</summary>
@@ -52,7 +67,8 @@ internal static class AtomicFile
     /// <summary>The file with the content that was last written for a path: the path itself, unless it was held open.</summary>
     internal static string Newest(string path) => s_beside.Value is { IsEmpty: false } beside ? beside.GetValueOrDefault(Path.GetFullPath(path), path) : path;
 
-    private static void Replace(string unfinished, string path)
+    /// <summary>False on a mounted bucket, which cannot rename.</summary>
+    private static bool TryMove(string unfinished, string path)
     {
         try
         {
@@ -65,11 +81,18 @@ internal static class AtomicFile
         }
         catch (IOException error) when (OperatingSystem.IsLinux() && error.HResult is NotImplemented or NotSupported)
         {
-            // A mounted bucket cannot rename, but it shows a file only when that is whole.
-            DiskFile.Delete(path);
-            using FileStream from = DiskFile.OpenRead(unfinished), to = DiskFile.Open(path, FileMode.Create, FileAccess.Write);
-            from.CopyTo(to);
+            return false;
         }
+        return true;
+    }
+
+    /// <summary>A bucket shows a file only when that is whole. If the copy fails, the hidden file stays as the only one.</summary>
+    private static void CopyInPlace(string unfinished, string path)
+    {
+        DiskFile.Delete(path);
+        using (FileStream from = DiskFile.OpenRead(unfinished))
+            DiskWrite.To(DiskFile.Open(path, FileMode.Create, FileAccess.Write), from.CopyTo);
+        DiskFile.Delete(unfinished);
     }
 
     private static string FreeNameBeside(string path) =>

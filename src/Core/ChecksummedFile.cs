@@ -5,7 +5,8 @@ namespace Gossip.Core;
 
 /// <summary>
 /// Binary files that survive a kill at any moment: written beside the old one with a SHA-256 over all of it, flushed to
-/// disk and moved into place, with the one before kept as the previous.
+/// disk and moved into place, with the one before kept as the previous. Only their owner can read them, since a learner's
+/// state has the rows that wait for their labels.
 /// </summary>
 internal static class ChecksummedFile
 {
@@ -42,12 +43,13 @@ internal static class ChecksummedFile
 
     private static void WriteWhole(string path, Action<BinaryWriter> write)
     {
-        using FileStream file = new(path, FileMode.Create, FileAccess.Write);
+        DiskFile.Delete(path);
+        using FileStream file = OwnerOnly.CreateFile(path);
         using SHA256 hash = SHA256.Create();
         using (CryptoStream hashed = new(file, hash, CryptoStreamMode.Write, leaveOpen: true))
         using (BinaryWriter to = new(hashed, Encoding.UTF8)) write(to);
         file.Write(hash.Hash);
-        file.Flush(flushToDisk: true);
+        DiskWrite.Finish(file);
     }
 
     private static bool IsWhole(string path)

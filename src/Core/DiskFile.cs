@@ -54,6 +54,14 @@ internal static class DiskFile
         return bytes;
     }
 
+    /// <summary>Adds lines to a file, and finishes it.</summary>
+    public static void Append(string path, params IEnumerable<string> lines)
+    {
+        using GrowingFile file = new(Open(path, FileMode.Append, FileAccess.Write));
+        foreach (string line in lines)
+            file.WriteLine(line);
+    }
+
     public static void Move(string from, string to, bool overwrite = false) => Change(() => File.Move(from, to, overwrite), to, from);
 
     public static void MoveFolder(string from, string to) => Retry(() => Directory.Move(from, to), error => error is IOException);

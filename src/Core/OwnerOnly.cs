@@ -7,7 +7,7 @@ namespace Gossip.Core;
 /// <summary>Files and folders that only their owner can read: by their mode on Unix, and by their access control list on Windows.</summary>
 internal static class OwnerOnly
 {
-    private const UnixFileMode ReadWrite = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    public const UnixFileMode ReadWrite = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Opens a new file for writing. It is private from its first moment.</summary>
     public static FileStream CreateFile(string path)

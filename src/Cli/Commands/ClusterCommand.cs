@@ -36,7 +36,7 @@ internal static class ClusterCommand
     {
         Command command = new("cluster", "Run an experiment on a cluster of processes on this machine.")
         {
-            File, Processes, Time, Restart, NodeOptions.Checkpoint.Option, Execution.Out, Execution.Set, Execution.Json,
+            File, Processes, Time, Restart, NodeOptions.Checkpoint.Option, Execution.Out, Execution.Replace, Execution.Set, Execution.Json,
             NodeOptions.Secret.Option, NodeOptions.SecretFile.Option, NodeOptions.Certificate.Option, NodeOptions.CertificateKey.Option, NodeOptions.CertificatePassword.Option, NodeOptions.Authority.Option,
         };
         foreach (NodeOption option in SiteSettings.All) command.Add(option.Option);
@@ -72,6 +72,9 @@ internal static class ClusterCommand
             Told = line => board.Note("", line),
             Seen = site.IsOpen ? feed.Take : null,
         };
-        return Execution.Run(experiment, parsed.GetValue(Execution.Out) ?? Path.Combine("runs", experiment.Name), resume: false, parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose), launch, board: board);
+        string folder = parsed.GetValue(Execution.Out) ?? Path.Combine("runs", experiment.Name);
+        (bool json, bool verbose) = (parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose));
+        bool replace = parsed.GetValue(Execution.Replace);
+        return Execution.Run(experiment, folder, resume: false, json, verbose, launch, board: board, replace: replace);
     }
 }

@@ -6,7 +6,7 @@ namespace Gossip.Cli.Commands;
 /// <summary>Runs several learners on one live stream, and says which was best.</summary>
 internal static class ComparisonText
 {
-    public static int Run(LearnerComparison learners, string folder, bool resume, bool json)
+    public static int Run(LearnerComparison learners, string folder, bool resume, bool replace, bool json)
     {
         using Signals signals = new();
         using ProgressView view = new();
@@ -14,6 +14,7 @@ internal static class ComparisonText
         {
             Folder = folder,
             Resume = resume,
+            Replace = replace,
             Progress = progress => told(ProgressView.Words(progress)),
             Notice = view.Note,
             Stop = signals.Token,

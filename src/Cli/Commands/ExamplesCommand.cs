@@ -23,6 +23,7 @@ internal static class ExamplesCommand
             if (File.Exists(to)) continue;
             Directory.CreateDirectory(Path.GetDirectoryName(to)!);
             File.Copy(file, to);
+            Core.DiskWrite.Finish(to);
             copied++;
         }
         Console.Out.WriteLine($"{copied} new files in {folder}; begin with: gossip run {Path.Combine(folder, "quickstart.yaml")}");

@@ -35,6 +35,11 @@ internal static class Execution
         },
     };
 
+    public static readonly Option<bool> Replace = new("--replace")
+    {
+        Description = "Delete the folder's earlier result once the new one is there. Default: keep it in the subfolder earlier.",
+    };
+
     public static readonly Option<bool> Json = new("--json") { Description = "Print the summary as one JSON object on standard output, everything else on standard error." };
 
     /// <summary>What a rate of convergence measures.</summary>
@@ -49,7 +54,8 @@ internal static class Execution
         ClusterLaunch? cluster = null,
         ServedNodes? services = null,
         DashboardState? board = null,
-        ReadCache? parsed = null)
+        ReadCache? parsed = null,
+        bool replace = false)
     {
         using Signals signals = new();
         using ProgressView view = new();
@@ -60,6 +66,7 @@ internal static class Execution
             {
                 Folder = folder,
                 Resume = resume,
+                Replace = replace,
                 Compares = true,
                 Parsed = parsed,
                 Progress = progress => told(ProgressView.Words(progress)),

@@ -46,7 +46,10 @@ internal static class ExportCommand
                 RunFiles.RefuseToReplace(folder, [RunFolder.State, RunFolder.Metrics, RunFolder.Summary, RunFolder.Model, RunFolder.Parameters, RunFolder.Coefficients, RunFolder.Links]);
                 try
                 {
-                    using (FolderLock.Take(folder.Path, stop: stop)) status = await ClusterExport.Write(visit, status, meter, folder, mustBeWhole: isArchive, stop).ConfigureAwait(false);
+                    // the export of a running cluster is no finished result, so the next one replaces it
+                    using (FolderLock.Take(folder.Path, stop: stop))
+                    using (ResultFiles.MakeRoom(folder.Path, files: []))
+                        status = await ClusterExport.Write(visit, status, meter, folder, mustBeWhole: isArchive, stop);
                     if (isArchive) await ResultFiles.Archive(folder.Path, Console.OpenStandardOutput(), stop).ConfigureAwait(false);
                 }
                 finally
@@ -57,10 +60,11 @@ internal static class ExportCommand
             }
             if (status.Edges.Concat(status.UnusedEdges).CountBy(edge => edge.LatencySeconds > 0).ToDictionary() is { Count: 2 } isTimed)
                 Console.Error.WriteLine($"note: {RunFolder.Links} lacks the links that have not been timed yet ({isTimed[false]})");
-            if (status.Silent.IsEmpty && status.Server is null && status.StartedNodes < status.Nodes)
-                Console.Error.WriteLine("note: the other nodes have left the cluster or have yet to join it, so the model is the mean of these alone");
+            bool lacksNodes = status.Server is null && status.StartedNodes + status.Excluded.Length < status.Nodes;
+            if (status.Silent.IsEmpty && lacksNodes)
+                Console.Error.WriteLine("error: other nodes have left the cluster or have yet to join it, so the model lacks their rows");
             foreach (string lane in status.Silent) Console.Error.WriteLine($"error: the process at {lane} does not answer; its nodes are missing from the export");
-            return status.Silent.IsEmpty ? ExitCode.Done : ExitCode.Failed;
+            return status.Silent.IsEmpty && !lacksNodes ? ExitCode.Done : ExitCode.Failed;
         });
     }
 

@@ -112,7 +112,7 @@ internal static class NewCommand
         Console.Out.Write($"{text}\nwritten to {path}\n");
         if (first.IsForPool)
             Console.Out.Write(
-                "With a folder /shared that all machines see, run this once:\n  gossip secret > /shared/secret.txt\n"
+                "With a folder /shared that all machines see, run this once:\n  gossip secret --out /shared/secret.txt\n"
                     + $"Then run this on each machine:\n  {FirstPool.Command(ShellWord.Of(path))}\n"
             );
         return ExitCode.Done;

@@ -40,6 +40,7 @@ internal static class NodeCommand
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         NodeAssignment? layout = NodeOptions.LayoutOf(parsed);
         bool isOfPool = NodeOptions.Nodes.Of(parsed) == "any";
+        if (!isOfPool && parsed.GetValue(Out) is { } output) Experiments.Results.RunFiles.KeepPool(output);
         // A pool's other members may have written its result already.
         if (!isOfPool) ResultFiles.Withdraw(parsed.GetValue(Out), isReplica: layout is not null);
         Experiment experiment = Experiment.Read(file, [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption), ProcessPlan.ToCluster("gossip node")]);

@@ -30,7 +30,10 @@ internal static class RunCommand
 
     public static Command Create()
     {
-        Command command = new("run", "Run an experiment and write its numbers, picture and report to a folder.") { File, Execution.Set, Execution.Out, Resume, Threads, Execution.Json };
+        Command command = new("run", "Run an experiment and write its numbers, picture and report to a folder.")
+        {
+            File, Execution.Set, Execution.Out, Execution.Replace, Resume, Threads, Execution.Json,
+        };
         foreach (NodeOption option in SiteSettings.All) command.Add(option.Option);
         command.SetAction(Run);
         return command;
@@ -48,13 +51,17 @@ internal static class RunCommand
 
         file ??= Path.Combine(resume!, RunFolder.Experiment);
         string[] changes = [.. parsed.GetValue(Execution.Set) ?? [], .. ThreadsAsChange(parsed.GetValue(Threads))];
+        (bool replace, bool json) = (parsed.GetValue(Execution.Replace), parsed.GetValue(Execution.Json));
         if (LearnerComparison.Read(file, changes) is { } several)
-            return ComparisonText.Run(several, resume ?? output ?? Path.Combine("runs", several.Name), resume is not null, parsed.GetValue(Execution.Json));
+            return ComparisonText.Run(several, resume ?? output ?? Path.Combine("runs", several.Name), resume is not null, replace, json);
         Experiment experiment = Experiment.Read(file, changes);
         if (!experiment.Serves && SiteSettings.All.FirstOrDefault(option => parsed.GetValue(option.Option) is not null) is { } unused)
             throw InputException.At(unused.Option.Name, "a run that serves nothing", "problem.stream.input: http as well; 'gossip dashboard' shows other runs");
         using ServicePage? page = experiment is { Serves: true, Graph.Specs.Count: 0 } ? new(experiment, SiteSettings.OrDefault(parsed)) : null;
-        return Execution.Run(experiment, resume ?? output ?? Path.Combine("runs", experiment.Name), resume is not null, parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose), services: page?.Services, board: page?.Board);
+        string folder = resume ?? output ?? Path.Combine("runs", experiment.Name);
+        bool verbose = parsed.GetValue(App.Verbose);
+        return Execution.Run(
+            experiment, folder, resume is not null, json, verbose, services: page?.Services, board: page?.Board, replace: replace);
     }
 
     private static string[] ThreadsAsChange(string? threads) => Options.Threads(threads) is { } count ? [$"runtime.threads={count}"] : [];

@@ -33,7 +33,10 @@ internal static class SweepCommand
 
     public static Command Create()
     {
-        Command command = new("sweep", "Run and compare an experiment with many values and seeds.") { File, Execution.Set, Execution.Out, Resume, Fresh, Threads, Execution.Json };
+        Command command = new("sweep", "Run and compare an experiment with many values and seeds.")
+        {
+            File, Execution.Set, Execution.Out, Execution.Replace, Resume, Fresh, Threads, Execution.Json,
+        };
         command.SetAction(Run);
         return command;
     }
@@ -58,6 +61,7 @@ internal static class SweepCommand
                 Folder = folder,
                 Resume = resume is not null,
                 Fresh = parsed.GetValue(Fresh),
+                Replace = parsed.GetValue(Execution.Replace),
                 Cache = SweepOptions.UsualCache,
                 Threads = Options.Threads(parsed.GetValue(Threads)),
                 Progress = progress => told(ProgressView.Words(progress)),

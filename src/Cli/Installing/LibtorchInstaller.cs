@@ -40,7 +40,11 @@ internal static class LibtorchInstaller
             if (Directory.Exists(unfinished)) Directory.Delete(unfinished, recursive: true);
         }
 
-        void Unpack(ZipArchive zip, string entry) => zip.GetEntry(entry)!.ExtractToFile(Path.Combine(unfinished, Path.GetFileName(entry)));
+        void Unpack(ZipArchive zip, string entry)
+        {
+            using Stream from = zip.GetEntry(entry)!.Open();
+            AtomicFile.WriteBytes(Path.Combine(unfinished, Path.GetFileName(entry)), from.CopyTo);
+        }
     }
 
     private static void Create(string folder)

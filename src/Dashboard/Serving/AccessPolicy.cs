@@ -1,6 +1,8 @@
+using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Gossip.Core;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
@@ -10,10 +12,13 @@ namespace Gossip.Dashboard.Serving;
 /// Who may ask a site for what. On loopback the name in the address must be one of this machine, lest a page from elsewhere reach it
 /// under a name of its own. With a token: as <c>Authorization: Bearer</c>, or once as <c>?token=</c>, which becomes a cookie that pages
 /// cannot read and other sites cannot send. What changes something must come from a page of this very site, or carry the token itself.
+/// Without a token, the caller must be of the process's own user.
 /// </summary>
 internal sealed class AccessPolicy(string? token, bool isLoopback, string host)
 {
     private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    private const string OtherUser =
+        $"without a token, this site {LocalCaller.Rule}; another user, or a proxy that runs as one, needs the token of --http-token-file";
     private static readonly string[] OfThisMachine = ["localhost", "127.0.0.1", "[::1]"];
     private readonly byte[]? _token = token is null ? null : SHA256.HashData(Encoding.UTF8.GetBytes(token));
 
@@ -31,6 +36,11 @@ internal sealed class AccessPolicy(string? token, bool isLoopback, string host)
             return;
         }
         bool isOpen = context.GetEndpoint()?.Metadata.GetMetadata<AllowAnonymous>() is not null, isBearer = false;
+        if (_token is null && !isOpen && !IsOfOwnUser(context))
+        {
+            await Refuse(response, StatusCodes.Status403Forbidden, OtherUser).ConfigureAwait(false);
+            return;
+        }
         if (_token is not null && !isOpen)
         {
             if (HttpMethods.IsGet(request.Method) && request.Query.TryGetValue("token", out StringValues once) && IsToken(once))
@@ -67,6 +77,19 @@ internal sealed class AccessPolicy(string? token, bool isLoopback, string host)
         {
             // whoever asked has gone
         }
+    }
+
+    /// <summary>The system is asked once for each connection.</summary>
+    private static bool IsOfOwnUser(HttpContext context)
+    {
+        ConnectionInfo ends = context.Connection;
+        IDictionary<object, object?> known = context.Features.Get<IConnectionItemsFeature>()!.Items;
+        if (!known.TryGetValue(typeof(LocalCaller), out object? isAdmitted))
+        {
+            (IPEndPoint own, IPEndPoint caller) = (new(ends.LocalIpAddress!, ends.LocalPort), new(ends.RemoteIpAddress!, ends.RemotePort));
+            known[typeof(LocalCaller)] = isAdmitted = LocalCaller.IsAdmitted(own, caller);
+        }
+        return isAdmitted is true;
     }
 
     private static void Seal(IHeaderDictionary headers)

@@ -18,7 +18,8 @@ internal sealed class FolderLock : IDisposable
     /// <summary>Whether another job has taken the folder over, because this process was stopped for long.</summary>
     internal bool IsLost => _file.IsLost;
 
-    /// <summary>Makes the folder where it is missing, and locks it. A folder that is in use, or that cannot be written to, is an <see cref="InputException"/>.</summary>
+    /// <summary>Makes the folder where it is missing, and locks it.
+    /// A folder that is in use, is a pool's, or cannot be written to is an <see cref="InputException"/>.</summary>
     /// <param name="folder">The folder.</param>
     /// <param name="writer">The writer's name, where writers of different names share the folder.</param>
     /// <param name="patience">How long to wait for an earlier writer to end.</param>
@@ -38,6 +39,7 @@ internal sealed class FolderLock : IDisposable
     internal static FolderLock Take(string folder, string? writer, LockKind kind, TimeSpan patience = default,
         CancellationToken stop = default)
     {
+        if (writer is null) RunFiles.KeepPool(folder);
         string path = Path.Combine(Path.GetFullPath(folder), writer is null ? ".lock" : $".{Uri.EscapeDataString(writer)}.lock");
         long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds;
         LockFile.Holder holder = new(path);

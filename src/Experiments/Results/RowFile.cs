@@ -1,4 +1,3 @@
-using System.Text;
 using Gossip.Core;
 
 namespace Gossip.Experiments.Measures;
@@ -6,15 +5,10 @@ namespace Gossip.Experiments.Measures;
 /// <summary>A CSV file of measurements, written row by row so that a killed run keeps what it measured.</summary>
 internal sealed class RowFile : IDisposable
 {
-    private readonly StreamWriter _text;
+    private readonly GrowingFile _text;
 
     /// <summary>Begins a file, with the rows that there are by now.</summary>
-    public RowFile(string path, Columns columns, IEnumerable<Row> rows)
-    {
-        _text = new(DiskFile.Open(path, FileMode.Create, FileAccess.Write), new UTF8Encoding(false)) { NewLine = "\n" };
-        foreach (string line in columns.Lines(rows)) _text.WriteLine(line);
-        Flush();
-    }
+    public RowFile(string path, Columns columns, IEnumerable<Row> rows) => _text = GrowingFile.Begin(path, columns.Lines(rows));
 
     /// <summary>Appends a row.</summary>
     public void Add(Row row) => _text.WriteLine(row.ToString());

@@ -8,6 +8,9 @@ namespace Gossip.Experiments.Results;
 /// <summary>Tells the files that a run has written from a user's files of the same names, which no command deletes or replaces.</summary>
 internal static partial class RunFiles
 {
+    /// <summary>The ending of the hidden files by which a pool owns a folder.</summary>
+    public const string DeedEnding = ".gossip-inputs";
+
     private const string StudyMark = "# study ";
 
     /// <summary>How the files of a run begin.</summary>
@@ -67,6 +70,18 @@ internal static partial class RunFiles
                 "another output folder, or another name for that file"
             );
         DiskFile.RequireClosed(files.Select(file => folder[file]));
+    }
+
+    /// <summary>Whether a pool keeps its state or its result in a folder.</summary>
+    public static bool IsOfPool(string folder) =>
+        (Directory.Exists(folder) && Directory.EnumerateFiles(folder, $".*{DeedEnding}").Any())
+        || File.Exists(Path.Combine(folder, RunFolder.Checkpoints, Stored.LooseCheckpoints.Pool + NodeCheckpoints.Identity));
+
+    /// <summary>Refuses a pool's folder. Its members hold no lock, and may come back at any time.</summary>
+    public static void KeepPool(string folder)
+    {
+        if (IsOfPool(folder))
+            throw InputException.At(folder, "a folder of a pool, which only its members write to", "another folder");
     }
 
     /// <summary>Refuses to export into a folder with the model of a study, unless the export is of that study.</summary>

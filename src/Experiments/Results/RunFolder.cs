@@ -8,8 +8,8 @@ using Gossip.Objectives.Models;
 namespace Gossip.Experiments.Running;
 
 /// <summary>
-/// The folder of a run and the names of its files. A new run in the folder of an earlier one replaces that run's files,
-/// and touches no others.
+/// The folder of a run and the names of its files. A new run in the folder of an earlier one moves or replaces
+/// that run's files, and touches no others.
 /// </summary>
 /// <param name="path">The folder.</param>
 /// <param name="stop">Ends the writing of files with an <see cref="OperationCanceledException"/>; they are not there then.</param>
@@ -110,6 +110,9 @@ internal sealed partial class RunFolder(string path, CancellationToken stop = de
 
     private static readonly string[] s_files = [Experiment, Summary, Metrics, Cluster, Events, State, Model, TorchState, Parameters, Dispatch, Coefficients, Covariance, Descriptives, Predictions, Learners, ParquetMetrics, TensorBoard, Plot, PngPlot, Report, Checkpoint, PreviousCheckpoint];
 
+    /// <summary>The files that grow in place while a run goes on.</summary>
+    internal static string[] Growing { get; } = [Metrics, Cluster, Predictions];
+
     /// <summary>The folder.</summary>
     public string Path { get; } = System.IO.Path.GetFullPath(path);
 
@@ -118,6 +121,9 @@ internal sealed partial class RunFolder(string path, CancellationToken stop = de
 
     /// <summary>The files that the run has written here.</summary>
     internal WrittenFiles Written => field ??= new(Path);
+
+    /// <summary>Whether a run has come as far as a result here.</summary>
+    internal bool HasResult => Files().Intersect([Summary, Model, Parameters, Learners]).Any();
 
     /// <summary>The path of one of its files.</summary>
     public string this[string file] => System.IO.Path.Combine(Path, file);
@@ -149,7 +155,8 @@ internal sealed partial class RunFolder(string path, CancellationToken stop = de
     /// <summary>Refuses a folder in which another program holds one of the run's files open.</summary>
     internal void RequireClosed() => DiskFile.RequireClosed(Files().Select(file => this[file]).Concat(WorthPaths()));
 
-    private string[] WorthPaths()
+    /// <summary>The paths of the files of <c>gossip worth</c>.</summary>
+    internal string[] WorthPaths()
     {
         if (!File.Exists(this[WorthJson])) return [];
         string[] ofNodes = Directory.Exists(this[WorthOfNodes]) ? Directory.GetFiles(this[WorthOfNodes], "rows-of-*") : [];
@@ -163,29 +170,16 @@ internal sealed partial class RunFolder(string path, CancellationToken stop = de
     internal IEnumerable<string> Named() => s_files.Where(file => File.Exists(this[file]))
         .Concat(Directory.EnumerateFiles(Path, "plan*.json").Select(plan => System.IO.Path.GetFileName(plan)).Where(plan => PlanName().IsMatch(plan)));
 
-    /// <summary>Has the system write the run's files to the disk, so that they survive a power cut. Their writers may keep them open.</summary>
+    /// <summary>Has the system write the growing files to the disk, as all others are. Their writers may keep them open.</summary>
     internal void FlushToDisk()
     {
-        foreach (string name in Named().Except([Checkpoint, PreviousCheckpoint]).Concat(Written.Exists ? [WrittenFiles.Name] : []))
-        {
-            // Windows flushes only files that are open for writing
-            FileAccess access = OperatingSystem.IsWindows() ? FileAccess.Write : FileAccess.Read;
-            try
-            {
-                using Microsoft.Win32.SafeHandles.SafeFileHandle file = File.OpenHandle(this[name], FileMode.Open, access, FileShare.ReadWrite);
-                RandomAccess.FlushToDisk(file);
-            }
-            catch (Exception cause) when (OperatingSystem.IsWindows() && cause is IOException or UnauthorizedAccessException)
-            {
-                // another program holds it
-            }
-        }
+        foreach (string name in Growing.Where(name => File.Exists(this[name]))) DiskWrite.Finish(this[name]);
     }
 
     /// <summary>A run that has ended needs none, once its results are on the disk.</summary>
     public void ForgetCheckpoints()
     {
-        if (File.Exists(this[Checkpoint]) || File.Exists(this[PreviousCheckpoint])) FlushToDisk();
+        FlushToDisk();
         DiskFile.Delete(this[Checkpoint]);
         DiskFile.Delete(this[PreviousCheckpoint]);
     }
@@ -206,7 +200,9 @@ internal sealed partial class RunFolder(string path, CancellationToken stop = de
         Claim(Parameters);
         string[] before = [.. Visible().Except([TorchState, Parameters, .. Written.Names.Except(Named())]), .. RunFiles.IsOwn(this, TorchState) ? [] : Visible().Intersect([TorchState])];
         program.Save(x, Path);
-        if (Written.Exists) Written.Seal(Visible().Except(before));
+        string[] saved = [.. Visible().Except(before)];
+        foreach (string file in saved) DiskWrite.Finish(this[file]);
+        if (Written.Exists) Written.Seal(saved);
 
         IEnumerable<string> Visible() => Directory.EnumerateFiles(Path, "*", new EnumerationOptions()).Select(file => System.IO.Path.GetFileName(file));
     }
@@ -269,7 +265,7 @@ internal sealed partial class RunFolder(string path, CancellationToken stop = de
     {
         if (!Written.Exists || !(s_files.Contains(file) || PlanName().IsMatch(file))) return false;
         if (new FileInfo(this[file]) is { Exists: true, Length: > 0 } && !RunFiles.IsOwn(this, file))
-            DiskFile.Move(this[file], System.IO.Path.Combine(UnfinishedRun.NewFolderIn(Path, UnfinishedRun.Earlier), file));
+            UnfinishedRun.SetFilesAside(this, [file]);
         Written.Add(file);
         return true;
     }

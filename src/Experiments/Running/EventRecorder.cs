@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Running;
 internal sealed class EventRecorder : IDisposable
 {
     private readonly Lock _gate = new();
-    private readonly StreamWriter _text;
+    private readonly GrowingFile _text;
     private readonly Timer _timer;
     private bool _isClosed;
 
@@ -17,7 +17,7 @@ internal sealed class EventRecorder : IDisposable
     {
         try
         {
-            _text = new(path, append: false, new System.Text.UTF8Encoding(false), 1 << 16);
+            _text = new(DiskFile.Open(path, FileMode.Create, FileAccess.Write));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -19,8 +19,9 @@ internal static class Hindsight
             using Session again = new(setup) { Progressed = options.Progress ?? (_ => { }) };
             StopReason reason = again.Run(options.Stop);
             options.Stop.ThrowIfCancellationRequested();
-            using (new RowFile(folder[RunFolder.Metrics], setup.Columns, again.Points))
-                return new(again.Finish(reason, folder, options, (to, stop) => RunOutput.Leave(setup, again, reason, to, options, stop)), again.Points);
+            Core.AtomicFile.WriteLines(folder[RunFolder.Metrics], setup.Columns.Lines(again.Points));
+            Summary summary = again.Finish(reason, folder, options, (to, stop) => RunOutput.Leave(setup, again, reason, to, options, stop));
+            return new(summary, again.Points);
         }
         catch (OperationCanceledException)
         {

@@ -13,6 +13,9 @@ public sealed record RunOptions
     /// <summary>Whether to go on from the checkpoint in the folder.</summary>
     public bool Resume { get; init; }
 
+    /// <summary>Whether a result in the folder is deleted once this run has its own. Otherwise it moves to <c>earlier</c>.</summary>
+    public bool Replace { get; init; }
+
     /// <summary>Whether what the method's matrices predict is wanted beside the run; many small runs do without.</summary>
     public bool Predicts { get; init; } = true;
 
@@ -48,6 +51,12 @@ public sealed record RunOptions
 
     /// <summary>Ends what an interrupted run is still busy with: what it computes, or writes when its state is saved.</summary>
     public CancellationToken Late { get; init; }
+
+    /// <summary>The time between two checkpoints of an experiment without <c>checkpoint.every</c>.</summary>
+    internal TimeSpan CheckpointPause { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>Takes the finished result that the run moves aside; null where that is kept in any case.</summary>
+    internal Results.EarlierResult? Earlier { get; init; }
 
     /// <summary>Whether the run in the folder has been copied aside, so that the new one may remove it.</summary>
     internal bool HasKeptCopy { get; init; }

@@ -121,7 +121,7 @@ internal static class RunOutput
         return summary;
     }
 
-    /// <summary>Removes an earlier run. One that can be resumed or was edited is moved aside instead, and so is whatever a study leaves or finds.</summary>
+    /// <summary>Moves an earlier run aside that has a result, can be resumed or was edited, and whatever a study leaves or finds.</summary>
     /// <remarks>So are the results of its models, except those that the new run has <paramref name="written"/> already.
     /// A run that goes on names the files that are <paramref name="staying"/>.</remarks>
     public static void MakeRoom(
@@ -135,19 +135,23 @@ internal static class RunOutput
     {
         foreach (string model in RunFiles.ModelsOf(folder).Except(written ?? [], StringComparer.OrdinalIgnoreCase))
         {
-            MakeRoom(new(folder[model]), options with { Folder = Path.Combine(options.Folder, model) }, keepsResult: true);
+            MakeRoom(new(folder[model]), options with { Folder = Path.Combine(options.Folder, model), Earlier = null }, keepsResult: true);
             if (!Directory.EnumerateFileSystemEntries(folder[model]).Any())
                 Directory.Delete(folder[model]);
         }
+        bool isEdited = RunFiles.IsEdited(folder);
         if (!keepsNodes && UnfinishedRun.IsIn(folder))
         {
             string kept = Path.Combine(options.Folder, UnfinishedRun.SetAside(folder));
             options.Notice?.Invoke($"an unfinished run was here, and is kept; resume with: gossip run --resume {kept}");
         }
-        else if ((keepsResult || RunFiles.HasStudy(folder) || RunFiles.IsEdited(folder)) && folder.Files().Any())
+        else if ((keepsResult || isEdited || folder.HasResult || RunFiles.HasStudy(folder)) && folder.Files().Any())
         {
             string kept = Path.Combine(options.Folder, UnfinishedRun.SetResultAside(folder, staying ?? []));
-            options.Notice?.Invoke($"the files of an earlier run were here, and are kept in {kept}");
+            if (options.Earlier is { } earlier && !isEdited)
+                earlier.Hold(kept);
+            else
+                options.Notice?.Invoke(EarlierResult.NoteOn(kept));
         }
         if (staying is null or [])
             folder.Clear();
@@ -156,9 +160,9 @@ internal static class RunOutput
     /// <summary>Begins the list of a run's files with those that grow in place, and those of a run that an earlier release began.</summary>
     private static void ListFiles(Setup setup, RunFolder folder, bool isNew)
     {
-        string[] growing = [RunFolder.Metrics, RunFolder.Cluster, RunFolder.Predictions];
+        IEnumerable<string> growing = RunFolder.Growing.Where(file => Writes(setup.Experiment, file, atSite: setup.Study is not null));
         string[] earlier = isNew || folder.Written.Exists ? [] : [.. folder.Files()];
-        folder.Written.Add([.. earlier, .. growing.Where(file => Writes(setup.Experiment, file, atSite: setup.Study is not null))]);
+        folder.Written.Add([.. earlier, .. growing]);
     }
 
     /// <summary>Whether a run of an experiment may write a file.</summary>

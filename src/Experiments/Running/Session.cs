@@ -25,6 +25,8 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     private readonly SliceLength _slice = new(run.Slice);
     private Action<Row> _measured = _ => { };
     private Action _save = () => { };
+    private TimeSpan _pause = TimeSpan.MaxValue;
+    private long _savedAt = Stopwatch.GetTimestamp();
     private double _measuredAt = double.NaN;
     private long _told = Stopwatch.GetTimestamp();
 
@@ -86,7 +88,9 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         {
             metrics.Flush();
             SaveTo(folder);
+            _savedAt = Stopwatch.GetTimestamp();
         };
+        _pause = _experiment.Checkpoint.Every is null ? options.CheckpointPause : TimeSpan.MaxValue;
         _late = options.Late;
         StopReason reason;
         try
@@ -147,7 +151,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
             while (run.Time < next && !run.IsOver && !IsSpent && !HasArrived)
             {
                 if (stop.IsCancellationRequested) return StopReason.Interrupted;
-                if (run.Time >= saveAt)
+                if (run.Time >= saveAt || Stopwatch.GetElapsedTime(_savedAt) >= _pause)
                 {
                     _save();
                     saveAt = run.Time + every;

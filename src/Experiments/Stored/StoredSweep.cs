@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Experiments.Results;
 using Gossip.Experiments.Sweeps;
 
 namespace Gossip.Experiments.Stored;
@@ -50,11 +49,8 @@ internal static class StoredSweep
             throw new InputException(
                 $"{options.Folder}: {Cause}; finish it with that release, since new cells would spend their privacy again"
             );
-        string aside = UnfinishedRun.NewFolderIn(folder.Path, UnfinishedRun.Earlier);
-        folder.MoveTo(aside);
-        options.Notice?.Invoke(
-            $"{Cause}; all cells run again, and the earlier files are kept in {Path.Combine(options.Folder, Path.GetFileName(aside))}"
-        );
+        string aside = Path.Combine(options.Folder, folder.SetAside());
+        options.Notice?.Invoke($"{Cause}; all cells run again, and the earlier files are kept in {aside}");
     }
 
     private static bool IsRepeated(Sweep sweep, SweepCell cell, CellResult stored, CancellationToken stop)

@@ -60,10 +60,11 @@ internal sealed class LearnerComparison
             using (Setup.Of(learner, new() { Lines = new TextLines("no lines", TextReader.Null) })) { }
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");
-        using LineSource source = OnlineSetup.LinesOf(_whole.Problem.Stream!);
+        using LineSource source = OnlineSetup.LinesOf(_whole.Problem.Stream!, options.Notice);
         RunFolder folder = new(options.Folder);
         if (!options.Resume) RunFiles.RefuseToReplace(folder, [RunFolder.Experiment, RunFolder.Learners, RunFolder.Plot]);
-        if (!options.Resume) RunOutput.MakeRoom(folder, options);
+        using EarlierResult earlier = new(options.Folder, options.Replace, options.Notice);
+        if (!options.Resume) RunOutput.MakeRoom(folder, options with { Earlier = earlier });
         string resolved = _whole.ResolvedFor(folder.Path);
         folder.Write(RunFolder.Experiment, text => text.Write(resolved));
 
@@ -74,6 +75,7 @@ internal sealed class LearnerComparison
         {
             Folder = folder[learner.Name],
             Resume = options.Resume,
+            Replace = options.Replace,
             Lines = lines.Readers[k],
             Progress = k == 0 ? options.Progress : null,
             Notice = Tell,
@@ -83,6 +85,7 @@ internal sealed class LearnerComparison
         ComparisonResult result = new(Name, folder.Path, [.. _learners.Zip(runs, (learner, run) => ComparedLearner.Of(learner.Name, run)).OrderBy(learner => learner.Loss)]);
         folder.Write(RunFolder.Learners, result.WriteTable);
         folder.Write(RunFolder.Plot, text => text.Write(result.Picture()));
+        earlier.Settle(endedWell: !options.Stop.IsCancellationRequested);
         return result;
 
         // what is true of a line is told once, not by every learner

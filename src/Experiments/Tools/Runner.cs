@@ -69,11 +69,15 @@ public static class Runner
         if (options.Compares && experiment.Privacy is not null) options = options with { Parsed = new() };
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");
+        using EarlierResult earlier = new(options.Folder, options.Replace, options.Notice);
+        options = options with { Earlier = earlier };
         bool hasMembers = (isCluster && experiment.Profile.IsFit) || (experiment.Runtime.IsReal && experiment.Profile.IsOfPeers);
         RunResult? result = hasMembers ? MemberCluster.Run(experiment, options)
             : experiment.Runtime.IsReal ? ClusterRunner.Run(experiment, options, mustContinue)
             : RunInVirtualTime(experiment, options, services);
-        if (result is not null) RunExports.Write(experiment.Record, new(options.Folder));
+        if (result is null) return null;
+        RunExports.Write(experiment.Record, new(options.Folder));
+        earlier.Settle(HasEndedWell(result.Summary));
         return result;
     }
 
@@ -83,6 +87,8 @@ public static class Runner
         RunFolder folder = new(options.Folder);
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");
+        using EarlierResult earlier = new(options.Folder, options.Replace, options.Notice);
+        options = options with { Earlier = earlier };
         RunOutput.Check(experiment, folder, isNew: true, atSite: false);
         List<Summary> models = [];
         foreach (Experiment model in experiment.EachModel.TakeWhile(_ => models is not [.., { StopReason: StopReason.Interrupted }]))
@@ -93,8 +99,13 @@ public static class Runner
         }
         RunOutput.MakeRoom(folder, options, written: models.Select(model => model.Name));
         folder.Write(RunFolder.Experiment, text => text.Write(experiment.ResolvedFor(folder.Path)));
-        return new(ModelsOutput.Write(experiment, models, folder), []);
+        Summary summary = ModelsOutput.Write(experiment, models, folder);
+        earlier.Settle(HasEndedWell(summary));
+        return new(summary, []);
     }
+
+    private static bool HasEndedWell(Summary summary) =>
+        summary.StopReason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum);
 
     private static RunResult RunInVirtualTime(Experiment experiment, RunOptions options, ServedNodes? services)
     {

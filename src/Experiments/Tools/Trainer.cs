@@ -68,6 +68,7 @@ public static class Trainer
         RunOptions how = new()
         {
             Folder = folder,
+            Replace = options.Replace,
             Progress = options.Progress is { } progress ? progress.Report : null,
             Stop = stop,
         };

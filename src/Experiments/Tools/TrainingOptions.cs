@@ -9,6 +9,9 @@ public sealed record TrainingOptions
     /// <summary>The folder for model.json, the report, the metrics and checkpoints; null writes no file.</summary>
     public string? Folder { get; init; }
 
+    /// <inheritdoc cref="RunOptions.Replace"/>
+    public bool Replace { get; init; }
+
     /// <summary>Receives the time and the error or loss, at most ten times a second.</summary>
     public IProgress<Progress>? Progress { get; init; }
 

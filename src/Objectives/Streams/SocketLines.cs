@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Streams;
 
 /// <summary>
 /// The lines that the first who connects to a port of this machine sends; answers go back the same way. Who says nothing, or asks for a page
-/// as browsers do for any site, is not the first.
+/// as browsers do for any site, is not the first. Nor is another user of the machine.
 /// </summary>
 internal sealed class SocketLines : LineSource
 {
@@ -16,7 +16,7 @@ internal sealed class SocketLines : LineSource
     private volatile StreamWriter? _answers;
 
     /// <summary>Listens on the loopback interface; port 0 takes a free one.</summary>
-    public SocketLines(int port)
+    public SocketLines(int port, Action<string>? told = null)
     {
         _listener = new(IPAddress.Loopback, port);
         try
@@ -31,7 +31,7 @@ internal sealed class SocketLines : LineSource
         Pump(() =>
         {
             Socket socket = _listener.AcceptSocket();
-            for (; !HasLines(socket); socket = _listener.AcceptSocket()) socket.Dispose();
+            for (; !IsAdmitted(socket, told) || !HasLines(socket); socket = _listener.AcceptSocket()) socket.Dispose();
             NetworkStream stream = new(socket, ownsSocket: true);
             _answers = new(stream, new UTF8Encoding(false)) { NewLine = "\n", AutoFlush = true };
             return InputFile.OpenText(stream, Name);
@@ -55,6 +55,13 @@ internal sealed class SocketLines : LineSource
         {
             _answers = null;
         }
+    }
+
+    private bool IsAdmitted(Socket socket, Action<string>? told)
+    {
+        if (LocalCaller.IsAdmitted(socket)) return true;
+        told?.Invoke($"{Name} {LocalCaller.Rule}, and has refused a caller of another user, or one that did not wait for an answer");
+        return false;
     }
 
     private static bool HasLines(Socket socket)

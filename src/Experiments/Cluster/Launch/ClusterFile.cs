@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Stored;
@@ -10,14 +9,15 @@ namespace Gossip.Experiments.Processes;
 internal sealed class ClusterFile : IDisposable
 {
     private static readonly string[] s_columns = ["time", "seconds", "processes", "nodes", "membership", "unit", "stability_margin", "relative_squared_distance", "relative_squared_distance_of_all", "bytes_sent", "resends"];
-    private readonly StreamWriter _text;
+    private readonly GrowingFile _text;
 
     public ClusterFile(string path, bool continues = false)
     {
         continues &= File.Exists(path);
         if (continues) StoredColumns.Rewrite(path);
-        _text = new(path, continues, new UTF8Encoding(false)) { NewLine = "\n" };
-        if (!continues) _text.WriteLine(string.Join(',', s_columns));
+        _text = continues
+            ? new(DiskFile.Open(path, FileMode.Append, FileAccess.Write))
+            : GrowingFile.Begin(path, string.Join(',', s_columns));
     }
 
     /// <summary>The seconds of the measurements that a file has, by their times. A crash may have cut its last line.</summary>

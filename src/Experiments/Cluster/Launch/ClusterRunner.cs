@@ -43,6 +43,7 @@ internal static class ClusterRunner
         string? kept = launch.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
         string checkpoints = Path.GetFullPath(kept ?? folder[RunFolder.Checkpoints]);
         if (File.Exists(checkpoints)) throw InputException.At(checkpoints, "a file", "a folder for checkpoints");
+        RunFiles.KeepPool(checkpoints);
         if (options.Resume) RequireCheckpoints(folder, checkpoints);
         else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
         (MemberCheckpoints stored, RunIdentity identity) = (new(checkpoints, NodeCheckpoints.Launcher), setup.Identity);

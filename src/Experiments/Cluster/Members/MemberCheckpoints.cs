@@ -37,8 +37,11 @@ internal sealed class MemberCheckpoints
     public string OwnState => OwnFile(AgreementFile.Ending);
 
     /// <summary>Keeps other runs from writing this member's files.</summary>
-    public FolderLock Lock(TimeSpan patience, CancellationToken stop) =>
-        FolderLock.Take(Folder, Uri.UnescapeDataString(_name), LockKind.Lease, patience, stop);
+    public FolderLock Lock(TimeSpan patience, CancellationToken stop)
+    {
+        RunFiles.KeepPool(Folder);
+        return FolderLock.Take(Folder, Uri.UnescapeDataString(_name), LockKind.Lease, patience, stop);
+    }
 
     /// <summary>Opens a file behind its mark; null where there is no such file.</summary>
     /// <exception cref="InputException">The file is damaged, or of a later release.</exception>

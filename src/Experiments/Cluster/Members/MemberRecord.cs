@@ -115,7 +115,7 @@ internal sealed class MemberRecord : IDisposable
         string whole = text[..(text.LastIndexOf('\n') + 1)];
         if (whole.Length == 0)
             return [];
-        File.WriteAllText(path, whole);
+        AtomicFile.Write(path, whole);
         return Columns.Read(path);
     }
 }

@@ -76,7 +76,17 @@ internal static class ClusterExport
         byte[] archive = await visit.FilesOf(model, epsilon, process.Lane!.Value, stop).ConfigureAwait(false)
             ?? throw new Core.RunFailedException($"{process.Name} has not sent the model's files; for a process of an earlier version, run 'gossip export FILE' beside all data");
         if (archive.Length == 0) throw new Core.RunFailedException($"{process.Name} could not make the model's files; its log says why");
-        await System.Formats.Tar.TarFile.ExtractToDirectoryAsync(new MemoryStream(archive), folder.Path, overwriteFiles: true, stop).ConfigureAwait(false);
+        DirectoryInfo scratch = Directory.CreateTempSubdirectory("gossip-model-");
+        try
+        {
+            System.Formats.Tar.TarFile.ExtractToDirectory(new MemoryStream(archive), scratch.FullName, overwriteFiles: false);
+            foreach (FileInfo file in scratch.EnumerateFiles("*", SearchOption.AllDirectories))
+                Core.AtomicFile.Copy(file.FullName, folder[Path.GetRelativePath(scratch.FullName, file.FullName)]);
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
+        }
     }
 
     /// <summary>A graph file with the time of an exchange. For a large model, it also has one way of a short message, and the bandwidth.</summary>

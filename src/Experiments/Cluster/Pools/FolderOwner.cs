@@ -16,7 +16,7 @@ namespace Gossip.Experiments.Cluster.Pools;
 /// <param name="clock">Its clock.</param>
 internal sealed class FolderOwner(SharedFolder folder, string writer, string? job, TimeProvider clock)
 {
-    public const string Ending = ".gossip-inputs";
+    public const string Ending = Results.RunFiles.DeedEnding;
 
     private const int Format = 1;
 

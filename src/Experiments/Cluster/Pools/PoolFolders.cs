@@ -69,11 +69,6 @@ internal sealed class PoolFolders
     /// <summary>About the bytes of all snapshots that it has written.</summary>
     public long BytesSaved { get; private set; }
 
-    /// <summary>Whether a pool uses a folder for its results, although that may have no experiment yet.</summary>
-    public static bool IsOfPool(string folder) =>
-        Directory.EnumerateFiles(folder, $".*{FolderOwner.Ending}").Any()
-        || File.Exists(Path.Combine(folder, RunFolder.Checkpoints, LooseCheckpoints.Pool + Results.NodeCheckpoints.Identity));
-
     /// <summary>The identity of the run that the folder of checkpoints belongs to; null for none.</summary>
     public RunIdentity? StoredIdentity() => StoredIn(List(Kept!, _owner!));
 

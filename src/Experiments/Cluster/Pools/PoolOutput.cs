@@ -182,9 +182,8 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
     {
         string[] listed = [RunFolder.Experiment, .. _run.Written.Names];
         string[] users = [.. names.Intersect(_run.Named()).Except(listed)];
-        string aside = users is [] ? "" : UnfinishedRun.NewFolderIn(folder.Path, UnfinishedRun.Earlier);
-        foreach (string file in users)
-            DiskFile.Move(_run[file], Path.Combine(aside, file));
+        if (users is not [])
+            UnfinishedRun.SetFilesAside(_run, users);
     }
 
     private void DeleteMetrics()

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Gossip.Core;
 using Gossip.Nodes.Federated;
 using Gossip.Nodes.Federated.Live;
@@ -12,7 +11,7 @@ namespace Gossip.Experiments.Federated;
 /// </summary>
 internal sealed class UpdateLog : IDisposable
 {
-    private readonly StreamWriter _text;
+    private readonly GrowingFile _text;
 
     /// <summary>Begins the file, in place of one that is there.</summary>
     /// <exception cref="InputException">It cannot be written.</exception>
@@ -21,7 +20,7 @@ internal sealed class UpdateLog : IDisposable
         try
         {
             // a killed process leaves all that it has written
-            _text = new(path, append: false, new UTF8Encoding(false)) { NewLine = "\n", AutoFlush = true };
+            _text = new(DiskFile.Open(path, FileMode.Create, FileAccess.Write)) { AutoFlush = true };
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

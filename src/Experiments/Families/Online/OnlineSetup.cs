@@ -347,13 +347,15 @@ internal sealed class OnlineSetup : Setup
     });
 
     /// <summary>The lines that a live stream's settings name.</summary>
-    internal static LineSource LinesOf(StreamSettings s) =>
-        StreamSettings.PortOf(s.Input!) is { } port ? new SocketLines(port) : new TextLines("standard input", InputFile.OpenText(Console.OpenStandardInput(), "standard input"));
+    internal static LineSource LinesOf(StreamSettings s, Action<string>? told) =>
+        StreamSettings.PortOf(s.Input!) is { } port
+            ? new SocketLines(port, told)
+            : new TextLines("standard input", InputFile.OpenText(Console.OpenStandardInput(), "standard input"));
 
     private static LiveStream Live(Experiment experiment, SetupOptions options)
     {
         LineOptions lines = LiveLines.OptionsOf(experiment, ModelStart.Of(experiment));
-        return new(options.Lines ?? LinesOf(experiment.Problem.Stream!), LiveLines.LossOf(experiment, lines), lines);
+        return new(options.Lines ?? LinesOf(experiment.Problem.Stream!, options.Log), LiveLines.LossOf(experiment, lines), lines);
     }
 
     private static LossStream Synthetic(Experiment experiment, StreamSettings s, int node = 0, int nodes = 1)

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Gossip.Core;
 using Gossip.Objectives.Streams;
 
@@ -8,7 +7,7 @@ namespace Gossip.Experiments.Online;
 /// <summary>predictions.csv: what a learner said of each round's first row before it was told, and what that cost. Several targets have a column each.</summary>
 internal sealed class PredictionFile : IDisposable
 {
-    private readonly StreamWriter _text;
+    private readonly GrowingFile _text;
 
     /// <summary>Begins the file; or goes on after a round, and drops what a killed run wrote of later ones.</summary>
     public PredictionFile(string path, RowLoss loss, long after)
@@ -16,7 +15,7 @@ internal sealed class PredictionFile : IDisposable
         bool isNew = after == 0 || !File.Exists(path);
         FileStream file = DiskFile.Open(path, isNew ? FileMode.Create : FileMode.Open, FileAccess.ReadWrite);
         if (!isNew) file.SetLength(file.Position = EndOf(path, after));
-        _text = new(file, new UTF8Encoding(false)) { NewLine = "\n" };
+        _text = new(file);
         if (isNew) _text.WriteLine($"round,{Heads("prediction", loss.Outputs)},{Heads("target", loss.Outputs)},loss");
     }
 

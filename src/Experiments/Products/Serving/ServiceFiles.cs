@@ -73,7 +73,8 @@ internal sealed class ServiceFiles(string folder, int node)
     {
         Directory.CreateDirectory(folder);
         ChecksummedFile.Write(State, Previous, to => service.Save(to, whole: true));
-        DiskFile.Open(Journal, FileMode.Create, FileAccess.Write).Dispose();
+        DiskFile.Delete(Journal);
+        DiskWrite.Finish(OwnerOnly.CreateFile(Journal));
         (_stateLength, _journalLength) = (new FileInfo(State).Length, 0);
         return HashOf(State);
     }
@@ -82,7 +83,7 @@ internal sealed class ServiceFiles(string folder, int node)
     private byte[] Append(LearnerService service, byte[] last)
     {
         using FileStream file = DiskFile.Open(Journal, FileMode.Open, FileAccess.ReadWrite);
-        using BinaryWriter to = new(file);
+        BinaryWriter to = new(file);
         long entryAt = file.Position = _journalLength + sizeof(int);
         service.Save(to, whole: false);
         int length = checked((int)(file.Length - entryAt));
@@ -91,8 +92,9 @@ internal sealed class ServiceFiles(string folder, int node)
         to.Write(hash);
         file.Position = _journalLength;
         to.Write(length);
-        file.Flush(flushToDisk: true);
-        _journalLength = file.Length;
+        long end = file.Length;
+        DiskWrite.Finish(file);
+        _journalLength = end;
         return hash;
     }
 

@@ -53,7 +53,7 @@ internal sealed class ServiceOutput(MemberSetup setup, LearnerService first, Run
         _recordedRows = rows;
         (string path, Row row) = (folder[RunFolder.Metrics], s_columns.Row(cells.Select(cell => (cell.Key, cell.Value))));
         IEnumerable<string> lines = s_columns.Lines([row]).Skip(new FileInfo(path) is { Exists: true, Length: > 0 } ? 1 : 0);
-        ServiceSession.WriteIfPossible(() => File.AppendAllText(path, string.Join('\n', lines) + "\n"));
+        ServiceSession.WriteIfPossible(() => Core.DiskFile.Append(path, lines));
     }
 
     public void WriteModel()

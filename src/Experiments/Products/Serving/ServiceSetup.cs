@@ -60,7 +60,7 @@ internal sealed class ServiceSetup : Setup
 
     internal override Runnable Begin(IProcesses? processes = null)
     {
-        LineSource? lines = Experiment.Serves ? null : _options.Lines ?? OnlineSetup.LinesOf(Experiment.Problem.Stream!);
+        LineSource? lines = Experiment.Serves ? null : _options.Lines ?? OnlineSetup.LinesOf(Experiment.Problem.Stream!, _options.Log);
         return new ServiceRun(this, lines);
     }
 

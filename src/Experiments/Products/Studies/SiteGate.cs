@@ -87,9 +87,7 @@ internal sealed class SiteGate(ProcessPlan plan) : IGate
         string path = Path.Combine(plan.Options.Folder!, FileName);
         try
         {
-            using FileStream log = DiskFile.Open(path, FileMode.Append, FileAccess.Write);
-            log.Write(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(_last, s_json) + "\n"));
-            log.Flush(flushToDisk: true);
+            DiskFile.Append(path, JsonSerializer.Serialize(_last, s_json));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -98,12 +98,16 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
         foreach (string cell in Directory.EnumerateFiles(_folder[Cells], "*.json").Where(cell => System.IO.Path.GetFileNameWithoutExtension(cell) is { Length: >= 6 } name && name.All(char.IsAsciiDigit))) DiskFile.Delete(cell);
     }
 
-    /// <summary>Moves what a sweep has left into another folder.</summary>
-    public void MoveTo(string other)
+    /// <summary>Moves what a sweep has left into a new subfolder, and returns that subfolder's name.</summary>
+    public string SetAside()
     {
+        DiskFile.RequireClosed(s_files.Select(file => _folder[file]));
+        string other = UnfinishedRun.NewFolderIn(Path, UnfinishedRun.Earlier);
         if (Directory.Exists(_folder[Cells])) DiskFile.MoveFolder(_folder[Cells], System.IO.Path.Combine(other, Cells));
         foreach (string file in s_files.Where(file => File.Exists(_folder[file])))
             DiskFile.Move(_folder[file], System.IO.Path.Combine(other, file));
+        UnfinishedRun.AdjustPaths(System.IO.Path.Combine(other, Sweep));
+        return System.IO.Path.GetFileName(other);
     }
 
     /// <summary>Removes what an earlier sweep left, and the folder of the cells.</summary>

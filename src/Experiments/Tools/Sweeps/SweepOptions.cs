@@ -12,6 +12,9 @@ internal sealed record SweepOptions
     /// <summary>Whether what is there is left aside.</summary>
     public bool Fresh { get; init; }
 
+    /// <summary>Whether a sweep that <see cref="Fresh"/> leaves aside is deleted once this one has its results.</summary>
+    public bool Replace { get; init; }
+
     /// <summary>The folder in which the <c>gossip</c> command keeps what it has computed: <c>GOSSIP_CACHE</c>, or one of the user's; null for none.</summary>
     public static string? UsualCache => Running.PlanCache.Folder();
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Stored;
 
@@ -30,6 +31,8 @@ internal static class SweepRunner
         if (KeptDefaults.NoteOn(sweep.Experiments.OfType<Experiment>()) is { } note) options.Notice?.Invoke(note);
         folder.RefuseToReplace();
         bool keepsFile = stored is not null && StoredSweep.Check(sweep, stored, folder, options);
+        using EarlierResult earlier = new(options.Folder, options.Replace, options.Notice);
+        if (stored is null && folder.HasSweep) earlier.Hold(Path.Combine(options.Folder, folder.SetAside()));
         folder.Open();
         if (stored is null) folder.Clear();
         string resolved = sweep.ResolvedFor(folder.Path);
@@ -51,7 +54,10 @@ internal static class SweepRunner
             folder.Remove();
             throw new InputException(rows[0]!.Failure);
         }
-        return SweepOutput.Write(sweep, [.. rows.Select(r => r!)], folder, resolved, threads, Stopwatch.GetElapsedTime(began).TotalSeconds);
+        double seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
+        SweepSummary summary = SweepOutput.Write(sweep, [.. rows.Select(r => r!)], folder, resolved, threads, seconds);
+        earlier.Settle(endedWell: summary.Failed.Count == 0);
+        return summary;
     }
 
     private static void RunAll(Sweep sweep, SweepFolder folder, KnownCells? known, SweepCell[] cells, SweepRow?[] rows, int threads, SweepOptions options)

@@ -24,6 +24,12 @@ internal sealed class ServiceConnection(Socket socket, string remote, ushort ver
     /// <summary>The machine that has dialled this process's port; null where this process has dialled.</summary>
     public IPAddress? Origin { get; init; }
 
+    /// <summary>Whether only the user of the caller protects the port that it has dialled.</summary>
+    public bool NeedsOwnUser { get; init; }
+
+    /// <summary>Whether that caller is of another user.</summary>
+    public bool IsOfOtherUser => NeedsOwnUser && !Core.LocalCaller.IsAdmitted(socket);
+
     /// <summary>Whether the far end may do no more than relay.</summary>
     public bool IsOfRelay { get; set; }
 

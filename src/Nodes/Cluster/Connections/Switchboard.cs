@@ -155,6 +155,7 @@ internal sealed class Switchboard : IDisposable
         ServiceConnection connection = new(socket, socket.RemoteEndPoint?.ToString() ?? "unknown", version)
         {
             Origin = origin is { IsIPv4MappedToIPv6: true } ? origin.MapToIPv4() : origin,
+            NeedsOwnUser = !IsSecured && _listener!.IsLoopback,
         };
         connection.After(_ => socket.NoDelay = true);
         Acceptor.Queue(connection);

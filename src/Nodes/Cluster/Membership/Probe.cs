@@ -11,7 +11,7 @@ namespace Gossip.Nodes.Cluster.Membership;
 /// <param name="Found">What a process there says of itself; null unless it is <see cref="PeerProbe.Same"/>.</param>
 internal sealed record Probe(PeerProbe State, PeerInfo? Found = null)
 {
-    /// <summary>Which end refuses the other's certificate or key, and why; null for all else.</summary>
+    /// <summary>Which end refuses the other's certificate, key or user, and why; null for all else.</summary>
     public string? Refusal { get; private init; }
 
     /// <summary>What is said of a process that is <see cref="PeerProbe.OtherVersion"/>.</summary>
@@ -47,7 +47,7 @@ internal sealed record Probe(PeerProbe State, PeerInfo? Found = null)
             board.Tell(refusal, address.ToString());
             return new(PeerProbe.NobodyThere);
         }
-        catch (WireException refusal) when (refusal.Cause == RefusalCause.Certificate && board.IsSecured)
+        catch (WireException refusal) when (refusal.Cause == (board.IsSecured ? RefusalCause.Certificate : RefusalCause.User))
         {
             return new(PeerProbe.Other) { Refusal = $"{(refusal.ByPeer ? "refuses this process" : "is refused")}: {refusal.Message}" };
         }

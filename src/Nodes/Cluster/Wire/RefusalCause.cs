@@ -50,4 +50,7 @@ internal enum RefusalCause : byte
 
     /// <summary>The process is admitted, but not as a site.</summary>
     Role = 16,
+
+    /// <summary>Another user of the machine has dialled a port without a secret.</summary>
+    User = 17,
 }

@@ -39,11 +39,7 @@ internal class SharedFolder(string path)
         FileStream file = DiskFile.Open(PathOf(name), FileMode.CreateNew, FileAccess.Write);
         try
         {
-            using (file)
-            {
-                write(file);
-                file.Flush(flushToDisk: true);
-            }
+            DiskWrite.To(file, write);
             Written++;
         }
         catch (Exception cause) when (IsFault(cause))

@@ -1,8 +1,6 @@
-using Gossip.Core;
+namespace Gossip.Core;
 
-namespace Gossip.Experiments.Products.Studies;
-
-/// <summary>Writes invitations and keys: whole or not at all, never over another file, and so that only the owner can read them.</summary>
+/// <summary>Writes invitations, keys and secrets: whole or not at all, never over another file, and for their owner alone.</summary>
 internal static class PrivateFile
 {
     /// <exception cref="InputException">The place cannot be written to.</exception>
@@ -11,11 +9,7 @@ internal static class PrivateFile
         string unfinished = $"{path}.{Environment.ProcessId}.tmp";
         try
         {
-            using (FileStream file = OwnerOnly.CreateFile(unfinished))
-            {
-                file.Write(content);
-                file.Flush(flushToDisk: true);
-            }
+            DiskWrite.To(OwnerOnly.CreateFile(unfinished), file => file.Write(content));
             DiskFile.Move(unfinished, path, overwrite: false);
         }
         catch (Exception error)
