@@ -94,13 +94,15 @@ internal sealed class LiveModel(int slots, int outputs)
     public int[] TakeChanged() => _changed.TakeAll();
 
     /// <summary>Writes the scores of a row. Any thread may call it.</summary>
-    public void Score(ReadOnlySpan<Feature> row, Span<double> scores)
+    /// <remarks>It also writes the scores before <see cref="Rescale"/> to <paramref name="blended"/>, unless that is empty.</remarks>
+    public void Score(ReadOnlySpan<Feature> row, Span<double> scores, Span<double> blended = default)
     {
         Span<double> lags = outputs <= 64 ? stackalloc double[outputs] : new double[outputs];
         lock (Gate)
         {
             ScoreLast(row, scores, lags, cuts: true);
             AddBlend(scores, lags);
+            scores[..blended.Length].CopyTo(blended);
             Rescale(scores);
         }
     }

@@ -190,7 +190,11 @@ internal sealed class SparseLearner
         : (1 - 1.0 / _outputs) / _outputs;
 
     /// <summary>Plays a round on a row with its targets, whose loss has a weight. Returns the scores before that, until the next call.</summary>
-    public double[] Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
+    /// <remarks>
+    /// If the row was predicted earlier, the trust judges the blended scores that were <paramref name="served"/> then. Newer weights have
+    /// followed a drift since, and would seem better than any prediction can be.
+    /// </remarks>
+    public double[] Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight, ReadOnlySpan<double> served = default)
     {
         Model.Prefetch(row);
         bool isBeyond = Model.ScoreLast(row, _predicted, _lags, cuts: true);
@@ -225,6 +229,8 @@ internal sealed class SparseLearner
                 _residuals[output] = (slope.Value, slope.Unit);
                 Step(output, slope, weight);
             }
+            if (!served.IsEmpty)
+                Recall(served);
             if (LearnsTrust && HasNumericTargets)
                 ScoreShrinkage.Learn(CountRow(Model.TrustKey), _scores, _residuals, weight, HasBias);
             if (HasNumericTargets && Model.Rows < YoungRows && HasHadBadTarget())
@@ -235,6 +241,18 @@ internal sealed class SparseLearner
                 _trust.Learn(CountRow(Model.TrustKey), _blended, y, weight, RepeatsRows);
         }
         return _trusted;
+    }
+
+    /// <summary>Puts the scores that were served in the place of those that the trust would judge.</summary>
+    private void Recall(ReadOnlySpan<double> served)
+    {
+        for (int output = 0; HasNumericTargets && output < _outputs; output++)
+        {
+            double change = served[output] - _blended[output];
+            _scores[output] += change;
+            _residuals[output].Value += _residuals[output].Unit > 0 ? change / _residuals[output].Unit : 0;
+        }
+        served.CopyTo(_blended);
     }
 
     /// <summary>Compares the mean of the weights with the last point on a row, and calibrates it.</summary>

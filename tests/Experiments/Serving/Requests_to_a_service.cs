@@ -16,6 +16,34 @@ public sealed class Requests_to_a_service
     private readonly Wall _wall = new();
     private readonly List<string> _told = [];
 
+    /// <summary>The effect of each of five words changes about every 300 rows, so old labels say nothing of new rows.</summary>
+    /// <remarks>The second half counts, since no answer can be judged before two delays have passed.</remarks>
+    [Theory]
+    [InlineData(0, 0.95), InlineData(30, 0.97), InlineData(1000, 1.03), InlineData(3000, 1.05)]
+    public void Get_answers_near_the_base_rate_or_better_however_late_the_labels_of_a_drift_come(int delay, double mostShare)
+    {
+        const int Rows = 20_000;
+        LearnerService service = Service(openIds: delay + 1);
+        Random random = new(1);
+        double[] effects = new double[5];
+        List<int> labels = [];
+        double paid = 0;
+        for (int row = 0; row < Rows; row++)
+        {
+            if (row % 60 == 0)
+                effects[random.Next(5)] = 6 * random.NextDouble() - 3;
+            int word = random.Next(5);
+            labels.Add(random.NextDouble() < 1 / (1 + Math.Exp(-effects[word])) ? 1 : 0);
+            JsonNode answer = Predict(service, $$"""{"x": {"word": "w{{word}}"}, "id": {{row}}}""")[0];
+            double chance = answer["prediction"]!.GetValue<double>();
+            paid -= row < Rows / 2 ? 0 : Math.Log(labels[row] == 1 ? chance : 1 - chance);
+            if (row >= delay)
+                Learn(service, $$"""{"id": {{row - delay}}, "y": {{labels[row - delay]}}}""");
+            service.LearnWaiting();
+        }
+        (paid / (Rows / 2) / Entropy(labels[(Rows / 2)..].Average())).ShouldBeLessThan(mostShare);
+    }
+
     [Fact]
     public void Record_the_loss_of_the_prediction_that_was_served()
     {
@@ -289,6 +317,8 @@ public sealed class Requests_to_a_service
         Should.Throw<ServiceRefusal>(() => Learn(process.Find(null), Row + """, "y": 1}""")).Kind.ShouldBe(RefusalKind.Unavailable);
     }
 
+    private static double Entropy(double p) => -p * Math.Log(p) - (1 - p) * Math.Log(1 - p);
+
     private static string WithId(string id) => Row + $$""", "id": "{{id}}"}""";
 
     private static string ErrorOf(JsonNode answer) => answer["error"]!.GetValue<string>();
@@ -322,7 +352,7 @@ public sealed class Requests_to_a_service
         return service;
     }
 
-    private LearnerService Service(RowLoss? loss = null)
+    private LearnerService Service(RowLoss? loss = null, int openIds = 3)
     {
         loss ??= new LogisticRowLoss();
         LineOptions lines = new(0)
@@ -334,7 +364,7 @@ public sealed class Requests_to_a_service
             Classes = new(Labels.Signs, 2, null, takesNew: true),
         };
         SparseLearner learner = new(loss, Labels.Signs, new(1 << 10, 1), hasBias: true, new SeaOmd()) { Node = 3 };
-        LearnerService service = new(learner, loss, lines, new(OpenIds: 3, TimeSpan.FromMinutes(1), _wall), default)
+        LearnerService service = new(learner, loss, lines, new(openIds, TimeSpan.FromMinutes(1), _wall), default)
         {
             Kind = "a test",
             Export = (_, _) => throw new NotSupportedException(),

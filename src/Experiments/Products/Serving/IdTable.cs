@@ -23,13 +23,15 @@ internal abstract record IdRecord(string Id, long Ticks)
     }
 
     /// <summary>Reads those of a model with <paramref name="written"/> outputs, for one with <paramref name="outputs"/>.</summary>
-    public static List<IdRecord> ReadAll(BinaryReader from, int written, int outputs)
+    public static List<IdRecord> ReadAll(BinaryReader from, int written, int outputs, bool hasBlended = true)
     {
         List<IdRecord> records = [];
         while (from.ReadBoolean())
         {
             (string id, long ticks, bool isOpen) = (from.ReadString(), from.ReadInt64(), from.ReadBoolean());
-            records.Add(isOpen ? OpenId.ReadContent(from, id, ticks, written, outputs) : new ClosedId(id, ticks, from.ReadUInt32()));
+            records.Add(
+                isOpen ? OpenId.ReadContent(from, id, ticks, written, outputs, hasBlended) : new ClosedId(id, ticks, from.ReadUInt32())
+            );
         }
         return records;
     }
@@ -37,8 +39,11 @@ internal abstract record IdRecord(string Id, long Ticks)
     protected abstract void WriteContent(BinaryWriter to);
 }
 
-/// <summary>A prediction that waits for its label, with the features and the scores that were served. An appended class has NaN.</summary>
-internal sealed record OpenId(string Id, long Ticks, Feature[] X, double[] Scores) : IdRecord(Id, Ticks)
+/// <summary>
+/// A prediction that waits for its label, with the features, the scores that were served, and these scores before they were rescaled.
+/// A score that is not known, as of an appended class, is NaN.
+/// </summary>
+internal sealed record OpenId(string Id, long Ticks, Feature[] X, double[] Scores, double[] Blended) : IdRecord(Id, Ticks)
 {
     public const long LeaseTicks = 5 * TimeSpan.TicksPerSecond;
 
@@ -48,23 +53,31 @@ internal sealed record OpenId(string Id, long Ticks, Feature[] X, double[] Score
     /// <summary>Whether the lease lasts. One that ends too far ahead was given while the clock was wrong.</summary>
     public bool IsLeased(long now) => Lease.Until - now is >= 0 and <= LeaseTicks;
 
-    public static OpenId ReadContent(BinaryReader from, string id, long ticks, int written, int outputs)
+    public static OpenId ReadContent(BinaryReader from, string id, long ticks, int written, int outputs, bool hasBlended)
     {
-        double[] scores = new double[written];
-        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(scores.AsSpan()));
-        Array.Resize(ref scores, outputs);
-        scores.AsSpan(Math.Min(written, outputs)).Fill(double.NaN);
+        double[] scores = ReadScores(from, written, outputs);
+        double[] blended = ReadScores(from, hasBlended ? written : 0, outputs);
         uint count = from.ReadUInt32();
         Feature[] x = count <= ServiceLimits.WaitingFeatures ? new Feature[count] : throw new InvalidDataException("too many features");
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(x.AsSpan()));
-        return new(id, ticks, x, scores);
+        return new(id, ticks, x, scores, blended);
     }
 
     protected override void WriteContent(BinaryWriter to)
     {
         to.Write(MemoryMarshal.AsBytes<double>(Scores));
+        to.Write(MemoryMarshal.AsBytes<double>(Blended));
         to.Write(X.Length);
         to.Write(MemoryMarshal.AsBytes<Feature>(X));
+    }
+
+    private static double[] ReadScores(BinaryReader from, int written, int outputs)
+    {
+        double[] scores = new double[written];
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(scores.AsSpan()));
+        Array.Resize(ref scores, outputs);
+        scores.AsSpan(Math.Min(written, outputs)).Fill(double.NaN);
+        return scores;
     }
 }
 

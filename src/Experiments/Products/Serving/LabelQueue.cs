@@ -4,8 +4,8 @@ using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Products.Serving;
 
-/// <summary>A row that waits to be learned, with the scores that were served for it, if any.</summary>
-internal readonly record struct LabelledRow(Feature[] X, double[] Y, double Weight, double[]? Served);
+/// <summary>A row that waits to be learned, with the prediction that was served for it, if any.</summary>
+internal readonly record struct LabelledRow(Feature[] X, double[] Y, double Weight, OpenId? Served);
 
 /// <summary>What the other nodes know of some ids.</summary>
 internal sealed class FoundIds
@@ -67,14 +67,14 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
 
     /// <summary>Remembers predictions. Each replaces an earlier one with the same id.</summary>
     /// <exception cref="ServiceRefusal">The queue is closed.</exception>
-    public void Open(List<(string Id, Feature[] X, double[] Scores)> predictions)
+    public void Open(List<(string Id, Feature[] X, double[] Scores, double[] Blended)> predictions)
     {
         lock (_gate)
         {
             RequireOpen();
             long now = Now;
-            foreach ((string id, Feature[] x, double[] scores) in predictions)
-                _ids.Put(new OpenId(id, IdTable.NextTicks(now, _ids.Find(id)), x, scores), now);
+            foreach ((string id, Feature[] x, double[] scores, double[] blended) in predictions)
+                _ids.Put(new OpenId(id, IdTable.NextTicks(now, _ids.Find(id)), x, scores, blended), now);
             _ids.ForgetOldest();
         }
     }
@@ -245,7 +245,7 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
             }
             _ids.Put(new ClosedId(id, IdTable.NextTicks(now, known), hash), now);
         }
-        _waiting.Add(new(x, y, row.Weight, open?.Scores));
+        _waiting.Add(new(x, y, row.Weight, open));
         _waitingFeatures += x.Length;
         return Acceptance.Accepted;
     }

@@ -12,10 +12,8 @@ namespace Gossip.Experiments.Products.Serving;
 internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOptions lines, ServiceLimits limits, CancellationToken stop)
 {
     /// <summary>Begins a saved state. Release 0.3.0 began with the <see cref="Kind"/>, and in the files of nodes with a mark before that.</summary>
-    private const string Mark = "gossip service 4";
-    private const string ThirdMark = "gossip service 3";
-    private const string SecondMark = "gossip service 2";
-    private const string FirstMark = "gossip service 1";
+    private const string Mark = "gossip service ";
+    private const int Version = 5;
 
     private const int SecondsBetweenComplaints = 60;
 
@@ -109,14 +107,15 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     public Prediction[] Predict(IReadOnlyList<LiveLine> rows)
     {
         Prediction[] predictions = new Prediction[rows.Count];
-        List<(string Id, Feature[] X, double[] Scores)>? opened = null;
+        List<(string Id, Feature[] X, double[] Scores, double[] Blended)>? opened = null;
         for (int k = 0; k < rows.Count; k++)
         {
             double[] scores = new double[Weights.Outputs];
-            Weights.Score(rows[k].X, scores);
+            double[] blended = rows[k].Id is null ? [] : new double[Weights.Outputs];
+            Weights.Score(rows[k].X, scores, blended);
             predictions[k] = Prediction.Of(scores, loss, lines.Classes);
             if (rows[k].Id is { } id)
-                (opened ??= []).Add((id, rows[k].X!, scores));
+                (opened ??= []).Add((id, rows[k].X!, scores, blended));
         }
         if (opened is not null)
             Labels.Open(opened);
@@ -195,7 +194,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         LearnAll(rows);
         // A checksummed file hashes each small write apart, which is slow.
         BinaryWriter to = new(new BufferedStream(file.BaseStream, 1 << 16));
-        to.Write(Mark);
+        to.Write($"{Mark}{Version}");
         to.Write(Kind);
         to.Write(Generation);
         to.Write(Reader.KeepsSpelling);
@@ -220,12 +219,12 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         foreach (BinaryReader from in parts)
         {
             string mark = from.ReadString();
-            // The third format only lacks the state of the trust.
-            mark = mark == ThirdMark ? Mark : mark;
-            outputs = OutputsOf(mark is Mark or SecondMark or FirstMark ? from.ReadString() : mark, place);
-            generation = mark is Mark or SecondMark ? from.ReadInt32() : 0;
-            keepsSpelling = mark != Mark || from.ReadBoolean();
-            states.AddRange(mark is Mark or SecondMark ? ReadPart(from, outputs) : ReadFirstFormat(from, outputs));
+            // Version 3 only lacks the state of the trust, and version 4 the blended scores of the open ids.
+            int version = Enumerable.Range(1, Version).FirstOrDefault(each => mark == $"{Mark}{each}");
+            outputs = OutputsOf(version >= 1 ? from.ReadString() : mark, place);
+            generation = version >= 2 ? from.ReadInt32() : 0;
+            keepsSpelling = version < 3 || from.ReadBoolean();
+            states.AddRange(version >= 2 ? ReadPart(from, outputs, hasBlended: version >= 5) : ReadFirstFormat(from, outputs));
         }
         if (generation < Generation)
         {
@@ -246,8 +245,8 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     {
         if (kind == Kind)
             return Weights.Outputs;
-        if (kind.StartsWith(Mark[..^1], StringComparison.Ordinal))
-            throw InputException.At(place, "a checkpoint of another version", $"a '{Mark}'");
+        if (kind.StartsWith(Mark, StringComparison.Ordinal))
+            throw InputException.At(place, "a checkpoint of another version", $"a '{Mark}{Version}'");
         for (int classes = Weights.Outputs - 1; KindWith is not null && classes > 1; classes--)
             if (kind == KindWith(classes))
                 return classes;
@@ -255,12 +254,12 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         throw InputException.At(place, $"a model of {kind}", $"one of {Kind}; {cure}another folder starts anew");
     }
 
-    private List<FeatureState> ReadPart(BinaryReader from, int outputs)
+    private List<FeatureState> ReadPart(BinaryReader from, int outputs, bool hasBlended)
     {
         learner.IsOddStart = !from.ReadBoolean();
         List<FeatureState> states = Weights.Read(from, outputs);
         ReadCounts(from);
-        Labels.RestoreIds(IdRecord.ReadAll(from, outputs, Weights.Outputs));
+        Labels.RestoreIds(IdRecord.ReadAll(from, outputs, Weights.Outputs, hasBlended));
         return states;
     }
 
@@ -276,7 +275,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         for (int left = from.ReadInt32(); left > 0; left--)
         {
             (string id, DateTimeOffset servedAt) = (from.ReadString(), DateTimeOffset.FromUnixTimeMilliseconds(from.ReadInt64()));
-            OpenId open = OpenId.ReadContent(from, id, servedAt.UtcTicks, outputs, Weights.Outputs);
+            OpenId open = OpenId.ReadContent(from, id, servedAt.UtcTicks, outputs, Weights.Outputs, hasBlended: false);
             foreach (ref Feature feature in open.X.AsSpan())
                 if (hasTexts && feature.Value == 1 && !numbers.Contains(feature.Slot))
                     feature = Feature.Text(feature.Slot);
@@ -317,8 +316,8 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     private (double[] Scores, double Loss) Learn(LabelledRow row)
     {
         long outliers = learner.Outliers;
-        double[] before = learner.Learn(row.X, row.Y, row.Weight);
-        double[] scores = row.Served is [.., not double.NaN] served ? served : before;
+        double[] before = learner.Learn(row.X, row.Y, row.Weight, row.Served?.Blended is [.., not double.NaN] blended ? blended : []);
+        double[] scores = row.Served?.Scores is [.., not double.NaN] served ? served : before;
         double paid = row.Weight == 0 ? 0 : row.Weight * loss.Value(scores, [1], row.Y);
         _meter.Add(paid, isRight: ModelScore.ClassOf(scores) == Math.Max(0, row.Y[0]));
         if (outliers == 0 && learner.Outliers > 0)

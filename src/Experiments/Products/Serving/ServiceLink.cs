@@ -151,7 +151,7 @@ internal sealed class ServiceLink(int node, double since, Func<double>? clock)
         while (bytes < BatchBytes && Records.TryDequeue(out IdRecord? record))
         {
             records.Add(record);
-            bytes += 32 + (record is OpenId open ? 12 * (open.X.Length + open.Scores.Length) : 0);
+            bytes += 32 + (record is OpenId open ? 12 * (open.X.Length + 2 * open.Scores.Length) : 0);
         }
         if (model is not null && _leftOfRound == 0)
             (_leftOfRound, _sizeOfRound, _roundAt) = (_keys.Count, _keys.Count, double.PositiveInfinity);
