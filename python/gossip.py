@@ -38,6 +38,7 @@ nodes = int(os.environ.get("OBJECTIVE_NODES", 1))       # of the whole run
 seed = int(os.environ.get("OBJECTIVE_SEED", 1))         # of the experiment
 device = os.environ.get("OBJECTIVE_DEVICE", "cpu")      # of this copy
 _wants_exact = os.environ.get("OBJECTIVE_EXACT") == "1"    # whether the method needs exact gradients
+_is_private = os.environ.get("OBJECTIVE_PRIVATE") == "1"    # whether the saved model may have nothing of the rows beside x
 
 PROTOCOL = 1                                            # docs/reference/objective-protocol.md
 _PICKLE_VERSION = 1                                     # of the state of a Model
@@ -445,6 +446,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
             value.data = new
 
     statistics = _Statistics(modes.adapting() if training else [])
+    if _is_private and statistics.layers:
+        raise ValueError("privacy needs training=False, or layers such as GroupNorm: BatchNorm would save statistics without noise")
     tested: dict = {}
 
     def batch_of(source: Any, rows: Any) -> Any:

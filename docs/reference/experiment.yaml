@@ -486,9 +486,11 @@ privacy:                    # differential privacy; default: none (docs/how-to/p
   noise: null               # instead of epsilon: the standard deviation of the noise, in clips; the run reports epsilon
   delta: null               # the probability that the bound may fail; below 1 over the number of a node's rows, or of clients; default 1E-05
   protects: null            # rows: each node adds noise to its gradients | clients: a trusted server adds noise to the sum of updates; default rows
-  clip: null                # the largest length of a row's gradient, or of a client's update; default 1
+  clip: null                # the largest length of a row's gradient, or of a client's update; a regression must state it; default 1
   adaptive-clip: null       # (protects: clients) for fedavg: the clip follows the median length of the updates; default false
-  generator: null           # seed: a simulation that can be repeated, the default in virtual time | system: secret noise, as always in real time
+  generator: null           # system: secret noise | seed: noise that can be repeated, the default in sweeps; the model then claims no epsilon
+  levels: null              # the public texts of each text column, and the labels of the target, as { ward: [east, west], y: [well, ill] }
+  levels-from-rows: null    # true takes these from the rows instead, without noise; the model then claims no epsilon; default false
 
 cluster:                    # options of a cluster in real time
   time-scale: 0.02          # seconds per unit of time at the start; it adapts to the duration of gradients and exchanges

@@ -425,7 +425,8 @@ public sealed class A_program_hosts_a_node : IDisposable
         GossipNode With(double l2) =>
             new(
                 Parse(
-                    $"problem: {{ loss: least-squares, data: shards, l2: {l2} }}\ngraph: ring:8\nmethod: {{ name: ad-psgd, step-size: 0.01 }}\nprivacy: {{ epsilon: 2 }}\nstop: {{ time: 5 }}"
+                    $"problem: {{ loss: least-squares, data: shards, l2: {l2} }}\ngraph: ring:8\n"
+                        + "method: { name: ad-psgd, step-size: 0.01 }\nprivacy: { epsilon: 2, clip: 1 }\nstop: { time: 5 }"
                 ),
                 Options([.. Enumerable.Range(0, 8)]) with
                 {

@@ -49,7 +49,8 @@ public sealed class Trust_on_a_cluster : IDisposable
     [InlineData("clients")]
     public void A_private_run_ends_with_its_budget(string protects)
     {
-        Running run = Start(2, [.. protects == "rows" ? [] : s_server, $"privacy={{ noise: 20, protects: {protects} }}", "stop={ epsilon: 2 }"]);
+        string privacy = $"privacy={{ noise: 20, clip: 1, protects: {protects} }}";
+        Running run = Start(2, [.. protects == "rows" ? [] : s_server, privacy, "stop={ epsilon: 2 }"]);
         run.Code().ShouldBe(0, run.Said);
         JsonNode summary = _lab.Summary("out");
         (summary["stop_reason"]!.GetValue<string>(), summary["privacy"]!["is_simulated"]!.GetValue<bool>()).ShouldBe(("budget", false));
@@ -59,7 +60,9 @@ public sealed class Trust_on_a_cluster : IDisposable
     [FullFact]
     public void A_private_server_that_is_killed_releases_no_round_again_and_tells_what_it_has_spent()
     {
-        string[] node = ["node", "lab.yaml", "--nodes", "0-7", "--checkpoint", "kept", .. ((string[])[.. s_server, "privacy={ noise: 20, protects: clients }", "stop={ epsilon: 2 }", "cluster.checkpoint-every=1000"]).Select(change => $"--set={change}")];
+        string[] changes =
+            [.. s_server, "privacy={ noise: 20, clip: 1, protects: clients }", "stop={ epsilon: 2 }", "cluster.checkpoint-every=1000"];
+        string[] node = ["node", "lab.yaml", "--nodes", "0-7", "--checkpoint", "kept", .. changes.Select(change => $"--set={change}")];
         Running first = _lab.Start(s_secret, node);
         string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
         first.Tells("the privacy budget is spent");
@@ -76,7 +79,8 @@ public sealed class Trust_on_a_cluster : IDisposable
     [FullFact]
     public void In_virtual_time_noise_and_lies_have_the_bits_of_one_process()
     {
-        string[] changes = ["method=ad-psgd", "privacy.epsilon=3", "stop={ time: 30 }", "exchange.clip=0.1", "nodes.attack={ kind: sign, nodes: [3] }"];
+        const string Privacy = "privacy={ epsilon: 3, clip: 1, generator: seed }";
+        string[] changes = ["method=ad-psgd", Privacy, "stop={ time: 30 }", "exchange.clip=0.1", "nodes.attack={ kind: sign, nodes: [3] }"];
         _lab.Start(["run", "lab.yaml", "--out", "one", .. changes.Select(change => $"--set={change}")]).Code().ShouldBe(0);
         Start(2, [.. changes, "runtime.time=virtual"]).Code().ShouldBe(0);
         _lab.Summary("out")["digest"]!.GetValue<string>().ShouldBe(_lab.Summary("one")["digest"]!.GetValue<string>());

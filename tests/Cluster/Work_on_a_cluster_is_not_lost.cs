@@ -140,7 +140,7 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
 
     private Running Node(string nodes, string folder, params string[] more)
     {
-        string[] changes = ["--set=method=ad-psgd", "--set=privacy={ noise: 4 }", "--set=stop={ epsilon: 3.4 }"];
+        string[] changes = ["--set=method=ad-psgd", "--set=privacy={ noise: 4, clip: 1 }", "--set=stop={ epsilon: 3.4 }"];
         return _lab.Start(s_secret, ["node", "lab.yaml", "--nodes", nodes, "--checkpoint", folder, .. changes, .. more]);
     }
 

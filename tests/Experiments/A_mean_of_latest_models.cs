@@ -55,7 +55,7 @@ public sealed class A_mean_of_latest_models : IDisposable
     [InlineData("method.local={ steps: 10, correction: scaffold }", 1e-9)]
     [InlineData("method.local={ batch: 4, decay: 1 }", 0.03)]
     [InlineData("method.local={ steps: 3, optimizer: adam, decay: 1 }", 0.4)]
-    [InlineData("privacy={ noise: 0.01, clip: 20 }", 0.03)]
+    [InlineData("privacy={ noise: 0.01, clip: 20, generator: seed }", 0.03)]
     public void Reaches_the_pooled_fit_with(string change, double tolerance) => Model(change).ShouldBe(UnequalSites.Fit, tolerance);
 
     [Theory]
@@ -195,7 +195,8 @@ public sealed class A_mean_of_latest_models : IDisposable
 
     [Fact]
     public void Does_not_amplify_the_noise_of_privacy_by_default() =>
-        Model("privacy={ noise: 2 }").ShouldBe(Model("privacy={ noise: 2 }", "method.momentum=0"));
+        Model("privacy={ noise: 2, clip: 1, generator: seed }")
+            .ShouldBe(Model("privacy={ noise: 2, clip: 1, generator: seed }", "method.momentum=0"));
 
     [Fact]
     public void Advises_a_shorter_step_once_its_loss_no_longer_falls() =>

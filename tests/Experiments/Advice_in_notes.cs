@@ -14,7 +14,7 @@ public sealed class Advice_in_notes : IDisposable
     private const string Server = "graph=null;clients=4;";
     private const string Learner = "graph=null;stop={ rounds: 40 };";
     private const string Lasso = "problem.regulariser={ l1: 0.01 }";
-    private const string Private = "method={ name: dgd, step-size: 0.01 };privacy={ epsilon: 3, delta: 0.001 }";
+    private const string Private = "method={ name: dgd, step-size: 0.01 };privacy={ epsilon: 3, delta: 0.001, clip: 1, generator: seed }";
 
     private static readonly Dictionary<string, string> s_files = new()
     {
@@ -136,7 +136,6 @@ public sealed class Advice_in_notes : IDisposable
     [InlineData("overdispersion", "method.standard-errors", "method=newton;stop=null;problem={ data: counts.csv, loss: poisson }")]
     [InlineData("raise stop.time", "method", "method=lbfgs;stop.time=9;problem={ data: alike.csv, loss: logistic, l2: 0.001 }")]
     [InlineData("privacy is simulated", "privacy.generator", Private)]
-    [InlineData("epsilon does not cover the texts", "problem.categories", "problem.data=texts.csv;problem.categories=auto;" + Private)]
     [InlineData(
         "on the edge of the default domain",
         "method.domain",

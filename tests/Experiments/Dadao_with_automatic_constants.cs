@@ -47,7 +47,7 @@ public sealed class Dadao_with_automatic_constants : IDisposable
     [InlineData("problem.batch=16", "paper")]
     [InlineData("problem.batch=16;problem.l2=0;record.optimum=never", "paper")]
     [InlineData($"problem.batch=16;{Lasso}", "paper")]
-    [InlineData("privacy.epsilon=30", "tuned")]
+    [InlineData("privacy={ epsilon: 30, generator: seed }", "tuned")]
     [InlineData(Lasso, "tuned")]
     [InlineData("problem.domain.ball=2", "tuned")]
     [InlineData("method.constants=tuned", "tuned")]
@@ -65,7 +65,7 @@ public sealed class Dadao_with_automatic_constants : IDisposable
         result.Summary.TestLoss!.Value.ShouldBeLessThan(0.85 * Math.Log(2));
     }
 
-    [Theory, InlineData("problem.batch=16"), InlineData("privacy.epsilon=3"), InlineData(Lasso)]
+    [Theory, InlineData("problem.batch=16"), InlineData("privacy={ epsilon: 3, generator: seed }"), InlineData(Lasso)]
     public void Are_the_advice_to_a_file_that_names_adaptive_ones(string change)
     {
         Should.Throw<InputException>(() => Read("method.constants=adaptive", change)).Message.ShouldContain("expected auto,");

@@ -15,7 +15,10 @@ public sealed class Every_key_counts : IDisposable
 
     /// <summary>Keys that count only where tables have gaps or texts, which others test.</summary>
     private static readonly string[] s_ofSomeTables =
-        ["problem.missing", "problem.categories", "problem.dates", "problem.not-missing", "problem.encoding", "problem.reference"];
+    [
+        "problem.missing", "problem.categories", "problem.dates", "problem.not-missing", "problem.encoding", "problem.reference",
+        "privacy.levels-from-rows",
+    ];
 
     /// <summary>A value of each key that is not its default; two where the first is that of some kind of run.</summary>
     private static readonly Dictionary<string, string> s_values = new()
@@ -86,6 +89,7 @@ public sealed class Every_key_counts : IDisposable
         ["nodes.downtime.file"] = "away.csv",
         ["nodes.speed"] = "{ 0: 0.5 }", ["nodes.speed-correction"] = "true", ["nodes.overlap"] = "false", ["nodes.timed-gradients"] = "true", ["nodes.gradient-times"] = "exponential", ["nodes.sigma"] = "1", ["nodes.downtime.fraction"] = "0.5", ["nodes.downtime.mean-duration"] = "3", ["links.latency"] = "0.3", ["links.latencies"] = "edges.txt", ["links.gradient-ms"] = "3", ["links.timing"] = "cluster",
         ["privacy.epsilon"] = "2", ["privacy.noise"] = "3", ["privacy.delta"] = "1e-3", ["privacy.protects"] = "clients|rows", ["privacy.clip"] = "0.3", ["privacy.adaptive-clip"] = "true", ["privacy.generator"] = "system",
+        ["privacy.levels"] = "{ client: [0, 1, 2, 3] }", ["privacy.levels-from-rows"] = "true",
         ["method.aggregator.kind"] = "median", ["method.aggregator.liars"] = "0", ["method.aggregator.nearest-neighbour-mixing"] = "true", ["method.aggregator.clip"] = "0.01",
         ["nodes.attack.kind"] = "silent", ["nodes.attack.nodes"] = "[2]", ["nodes.attack.factor"] = "2", ["nodes.attack.value"] = "-3",
         ["exchange.clip"] = "0.001", ["exchange.adaptive-clip"] = "true", ["exchange.secure"] = "true", ["exchange.range"] = "1",
@@ -147,7 +151,8 @@ public sealed class Every_key_counts : IDisposable
         ["groups"] = Rows + "least-squares, regulariser: { group: 0.01 } }\nmethod: nids\ngraph: ring:4" + Short,
         ["newton"] = Rows + "softmax, l2: 0.1 }\nmethod: newton\ngraph: ring:4\n",
         ["dispatch"] = "problem: { data: grid.csv, loss: dispatch }\nmethod: nids\ngraph: ring:4" + Short,
-        ["private"] = Rows + "least-squares }\nmethod: { name: fedavg, local: { steps: 2 } }\nclients: { count: 4 }\nprivacy: { noise: 1, protects: clients }" + Short,
+        ["private"] = Rows + "least-squares }\nmethod: { name: fedavg, local: { steps: 2 } }\nclients: { count: 4 }\n"
+            + "privacy: { noise: 1, protects: clients, clip: 1, generator: seed }" + Short,
         ["lies"] = Rows + "least-squares }\nmethod: dgd\ngraph: ring:4\nnodes: { attack: { kind: sign, nodes: [1] } }" + Short,
     };
 

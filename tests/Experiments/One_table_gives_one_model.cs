@@ -303,7 +303,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: diff2 }")]
     [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: adadagrad }")]
     [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, local: { steps: 2 }, protocol: { kind: curriculum, b: 0.999 } }")]
-    [InlineData("method={ name: dgd, step-size: 0.02 }", "privacy={ noise: 0.01, clip: 100 }")]
+    [InlineData("method={ name: dgd, step-size: 0.02 }", "privacy={ noise: 0.01, clip: 100, generator: seed }")]
     public void Whose_intercepts_no_penalty_shrinks(params string[] changes)
     {
         DrawnTable table = Draw(1, classes: 2);

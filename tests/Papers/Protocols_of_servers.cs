@@ -139,7 +139,7 @@ public sealed class Protocols_of_servers : IDisposable
     [Fact]
     public void Diff2_says_what_its_epsilon_is_worth_and_stays_within_it()
     {
-        string[] changes = ["method.protocol=diff2", "privacy.epsilon=1"];
+        string[] changes = ["method.protocol=diff2", "privacy={ epsilon: 1, generator: seed }"];
         Summary simulated = _bench.Run(changes);
         (simulated.Privacy!.IsSimulated, simulated.Gradients).ShouldBe((true, 8 * 19));
         simulated.Privacy.Epsilon.ShouldBeInRange(0.999, 1);
@@ -151,7 +151,7 @@ public sealed class Protocols_of_servers : IDisposable
 
     [Theory]
     [InlineData("method.protocol={ kind: adadagrad, test: augmented, bound: 0.3 }", "clients.round-times=F80")]
-    [InlineData("method.protocol={ kind: diff2, every: 4 }", "clients.round-times=F80", "privacy.epsilon=1")]
+    [InlineData("method.protocol={ kind: diff2, every: 4 }", "clients.round-times=F80", "privacy={ epsilon: 1, generator: seed }")]
     [InlineData("method.protocol={ kind: curriculum, clients: anti, rounds: 8 }", "method.local.steps=4", "method.local.batch=8")]
     public void Are_the_same_on_actors_and_after_a_checkpoint(params string[] changes)
     {

@@ -127,7 +127,7 @@ public sealed class Without_gradients : IDisposable
     [InlineData("method.sigma", "method={ name: cbo, sigma: 1.5 }")]
     [InlineData("method.gossip-steps", "method={ name: cbo, gossip-steps: 2 }")]
     [InlineData("problem.batch", "method=fzoos", "problem={ loss: least-squares, data: q.csv, batch: 1 }")]
-    [InlineData("with privacy", "method=cbo", "problem={ loss: least-squares, data: q.csv }", "privacy={ noise: 1 }")]
+    [InlineData("with privacy", "method=cbo", "problem={ loss: least-squares, data: q.csv }", "privacy={ noise: 1, clip: 1 }")]
     [InlineData("nodes.attack.kind", "method=cbo", "nodes.attack={ kind: sign, nodes: [1] }")]
     public void Refuse_what_they_cannot_take(string place, params string[] changes) => Should.Throw<InputException>(() => _bench.Run(changes)).Message.ShouldContain(place);
 

@@ -106,6 +106,7 @@ internal static partial class ProgramProblems
             Seed = experiment.Seed,
             IsOnline = isOnline,
             NeedsExact = experiment.Method is Methods.Fits.LbfgsOptions,
+            IsPrivate = experiment.HasSecretNoise,
             KeepsState = experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer, State: Methods.Federated.OptimizerState.Keep },
             Devices = [.. (devices ?? Enumerable.Repeat("cpu", nodes)).Take(Math.Min(threads, nodes))],
             SpareCopies = all is null ? spare : 0,

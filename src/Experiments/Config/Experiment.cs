@@ -178,6 +178,13 @@ public sealed record Experiment
     /// <summary>Whether nobody can compute its noise.</summary>
     internal bool HasSecretNoise => Privacy is not null && (Runtime.IsReal || Privacy.Generator == PrivacySettings.System);
 
+    /// <summary>Whether no row may decide which features and classes the model has.</summary>
+    internal bool DeclaresLevels => Privacy is { Levels: not null } || (HasSecretNoise && !Privacy!.LevelsFromRows);
+
+    /// <summary>How the columns of files are understood, with the levels of a private run.</summary>
+    internal ColumnOptions ColumnKeys =>
+        DeclaresLevels ? Problem.Table.Declaring(Privacy!.Levels ?? new Dictionary<string, IReadOnlyList<string>>()) : Problem.Table;
+
     /// <summary>Whether DADAO measures its constants as it runs.</summary>
     internal bool IsAdaptive => Method is Dadao { IsAdaptive: true };
 
@@ -335,7 +342,7 @@ public sealed record Experiment
         Record.Measures.Contains(measure) || Method.Measures.Contains(measure) || Stop.Asks(measure.Replace('-', '_')) || measure == "epsilon" && Privacy is not null;
 
     /// <summary>How the columns of files are understood, with what only fits admit.</summary>
-    internal ColumnOptions TableOptions => Problem.Table with
+    internal ColumnOptions TableOptions => ColumnKeys with
     {
         Cluster = (Method as Methods.Fits.NewtonOptions)?.Cluster,
         IsOfFit = Profile.IsFit,

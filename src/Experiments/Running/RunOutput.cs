@@ -78,7 +78,7 @@ internal static class RunOutput
         if (Summaries.Worse(setup, run) is { } worse)
             options.Notice?.Invoke(worse);
         PrivacyFacts? privacy = run.Privacy ?? PrivacyFacts.Of(setup, stop);
-        run.Witness.Leave(privacy is null ? folder : ModelStamp.Of(setup.Experiment, privacy, setup.KeyFromRows, run.Reason).On(folder));
+        run.Witness.Leave(privacy is null ? folder : ModelStamp.Of(setup.Experiment, privacy).On(folder));
         Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Home, privacy, stop), folder);
         OneProcess? alone = setup.Study is null ? OneProcess.After(setup, summary, options) : null;
         string? price = Price.Of(setup, summary, options);

@@ -200,9 +200,6 @@ internal abstract class Setup : IDisposable
     /// <summary>How long a trial of a step size runs.</summary>
     internal virtual double TrialTime => StepSearch.Gradients;
 
-    /// <summary>The key whose default this setup took from the rows; null where the file alone tells that.</summary>
-    internal virtual string? KeyFromRows => null;
-
     /// <summary>How many gradients some nodes should have taken by a time; 0 where that is not known.</summary>
     internal virtual double ExpectedGradients(double time, IEnumerable<int> nodes) => 0;
 

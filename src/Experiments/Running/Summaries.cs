@@ -100,7 +100,7 @@ internal static class Summaries
         Dispatch = summary.Dispatch,
         Privacy = summary.Privacy,
         Fit = summary.Fit,
-        Disclosure = [.. setup.Description.Disclosures(summary) ?? Disclosure.Table(setup.Experiment, setup.Features)],
+        Disclosure = [.. setup.Description.Disclosures(summary) ?? Disclosure.Table(setup.Experiment)],
         Graph = setup.Drawn,
         NodeErrors = RelativeNodeErrors(summary),
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),

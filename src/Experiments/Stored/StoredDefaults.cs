@@ -16,6 +16,8 @@ internal static class StoredDefaults
         ["method.combine"] = "differences",
         ["method.constants"] = "paper",
         ["method.name"] = "dadao",
+        ["privacy.generator"] = "seed",
+        ["privacy.levels-from-rows"] = "true",
         ["problem.bias"] = "false",
         ["problem.categories"] = "auto",
         ["problem.dates"] = "text",
@@ -57,12 +59,14 @@ internal static class StoredDefaults
         ["nodes.gradient-times"] = "nodes.sigma",
     };
 
-    /// <summary>The defaults of an experiment's keys. Networks chose their method otherwise, and fits their weights.</summary>
+    /// <summary>
+    /// The defaults of an experiment's keys. Networks chose their method otherwise, and fits their weights. Noise in real time was secret.
+    /// </summary>
     public static Dictionary<string, string> Of(Experiment experiment) =>
         s_defaults
             .Where(each => each.Key != "method.name" || experiment.Problem.Network is null)
             .Where(each => each.Key != "clients.weights" || experiment is not { Profile.IsFit: true, Problem.Program: null })
-            .ToDictionary();
+            .ToDictionary(each => each.Key, each => each.Key == "privacy.generator" && experiment.Runtime.IsReal ? "system" : each.Value);
 
     /// <summary>All stored defaults of a document, with these if an earlier release has stored it.</summary>
     public static Dictionary<string, string> Of(Document document, Experiment experiment) =>

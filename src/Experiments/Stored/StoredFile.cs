@@ -55,6 +55,8 @@ internal sealed record StoredFile(int? Edition, YamlMappingNode Defaults)
         if (!tree.Children.TryAdd(FormatKey, $"{FirstFormat}"))
             return;
         Upgrade(tree, EditionIn(tree) ?? Releases.OfFirstInvitations, isReal: true);
+        // Sites begin a new run, in which a regression must state what was its default.
+        (tree.At("privacy") as YamlMappingNode)?.Children.TryAdd("clip", "1");
         tree.Take(Releases.Key);
     }
 

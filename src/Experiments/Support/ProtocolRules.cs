@@ -27,7 +27,7 @@ internal static class ProtocolRules
             },
             new Rule<ServerOptions>("protocol-without-noise", Reason.Unsound)
             {
-                Example = Example.Server("method.protocol=curriculum", "privacy={ noise: 1 }"),
+                Example = Example.Server("method.protocol=curriculum", "privacy={ noise: 1, clip: 1 }"),
                 Check = (e, method) =>
                     e.Privacy is not null && ProtocolOf(method) is { IsPrivate: false } protocol
                         ? new("method.protocol.kind", $"none with privacy: {Catalogue.NameOf(protocol)} reads the rows without noise")
@@ -35,7 +35,7 @@ internal static class ProtocolRules
             },
             new Rule<ServerOptions>("protocol-with-private-clients", Reason.Unsound)
             {
-                Example = Example.Server("method.protocol=diff2", "privacy={ noise: 1, protects: clients }"),
+                Example = Example.Server("method.protocol=diff2", "privacy={ noise: 1, clip: 1, protects: clients }"),
                 Check = (e, method) =>
                     e.Privacy is { IsOfRows: false } && ProtocolOf(method) is { } protocol
                         ? new("privacy.protects", $"rows: {Catalogue.NameOf(protocol)} does not hide whole clients")

@@ -52,7 +52,7 @@ internal static class SiteRules
         new Rule<MethodOptions>("private-row-counts-at-sites", Reason.Unsound)
         {
             Where = RunsOn.Sites,
-            Example = Example.Graph("method=ad-psgd", "privacy={ noise: 1 }", "clients.weights=samples"),
+            Example = Example.Graph("method=ad-psgd", "privacy={ noise: 1, clip: 1 }", "clients.weights=samples"),
             Check = (e, _) =>
                 e is { Privacy: not null, Clients.CountsRows: true } ? new("clients.weights", $"uniform, or a list: {NoCounts}") : null,
         },
@@ -61,9 +61,9 @@ internal static class SiteRules
             Where = RunsOn.Sites,
             Example = Example.Graph("method=ad-psgd", "privacy={ noise: 1 }", "problem.loss=softmax"),
             Check = (e, _) =>
-                e is { Privacy: not null, Problem: { Classes: null } problem }
+                e is { Privacy.Levels: null, Problem: { Classes: null } problem }
                 && (problem.OfRows?.Labels == Labels.Classes || problem.Network is { ReturnsLoss: false })
-                    ? new("problem.classes", $"the number of classes: {NoCounts}")
+                    ? new("problem.classes", $"the number of classes, or their labels in privacy.levels: {NoCounts}")
                     : null,
         },
         new Rule<MethodOptions>("endless-study", Reason.NoEffect)

@@ -120,7 +120,7 @@ public static class Runner
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, SendsRequests = services is not null, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         // a program that has crashed can no longer be asked
         if (experiment.Problem.Program is not null) _ = Interruptible.Run(() => setup.Identity, options.Stop);
-        if (checkpoint is null) ExactStatistics.Refuse(setup.Experiment);
+        if (checkpoint is null) PrivacyRules.RefuseNewRun(setup.Experiment);
         bool isAnyRun = checkpoint is null || (experiment.Serves && checkpoint.IsOfService);
         if (!isAnyRun && !StoredSimulation.GoesOnExactly(checkpoint!, setup, folder))
         {

@@ -87,7 +87,7 @@ public static class Trainer
     {
         SupportTable.Require(experiment, RunsOn.OneProcess, isNew: true);
         using Setup setup = Setup.Of(experiment, new() { Predicts = false, Stop = stop });
-        ExactStatistics.Refuse(setup.Experiment);
+        PrivacyRules.RefuseNewRun(setup.Experiment);
         using Session session = new(setup) { Progressed = progress => options.Progress?.Report(progress) };
         StopReason reason = session.Run(stop);
         if (reason == StopReason.Interrupted)

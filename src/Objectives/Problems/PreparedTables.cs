@@ -110,7 +110,8 @@ internal sealed record PreparedTables(
         if (ofFit is null && options is { Test: not null, Classes: null } && test is not null && (labels is Labels.Classes or Labels.Signs)) ClassLabels.RequireKnown(test, tables);
         if (ofFit is null && loss is CoxLoss && tables[0].Outputs == 1) ofFit = new ClassLabels(all, isAll || sums is not null, notes, sums).ToEvents(columns.Positive);
         if (ofFit is null && loss is LogisticLoss && columns is { IsOfFit: true, Positive: null }) new ClassLabels(all, true, notes, sums).RefuseProportions();
-        (int classes, IReadOnlyList<string> names) = ofFit is not null ? (2, ofFit) : Preparation.Classes(all, labels, notes, options.Classes, columns.Positive, isAll || sums is not null, sums);
+        (int classes, IReadOnlyList<string> names) = ofFit is not null ? (2, ofFit) : Preparation.Classes(
+            all, labels, notes, options.Classes, columns.Positive, isAll || sums is not null, sums, columns.Levels is not null);
         notes.AddRange(SiteDifferences.WithoutRows(described.Where(site => tables[site.Node].Rows == 0).Select(site => site.Site)));
         if (loss is CoxLoss) notes.AddRange(SiteDifferences.WithoutEvents(described.Where(site => tables[site.Node] is { Rows: > 0 } rows && rows.Targets.Max() < 1).Select(site => site.Site)));
         // The labels are final here, so a split by labels gives the rows that the nodes will have.

@@ -148,7 +148,7 @@ internal static class SiteProblem
         const string Why = "with privacy, nothing that is counted in a site's rows leaves it";
         if (options.Table.All is null && options.CountsRows)
             throw InputException.At("clients.weights", "'samples'", $"uniform, or a list: {Why}");
-        if (options.Table.All is null && options is { Targets: Labels.Classes, Classes: null })
+        if (options is { Table: { All: null, Levels: null }, Targets: Labels.Classes, Classes: null })
             throw InputException.At("problem.classes", "nothing", $"the number of classes: {Why}");
         return PreparedTables.Of(options, mine, options.LossOfRow, own, reading)
             ?? throw InputException.At(

@@ -143,6 +143,7 @@ internal sealed class ProgramCopy : IDisposable
         start.Environment["OBJECTIVE_SEED"] = options.Seed.ToString(CultureInfo.InvariantCulture);
         start.Environment["OBJECTIVE_DEVICE"] = device;
         start.Environment["OBJECTIVE_EXACT"] = options.NeedsExact ? "1" : "0";
+        start.Environment["OBJECTIVE_PRIVATE"] = options.IsPrivate ? "1" : "0";
         if (options.Data is not null) start.Environment["OBJECTIVE_DATA"] = options.Data;
         // sums over several threads have other bits, and copies would fight for the cores
         start.Environment.TryAdd("OMP_NUM_THREADS", "1");

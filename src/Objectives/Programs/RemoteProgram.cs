@@ -23,7 +23,8 @@ internal sealed class RemoteProgram(IDeviceProcesses processes, string device)
                 device,
                 options.Patience,
                 options.Place,
-                options.NeedsExact
+                options.NeedsExact,
+                options.IsPrivate
             );
             to.Write(JsonSerializer.Serialize(start));
             to.Write(MemoryMarshal.AsBytes(new ReadOnlySpan<Request>(in request)));
@@ -72,7 +73,8 @@ internal sealed class RemoteProgram(IDeviceProcesses processes, string device)
         string Device,
         TimeSpan Patience,
         string Place,
-        bool NeedsExact
+        bool NeedsExact,
+        bool IsPrivate
     )
     {
         public ProgramOptions Options() =>
@@ -86,6 +88,7 @@ internal sealed class RemoteProgram(IDeviceProcesses processes, string device)
                 Patience = Patience,
                 Place = Place,
                 NeedsExact = NeedsExact,
+                IsPrivate = IsPrivate,
             };
     }
 }

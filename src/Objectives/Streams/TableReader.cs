@@ -32,7 +32,8 @@ internal sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<stri
         if (scale != 1) Preparation.Divide([table], scale);
         Standardisation? standard = standardise ? Preparation.Standardise([table], test: null) : null;
         notes.AddRange(standard?.Notes ?? []);
-        (int classes, IReadOnlyList<string> names) = Preparation.Classes([table], loss.Labels, notes, positive: columns.Positive);
+        (int classes, IReadOnlyList<string> names) =
+            Preparation.Classes([table], loss.Labels, notes, positive: columns.Positive, areDeclared: columns.Levels is not null);
         FeatureMap features = FeatureMap.Of(table, scale, standard, bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
         features = features.After(matrix).With(read.Spelling) with { SpareFills = spare, Kinds = read.Kinds };
         if (bias) table = Preparation.WithBias(table);

@@ -33,7 +33,7 @@ public sealed class Runs_of_the_ninth_release() : StoredRelease(Commit, Port)
 
     [Theory]
     [InlineData("problem.batch=16")]
-    [InlineData("privacy.epsilon=3")]
+    [InlineData("privacy={ epsilon: 3, generator: seed }")]
     [InlineData("problem.regulariser.l1=0.01")]
     [InlineData("method=ad-psgd")]
     public void A_file_of_gossip_new_serves_other_keys_and_methods(string change)

@@ -81,13 +81,21 @@ internal static class StoredNumbers
     private static JsonNode Read(string path)
     {
         if (path.EndsWith(".json", StringComparison.Ordinal))
-            return StoredColumns.Migrate(JsonNode.Parse(File.ReadAllText(path)))!;
+            return WithoutFalseClaim(StoredColumns.Migrate(JsonNode.Parse(File.ReadAllText(path)))!, path);
         string[][] lines = [.. File.ReadLines(path).Select(line => line.Split(','))];
         string[] header = StoredColumns.Header(lines[0]);
         return new JsonArray([.. lines.Skip(1).Select(Row)]);
 
         JsonObject Row(string[] cells) =>
             new(header.Zip(cells, (head, cell) => KeyValuePair.Create(head, (JsonNode?)cell)).DistinctBy(cell => cell.Key));
+    }
+
+    /// <summary>Earlier releases wrote an epsilon into models whose noise followed from the seed. Their summaries keep it.</summary>
+    private static JsonNode WithoutFalseClaim(JsonNode file, string path)
+    {
+        if (Path.GetFileName(path) == "model.json" && (bool?)file["privacy"]?["is_simulated"] == true)
+            file["privacy"] = new JsonObject { ["not_covered"] = new JsonArray("privacy.generator") };
+        return file;
     }
 
     private static IEnumerable<string> Differences(string place, JsonNode? then, JsonNode? now, (double, double) tolerance) =>

@@ -94,6 +94,17 @@ public sealed class What_releases_stored : IDisposable
         StoredNumbers.FileShouldStay(_shell[$"stored/{run}.expected.json"], _shell[$"stored/{run}/summary.json"], relative, absolute);
     }
 
+    [Theory]
+    [InlineData("privacy.generator", "--resume", "stored/private-interrupted")]
+    [InlineData("privacy.levels-from-rows", "stored/private/experiment.yaml", "--set", "privacy.generator=system", "--out", "again")]
+    public void A_private_run_keeps_its_keys_and_claims_no_epsilon_for_them(string key, params string[] arguments)
+    {
+        Open("6176e78f");
+        Succeeds(["run", .. arguments]);
+        JsonNode stamp = JsonNode.Parse(_shell.Read($"{arguments[^1]}/model.json"))!["privacy"]!;
+        stamp.ToJsonString().ShouldBe($$"""{"not_covered":["{{key}}"]}""");
+    }
+
     /// <summary>The first release stored no hashes of its data, so nothing tells other data from other rules.</summary>
     [Theory]
     [InlineData("gossip")]

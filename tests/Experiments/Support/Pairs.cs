@@ -14,7 +14,7 @@ internal static class Pairs
         ("bounds", "problem.domain=nonnegative"),
         ("bits", "exchange.bits=4"),
         ("dither", "messages=dither"),
-        ("privacy", "privacy={ noise: 1 }"),
+        ("privacy", "privacy={ noise: 1, clip: 1 }"),
         ("secure sums", "exchange.secure=true"),
         ("clip", "exchange.clip=1"),
         ("aggregator", "method.aggregator={ kind: median, liars: 1 }"),

@@ -12,9 +12,7 @@ public sealed partial class One_row_among_private_ones : IDisposable
 {
     private const int Rows = 40;
     private const double Noise = 1e6;
-    private const string OfTable = "problem={ data: rows.csv, l2: 0.1, ";
-    private const string OfStream = "problem={ stream: { file: rows.csv, loss: ";
-    private const string Secret = "privacy: { noise: 1, generator: system }\nstop: { time: 6 }\nrecord: { every: 1 }";
+    private const string Secret = "privacy: { noise: 1 }\nstop: { time: 6 }\nrecord: { every: 1 }";
     private readonly Bench _bench = new($"problem: {{ loss: logistic, l2: 0.1, data: rows.csv }}\ngraph: ring:4\n{Secret}");
 
     public One_row_among_private_ones() => _bench.Write("rows.csv", Cancer.Split(1)[0]);
@@ -47,41 +45,18 @@ public sealed partial class One_row_among_private_ones : IDisposable
             }
         });
 
-    [Theory]
-    [InlineData(OfTable + "loss: logistic }", "Ada", "1", "the texts of ward", "problem.categories")]
-    [InlineData(OfTable + "loss: softmax, drop: ward }", "east", "777", "the labels of the classes", "problem.classes")]
-    [InlineData(OfTable + "loss: logistic };graph=null;clients=4;method=fedavg", "Ada", "1", "the texts of ward", "problem.categories")]
-    [InlineData(OfStream + "logistic } };stop=null;method=ogd", "Ada", "1", "the texts of ward", "problem.categories")]
-    [InlineData(OfTable + "loss: logistic, categories: none }", "Ada", "1", null, null)]
-    [InlineData(OfTable + "loss: softmax, classes: 3, drop: ward }", "Ada", "2", null, null)]
-    public void Shows_its_own_text_only_where_stamp_and_report_say_so(string changes, string ward, string label, string? what, string? key)
-    {
-        IEnumerable<string> usual = Enumerable.Range(1, Rows).Select(r => $"{r % 7},{(r % 3 == 0 ? "east" : "west")},{r % 2}");
-        _bench.Write("rows.csv", $"dose,ward,y\n{string.Join('\n', usual)}\n3,{ward},{label}\n");
-
-        _bench.Run(changes.Split(';'));
-
-        string model = File.ReadAllText(_bench["out/model.json"]);
-        string report = File.ReadAllText(_bench["out/report.html"]);
-        (model.Contains("Ada") || model.Contains("\"777\"")).ShouldBe(what is not null);
-        NotCovered().ShouldBe(key is null ? [] : [key]);
-        ((string?)JsonNode.Parse(model)!["privacy"]!["names_from_rows"]).ShouldBe(what);
-        report.Contains($"epsilon does not cover {what}").ShouldBe(what is not null);
-        report.Contains("Not protected: the model lists all").ShouldBe(what is not null);
-    }
-
     [Fact]
     public void Cannot_end_the_run_by_its_loss()
     {
         double[][] rows = Cancer.Split(1)[0];
         rows[7] = [.. rows[7][..6].Select(feature => 1e15 * feature), rows[7][6]];
         _bench.Write("rows.csv", rows);
-        string[] changes = ["problem.loss=least-squares", "method={ name: ad-psgd, step-size: 0.1 }"];
+        string[] changes = ["problem.loss=least-squares", "method={ name: ad-psgd, step-size: 0.1 }", "privacy.clip=1"];
 
         _bench.Run(changes).StopReason.ShouldBe(StopReason.Time);
         NotCovered().ShouldBeEmpty();
         _bench.Run([.. changes, "privacy.generator=seed"]).StopReason.ShouldBe(StopReason.Diverged);
-        NotCovered().ShouldBe(["stop"]);
+        NotCovered().ShouldBe(["privacy.generator"]);
     }
 
     [Fact]
@@ -123,7 +98,8 @@ public sealed partial class One_row_among_private_ones : IDisposable
         string loss = dice.Pick("logistic", "least-squares", "softmax", "huber");
         hasClasses = loss is "logistic" or "softmax";
         string table = dice.Pick("bias: true", "bias: false", "bias: true, scale: 3", "bias: true, standardise: true");
-        string data = $"loss: {loss}, l2: 0.1, data: rows.csv, {table}{dice.Pick("", "", ", test: 0.2", ", split: sorted")}";
+        string classes = loss == "softmax" ? "classes: 2, " : "";
+        string data = $"loss: {loss}, {classes}l2: 0.1, data: rows.csv, {table}{dice.Pick("", "", ", test: 0.2", ", split: sorted")}";
         string batch = dice.Pick("", ", batch: 4");
         string term = dice.Pick("", ", regulariser: { l1: 0.01 }", ", domain: nonnegative");
         string local = dice.Pick("steps: 1", "steps: 3", "steps: 2, optimizer: adam", "steps: 2, correction: fedprox");
@@ -139,10 +115,11 @@ public sealed partial class One_row_among_private_ones : IDisposable
             (stream, learner + dice.Pick("", "\ngraph: ring:4"), "rows")
         );
         bool hasEvents = method == server || method.Contains("dadao") || method.Contains("ad-psgd") || method.Contains("a2cid2");
+        string levels = problem == stream && loss == "softmax" ? ", levels: { x4: [0, 1] }" : "";
         return $$"""
             problem: { {{problem}} }
             {{method}}
-            privacy: { noise: {{Key.Text(Noise)}}, clip: {{Key.Text(dice.Scale(0.01, 1))}}, protects: {{protects}}, generator: system }
+            privacy: { noise: {{Key.Text(Noise)}}, clip: {{Key.Text(dice.Scale(0.01, 1))}}, protects: {{protects}}{{levels}} }
             {{(problem == stream ? "" : $"stop: {{ time: {dice.Between(2, 6)} }}")}}
             record: { state: true, every: 1{{(hasEvents ? ", events: true" : "")}} }
             """;

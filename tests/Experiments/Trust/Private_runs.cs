@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
@@ -14,7 +15,9 @@ public sealed class Private_runs : IDisposable
 {
     private const string Server = "graph=null;clients=8;", Clients = Server + "privacy.protects=clients;";
     private const string Online = "problem={ stream: { file: rows.csv, loss: logistic, passes: 2 } };stop=null;";
-    private readonly Bench _bench = new("problem: { loss: logistic, l2: 0.1, data: rows.csv }\ngraph: ring:8\nprivacy: { epsilon: 2 }\nstop: { time: 20 }");
+    private const string Seeded = "privacy.generator=seed";
+    private readonly Bench _bench =
+        new("problem: { loss: logistic, l2: 0.1, data: rows.csv }\ngraph: ring:8\nprivacy: { epsilon: 2 }\nstop: { time: 20 }");
 
     public Private_runs() => _bench.Write("rows.csv", Cancer.Split(1)[0]);
 
@@ -32,6 +35,7 @@ public sealed class Private_runs : IDisposable
     [InlineData(Online + "method={ name: ogd, schedule: asynchronous }")]
     public void Spend_most_of_their_epsilon_and_no_more_with_the_same_bits_on_actors(string changes)
     {
+        changes += $";{Seeded}";
         Summary run = _bench.Run(changes.Split(';'));
         run.Privacy!.Epsilon.ShouldBeInRange(1.5, 2);
         _bench.Column("metrics.csv", "epsilon")[^1].ShouldBe(run.Privacy.Epsilon);
@@ -71,39 +75,81 @@ public sealed class Private_runs : IDisposable
     }
 
     [Fact]
-    public void With_secret_noise_differ_each_time_and_are_not_replayed()
+    public void Differ_each_time_and_are_not_replayed()
     {
-        _bench.Run("privacy.generator=system").Digest.ShouldNotBe(_bench.Run("privacy.generator=system").Digest);
+        _bench.Run().Digest.ShouldNotBe(_bench.Run().Digest);
         Should.Throw<InputException>(() => Replay.Of(_bench["out"])).Message.ShouldContain("secret noise");
+    }
+
+    [Theory]
+    [InlineData(Seeded, "privacy.generator")]
+    [InlineData("privacy.levels-from-rows=true", "privacy.levels-from-rows")]
+    public void Claim_an_epsilon_in_their_model_unless_a_key_lets_rows_pass_the_noise(string change, string key)
+    {
+        _bench.Run().Privacy!.Epsilon.ShouldBe((double)Stamp()["epsilon"]!);
+        _bench.Run(change);
+        Stamp().ToJsonString().ShouldBe($$"""{"not_covered":["{{key}}"]}""");
+        File.ReadAllText(_bench["out/report.html"]).ShouldMatch("claims (no|an) epsilon");
+    }
+
+    [Fact]
+    public void Have_the_noise_of_their_seed_in_a_sweep_unless_it_asks_for_secret_noise()
+    {
+        const string Swept = "experiment: { problem: { loss: logistic, l2: 0.1, data: rows.csv }, graph: ring:4, stop: { time: 5 } }\n"
+            + "sweep: { privacy.epsilon: [1] }\nmeasure: loss";
+        Losses("one").ShouldBe(Losses("two"));
+        Losses("three", "privacy.generator=system").ShouldNotBe(Losses("four", "privacy.generator=system"));
+        Should.Throw<InputException>(() => Losses("five", "problem.loss=least-squares")).Message.ShouldContain("privacy.clip");
+
+        string Losses(string folder, params string[] changes)
+        {
+            SweepRunner.Run(Sweep.Parse(Swept, _bench["sweep.yaml"], changes), new() { Folder = _bench[folder] });
+            return File.ReadAllText(_bench[$"{folder}/curves.csv"]);
+        }
+    }
+
+    [Fact]
+    public void Stay_secret_and_within_their_epsilon_when_they_are_resumed()
+    {
+        string[] changes = ["method=dgd", "record.every=1"];
+        using CancellationTokenSource stop = new();
+        RunOptions options = new() { Folder = _bench["out"], Predicts = false };
+        Runner.Run(_bench.Read(changes), options with { Stop = stop.Token, SecretNoise = _ => new Interrupting(stop) });
+        double before = (double)Stamp()["epsilon"]!;
+        Directory.CreateDirectory(_bench["copy"]);
+        foreach (string file in Directory.GetFiles(_bench["out"])) File.Copy(file, _bench[$"copy/{Path.GetFileName(file)}"]);
+
+        Summary resumed = Runner.Run(_bench.Read(changes), options with { Resume = true }).Summary;
+        Summary again = Runner.Run(_bench.Read(changes), options with { Resume = true, Folder = _bench["copy"] }).Summary;
+
+        before.ShouldBeInRange(0.1, 1.9);
+        ((double)Stamp()["epsilon"]!).ShouldBe(2, 1e-3);
+        resumed.Privacy!.Worst.Releases.ShouldBe(20);
+        resumed.Digest.ShouldNotBe(again.Digest);
     }
 
     /// <summary>The noise is ten thousand times what all rows can add, so only what passes it by can tell two tables apart.</summary>
     [Theory]
-    [InlineData("method=dadao;problem.l=1000;problem.domain={ box: [-1e-4, 1e-4] }", null)]
-    [InlineData("method={ name: nids, step-size: 0.1 };problem.regulariser={ l1: 0.01 }", null)]
-    [InlineData("method={ name: ad-psgd, step-size: 0.1 };problem.means={ x1: 1 };exchange.clip=1", null)]
-    [InlineData(Server + "method={ name: fedavg, local: { step-size: 0.1, correction: scaffold } }", null)]
-    [InlineData(Clients + "method={ name: fedavg, server: adam, local: { step-size: 0.1 } }", null)]
-    [InlineData(Online + "graph=null;method={ name: ogd, step-size: 0.1 }", null)]
-    [InlineData(Online + "graph=null;method={ name: sea-omd, curvature: exp-concave, smoothness: 5, domain: ball }", "method.exp-concavity")]
-    [InlineData("method=ad-psgd", "problem.l")]
-    [InlineData("method={ name: dgd, step-size: 0.1 };problem.standardise=true", "problem.standardise")]
-    public void Leave_a_model_that_knows_no_more_of_the_rows_than_their_notes_admit(string changes, string? admitted)
+    [InlineData("method=dadao;problem.l=1000;problem.domain={ box: [-1e-4, 1e-4] }")]
+    [InlineData("method={ name: nids, step-size: 0.1 };problem.regulariser={ l1: 0.01 }")]
+    [InlineData("method={ name: ad-psgd, step-size: 0.1 };problem.means={ x1: 1 };exchange.clip=1")]
+    [InlineData(Server + "method={ name: fedavg, local: { step-size: 0.1, correction: scaffold } }")]
+    [InlineData(Clients + "method={ name: fedavg, server: adam, local: { step-size: 0.1 } }")]
+    [InlineData(Online + "graph=null;method={ name: ogd, step-size: 0.1 }")]
+    [InlineData("method=ad-psgd")]
+    public void Leave_a_model_that_knows_the_rows_only_through_the_noise(string changes)
     {
         double[] one = Model(), other;
         _bench.Write("rows.csv", Cancer.Split(1)[0].Select(row => (double[])[.. row[..6].Select(value => 3 * value + 1), -row[6]]));
         other = Model();
-        string report = File.ReadAllText(_bench["out/report.html"]);
-        (one.Zip(other, (a, b) => Math.Abs(a - b)).Max() < 2e-3 * one.Max(Math.Abs)).ShouldBe(admitted is null);
-        JsonNode.Parse(File.ReadAllText(_bench["out/model.json"]))!["privacy"]!["not_covered"]!.AsArray().GetValues<string>().ShouldBe(admitted is null ? [] : [admitted]);
-        if (admitted is null) report.ShouldNotContain("epsilon does not cover");
-        else report.ShouldMatch($"epsilon does not cover[^<]* {admitted}");
+        one.Zip(other, (a, b) => Math.Abs(a - b)).Max().ShouldBeLessThan(2e-3 * one.Max(Math.Abs));
+        Stamp()["not_covered"]!.AsArray().ShouldBeEmpty();
 
         double[] Model()
         {
-            _bench.Run(["privacy={ noise: 1e6, clip: 1e-5 }", "stop.time=5", .. changes.Split(';')]);
+            Experiment experiment = _bench.Read(["privacy={ noise: 1e6, clip: 1e-5 }", "stop.time=5", .. changes.Split(';')]);
+            Runner.Run(experiment, new() { Folder = _bench["out"], Predicts = false, SecretNoise = node => new SeededNoise(1, node) });
             JsonNode model = JsonNode.Parse(File.ReadAllText(_bench["out/model.json"]))!;
-            model["privacy"]!["is_simulated"]!.GetValue<bool>().ShouldBeTrue();
             return [.. model["outputs"]![0]!["coefficients"]!.AsObject().Select(pair => pair.Value!.GetValue<double>())];
         }
     }
@@ -121,19 +167,19 @@ public sealed class Private_runs : IDisposable
     [Fact]
     public void Are_told_where_the_clip_leaves_little_of_the_gradients()
     {
-        _bench.Run("problem.loss=least-squares");
+        _bench.Run("problem.loss=least-squares", "privacy.clip=1");
         File.ReadAllText(_bench["out/report.html"]).ShouldNotContain("privacy.clip is far below");
         _bench.Write("rows.csv", Cancer.Split(1)[0].Select(row => (double[])[.. row[..6], 1e5 + row[6]]));
-        _bench.Run("problem.loss=least-squares");
+        _bench.Run("problem.loss=least-squares", "privacy.clip=1");
         File.ReadAllText(_bench["out/report.html"]).ShouldContain("privacy.clip is far below");
     }
 
     [Fact]
     public void Scale_features_by_public_numbers_as_if_the_file_had_them_so()
     {
-        Summary given = _bench.Run("problem.means={ x2: 0.5 }", "problem.deviations=[1, 4, 1, 1, 1, 0.5]");
+        Summary given = _bench.Run("problem.means={ x2: 0.5 }", "problem.deviations=[1, 4, 1, 1, 1, 0.5]", Seeded);
         _bench.Write("rows.csv", Cancer.Split(1)[0].Select(row => (double[])[row[0], (row[1] - 0.5) / 4, .. row[2..5], 2 * row[5], row[6]]));
-        given.Digest.ShouldBe(_bench.Run().Digest);
+        given.Digest.ShouldBe(_bench.Run(Seeded).Digest);
         Should.Throw<InputException>(() => _bench.Run("problem.means={ age: 1 }")).Message.ShouldContain("'age'");
     }
 
@@ -161,7 +207,7 @@ public sealed class Private_runs : IDisposable
     [Fact]
     public void Level_off_where_the_forecast_says()
     {
-        string[] changes = ["privacy={ noise: 0.5, clip: 20 }", "stop.time=2500", "record.every=5"];
+        string[] changes = ["privacy={ noise: 0.5, clip: 20 }", "stop.time=2500", "record.every=5", Seeded];
         _bench.Run(changes);
         using Setup setup = Setup.Of(_bench.Read(changes));
         (_bench.Column("metrics.csv", "mean_squared_distance")[50..].Average() / Forecasts.Floor(setup).Floor!.Value.OfNode).ShouldBe(1, 0.2);
@@ -177,6 +223,7 @@ public sealed class Private_runs : IDisposable
     {
         AuditResult Audit(AuditFault planted) => Runner.Run(new AuditOptions(Fault: planted).Of(_bench.Read(changes.Split(';'))), new() { Folder = _bench["out"] }).Summary.Privacy!.Audit!;
         Audit(AuditFault.None).Holds.ShouldBeTrue();
+        Stamp()["epsilon"].ShouldBeNull();
         Audit(fault).LowerBound.ShouldBeGreaterThan(2.5);
         File.ReadAllText(_bench["out/report.html"]).ShouldContain("BROKEN");
         File.Exists(_bench["out/model.json"]).ShouldBeFalse();
@@ -212,7 +259,7 @@ public sealed class Private_runs : IDisposable
             gossip.serve(Model)
             """);
         foreach (int node in (int[])[0, 1]) _bench.Write($"shards/{node}.csv", Cancer.Split(1)[0]);
-        string[] both = ["graph=path:2", "method={ name: ad-psgd, step-size: 0.1 }"];
+        string[] both = ["graph=path:2", "method={ name: ad-psgd, step-size: 0.1 }", Seeded];
         _bench.Run([.. both, $"problem={{ loss: process, command: [{Python.With(library)}, model.py, {library}] }}"]).ConsensusDistance.ShouldBe(_bench.Run([.. both, "problem.data=shards", "problem.batch=50"]).ConsensusDistance, 1e-12);
     }
 
@@ -221,9 +268,11 @@ public sealed class Private_runs : IDisposable
     [InlineData("privacy.delta=0.02", "could publish one")]
     [InlineData("privacy.protects=clients", "only a server")]
     [InlineData("stop={ error: 0.1 }", "length of the run")]
-    [InlineData("stop.loss=0.3;privacy.generator=system", "measured on the rows")]
-    [InlineData("stop.error=0.3;privacy.generator=system", "measured on the rows")]
-    [InlineData("problem={ loss: least-squares, data: rows.csv }", "with clipped rows")]
+    [InlineData("stop.loss=0.3", "measured on the rows")]
+    [InlineData("stop.error=0.3", "measured on the rows")]
+    [InlineData("problem={ loss: least-squares, data: rows.csv };privacy.clip=1", "with clipped rows")]
+    [InlineData("problem.loss=least-squares", "in the unit of the target")]
+    [InlineData("problem.loss=huber;" + Seeded, "in the unit of the target")]
     [InlineData("exchange.secure=true", "knows the other")]
     [InlineData(Server + "method=fedavg;exchange.secure=true", "gossip cluster")]
     [InlineData(Server + "method=async-fedavg;exchange.secure=true", "cohort")]
@@ -243,4 +292,17 @@ public sealed class Private_runs : IDisposable
     [InlineData("privacy.generator=seed", "subtract the noise")]
     public void Are_refused_by_a_process_whatever_their_runtime_says(string change, string reason) =>
         Should.Throw<InputException>(() => Processes.NodeSetup.Of(_bench.Read(change), "0", "--nodes", new() { Ledger = new(_bench[""]) })).Message.ShouldContain(reason);
+
+    private JsonNode Stamp() => JsonNode.Parse(File.ReadAllText(_bench["out/model.json"]))!["privacy"]!;
+
+    /// <summary>Noise of zeros, which interrupts its run at the fifth draw.</summary>
+    private sealed class Interrupting(CancellationTokenSource stop) : Noise
+    {
+        public override void Add(long draw, double deviation, Span<double> to)
+        {
+            if (draw == 4) stop.Cancel();
+        }
+
+        protected override void Fill(long stream, int first, Span<ulong> bits) => throw new NotSupportedException();
+    }
 }

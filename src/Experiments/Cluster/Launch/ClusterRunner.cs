@@ -45,11 +45,11 @@ internal static class ClusterRunner
         if (File.Exists(checkpoints)) throw InputException.At(checkpoints, "a file", "a folder for checkpoints");
         RunFiles.KeepPool(checkpoints);
         if (options.Resume) RequireCheckpoints(folder, checkpoints);
-        else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
+        else if (kept is null || new Ledger(checkpoints).IsNew) PrivacyRules.RefuseNewRun(experiment);
         (MemberCheckpoints stored, RunIdentity identity) = (new(checkpoints, NodeCheckpoints.Launcher), setup.Identity);
         Verdict verdict = options.Resume || kept is not null ? new SecondStart(stored) { Experiment = experiment }.Decide(identity, isBuilt: true) : new();
         if (verdict.WhyAnew is not null && mustContinue) return null;
-        if (verdict.WhyAnew is not null) ExactStatistics.Refuse(experiment);
+        if (verdict.WhyAnew is not null) PrivacyRules.RefuseNewRun(experiment);
         IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, ClusterRun.ColumnsOf(setup)) : [];
         RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
         verdict.CarryOut(stored, launch.Told);

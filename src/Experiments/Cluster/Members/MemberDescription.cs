@@ -102,7 +102,7 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
 
     public override IEnumerable<ReportEntry> Disclosures(Summary summary) =>
         [
-            .. Disclosure.Table(Experiment, model.Features).Where(entry => entry.Label is not ("the operator" or "readers of this report")),
+            .. Disclosure.Table(Experiment).Where(entry => entry.Label is not ("the operator" or "readers of this report")),
             Experiment.Privacy is null
                 ? new(
                     $"all {Node}s",

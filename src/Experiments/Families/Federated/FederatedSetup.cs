@@ -36,7 +36,11 @@ internal sealed class FederatedSetup : Setup
     {
         (Problem, Federation, Point, _isWhole) = (problem, federation, point, isWhole);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Constraints.Terms.Notes(experiment), .. Disclosure.Notes(experiment, problem.Features), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, federation.Graph)];
+        Warnings =
+        [
+            .. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Constraints.Terms.Notes(experiment),
+            .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, federation.Graph),
+        ];
     }
 
     /// <summary>What the clients minimise together.</summary>

@@ -161,7 +161,7 @@ internal sealed class GraphParts
             .. Networks.Notes(Schedule),
             .. Terms.Notes(Experiment),
             .. ofTheory,
-            .. Disclosure.Notes(Experiment, Problem.Features),
+            .. Disclosure.Notes(Experiment),
             .. ofClip,
             .. Liars.Notes(Experiment, Schedule.Union),
         ];

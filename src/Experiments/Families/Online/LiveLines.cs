@@ -18,12 +18,12 @@ internal static class LiveLines
         Labels kind = stream.OfRows!.Labels;
         IReadOnlyList<string>? labels = stream.ClassLabels ?? start?.Classes;
         int classes = stream.Classes ?? stream.ClassLabels?.Count ?? 2;
-        bool isAlone = experiment.Graph.Specs.Count == 0;
+        bool takesNew = experiment.Graph.Specs.Count == 0 && !experiment.DeclaresLevels;
         return new(stream.Features)
         {
             Names = stream.Names,
             HashBits = stream.IsHashed ? stream.HashBits ?? start?.HashBits ?? UsualHashBits : null,
-            Classes = kind is Labels.Signs or Labels.Classes ? new(kind, classes, labels, takesNew: isAlone) : null,
+            Classes = kind is Labels.Signs or Labels.Classes ? new(kind, classes, labels, takesNew) : null,
             Skips = stream.OnInvalidLine == "skip",
             TakesIds = stream.IsServed,
             TakesHints = experiment.Method is LearnerOptions { Optimism: Expectation.Hint },

@@ -65,7 +65,7 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
             Loss = stream.OfRows!.Name,
             OfRows = stream.OfRows,
             Classes = stream.Classes,
-            Table = problem.Table,
+            Table = experiment.ColumnKeys,
             Nodes = graph.Nodes,
             NodeNames = graph.Names.IsEmpty ? null : graph.Names,
             Scale = problem.Scale,

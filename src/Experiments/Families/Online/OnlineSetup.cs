@@ -82,7 +82,7 @@ internal sealed class OnlineSetup : Setup
             .. _model is not null && Method is TableMethod && Rounds > 1.5 * RoundsOfPass ? [Recounted] : Array.Empty<string>(),
             .. _model?.Notes ?? [], .. table?.Notes ?? [],
             .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [],
-            .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows),
+            .. Disclosure.Notes(experiment, Facts.FromRows),
         ];
         FirstGradient = stream is LiveStream ? [] : AskFirstGradient();
 
@@ -261,9 +261,6 @@ internal sealed class OnlineSetup : Setup
     /// <inheritdoc/>
     internal override RunDescription Description => new OnlineDescription(this);
 
-    /// <inheritdoc/>
-    internal override string? KeyFromRows => Facts.FromRows;
-
     /// <summary>A network before its first round, on a runtime that it disposes of in the end; the experiment's own where it is null.</summary>
     public LearnerNetwork Network(Func<RunDefinition, NodeStates, IRuntime>? run = null)
     {
@@ -322,7 +319,9 @@ internal sealed class OnlineSetup : Setup
     {
         string path = experiment.Locate(s.File!);
         if (!File.Exists(path)) throw InputException.At(experiment.Place("problem", "stream.file"), $"'{s.File}', which is not a file in {experiment.Folder}", "a file of rows");
-        TableReader table = TableReader.Read(path, s.OfRows!, experiment.Problem.Table, experiment.Problem.Standardise, experiment.Problem.Bias, experiment.Problem.Scale, reading);
+        ProblemSettings problem = experiment.Problem;
+        TableReader table =
+            TableReader.Read(path, s.OfRows!, experiment.ColumnKeys, problem.Standardise, problem.Bias, problem.Scale, reading);
         if (experiment is { Privacy: null, Problem.Bias: true } && s.OfRows!.FollowsShifts)
         {
             bool suitsMean = StartingPoints.AreAtMean(experiment) && experiment.Method is SeaOmd { Map: Distance.Diagonal };

@@ -15,7 +15,10 @@ internal sealed record AuditOptions(int Canaries = 1000, AuditFault Fault = Audi
         if (experiment.Privacy is null) throw experiment.Refusal("privacy", "a promise to audit, such as --set privacy.epsilon=1");
         if (Canaries is < 50 or > 5000) throw InputException.At("--canaries", $"{Canaries}", "50 to 5000");
         if (Fault == AuditFault.ClipOfMean && !experiment.ProtectsRows) throw InputException.At("--fault", "'clip-of-mean'", "seeded-noise: this run does not clip rows");
-        if (experiment.Privacy.Generator is null) experiment = experiment.With("privacy.generator", PrivacySettings.System);
+        if (experiment.Source.IsOpen(PrivacySettings.GeneratorKey))
+            experiment = experiment.With(PrivacySettings.GeneratorKey, PrivacySettings.System);
+        // An audit attacks the noise alone. With this key its model claims nothing, even after an interruption.
+        experiment = experiment.With(PrivacySettings.LevelsFromRowsKey, true);
         return experiment.InOneProcess() with { Audit = this };
     }
 }

@@ -13,15 +13,7 @@ internal static class ExactStatistics
     /// <summary>The keys that ask for such a preparation.</summary>
     public static IEnumerable<string> Keys(Experiment experiment) => Of(experiment).Select(mistake => mistake.Key);
 
-    /// <summary>Refuses to begin a run with secret noise and such a preparation. An audit may begin: it attacks the noise alone.</summary>
-    /// <exception cref="InputException">The experiment has one.</exception>
-    public static void Refuse(Experiment experiment)
-    {
-        if (Objection(experiment) is { } objection)
-            throw objection.For(experiment);
-    }
-
-    /// <summary>The message of <see cref="Refuse"/>; null where the run may begin.</summary>
+    /// <summary>Why a run with secret noise may not begin; null where it may. An audit may: it attacks the noise alone.</summary>
     public static Objection? Objection(Experiment experiment) =>
         experiment is { HasSecretNoise: true, Audit: null }
             ? Of(experiment).Select(mistake => new Objection(mistake.Key, mistake.Expected)).FirstOrDefault()

@@ -41,8 +41,8 @@ internal sealed class PrivacyAccount(Experiment experiment, int nodes)
     /// <summary>The account of an experiment, which a process's ledger then reports from; null without privacy.</summary>
     public static PrivacyAccount? Of(Experiment experiment, int nodes, SetupOptions? options)
     {
-        // a run that an earlier version began may continue, and its model names what epsilon does not cover
-        if (options?.Ledger is { IsNew: true }) ExactStatistics.Refuse(experiment);
+        // a run that an earlier version began may continue, and its model then claims no epsilon
+        if (options?.Ledger is { IsNew: true }) PrivacyRules.RefuseNewRun(experiment);
         PrivacyAccount? account = experiment.Privacy is null ? null : new(experiment, nodes);
         options?.Ledger?.Account = account;
         return account;

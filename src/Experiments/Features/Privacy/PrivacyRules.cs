@@ -4,6 +4,7 @@ using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
+using Gossip.Objectives;
 
 namespace Gossip.Experiments.Features.Privacy;
 
@@ -11,6 +12,14 @@ namespace Gossip.Experiments.Features.Privacy;
 internal static class PrivacyRules
 {
     public static Rule[] All => [.. OfRows(), .. OfClients(), .. Rule.At(Moment.Start, OfPlaces()), .. Rule.At(Moment.NewRun, OfNewRuns())];
+
+    /// <summary>Asks the rules of new runs, for a caller that learns only late that its run is one.</summary>
+    /// <exception cref="Core.InputException">A rule is broken.</exception>
+    public static void RefuseNewRun(Experiment experiment)
+    {
+        if (OfNewRuns().Select(rule => rule.Ask(experiment)).OfType<Objection>().FirstOrDefault() is { } objection)
+            throw objection.For(experiment);
+    }
 
     private static Rule[] OfRows() =>
         [
@@ -43,7 +52,7 @@ internal static class PrivacyRules
             },
             new Rule<MethodOptions>("private-end-by-rows", Reason.Unsound)
             {
-                Example = Example.Graph("privacy={ noise: 1, generator: system }", "stop.accuracy=0.9"),
+                Example = Example.Graph("privacy={ noise: 1 }", "stop.accuracy=0.9"),
                 Check = (e, _) =>
                     e.HasSecretNoise && KeysFromRows.OfEnd(e) is { } key
                         ? new(key, "null, and stop.time: an end that is measured on the rows tells of them without noise")
@@ -97,6 +106,17 @@ internal static class PrivacyRules
                 Check = (e, _) =>
                     e.Privacy is not null && e.Problem.Stream is { OfRows: null }
                         ? new("problem.stream.file", "a file, or live lines: privacy protects rows")
+                        : null,
+            },
+            new Rule<MethodOptions>("private-levels-without-table", Reason.NoEffect)
+            {
+                Example = Example.Learner(
+                    "privacy={ noise: 1, levels: { y: [ham, spam] } }",
+                    "problem={ stream: { input: stdin, loss: logistic, features: 2 } }"
+                ),
+                Check = (e, _) =>
+                    e is { Privacy.Levels: not null, Problem: { Program: not null } or { Stream.File: null } }
+                        ? new("privacy.levels", "none: they belong to the columns of a table, and live lines have problem.stream.labels")
                         : null,
             },
             new Rule<MethodOptions>("private-label-shift", Reason.Unsound)
@@ -182,7 +202,6 @@ internal static class PrivacyRules
             {
                 Example = Example.Server(
                     "privacy={ noise: 1, protects: clients }",
-                    "privacy.generator=system",
                     "method.sampling=poisson",
                     "method.sample=3",
                     "record.events=true"
@@ -231,8 +250,23 @@ internal static class PrivacyRules
         [
             new Rule<MethodOptions>("private-exact-statistics", Reason.Unsound)
             {
-                Example = Example.Graph("privacy={ noise: 1, generator: system }", "problem.standardise=true"),
+                Example = Example.Graph("privacy={ noise: 1 }", "problem.standardise=true"),
                 Check = (e, _) => ExactStatistics.Objection(e),
             },
+            new Rule<MethodOptions>("private-regression-without-clip", Reason.Unsound)
+            {
+                Example = Example.Graph("privacy={ noise: 1 }"),
+                Check = (e, _) =>
+                    e.Privacy is { AdaptiveClip: false } && IsRegression(e) && !e.Source.Has("privacy.clip")
+                        ? new("privacy.clip", "a number in the unit of the target, such as a usual error: private rows cannot tell it")
+                        {
+                            Found = "nothing",
+                        }
+                        : null,
+            },
         ];
+
+    /// <summary>Whether the length of a gradient follows the unit of the target.</summary>
+    private static bool IsRegression(Experiment e) =>
+        (e.Problem.OfRows ?? e.Problem.Stream?.OfRows)?.Labels is Labels.Numbers or Labels.Vectors or Labels.Counts;
 }

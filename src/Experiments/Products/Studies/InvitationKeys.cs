@@ -62,7 +62,7 @@ internal static class InvitationKeys
         actors: nodes-per-actor
         messages: name bits codebooks levels
         exchange: bits clip adaptive-clip secure range
-        privacy: epsilon noise delta protects clip adaptive-clip generator
+        privacy: epsilon noise delta protects clip adaptive-clip generator levels levels-from-rows
         cluster: time-scale min-time-scale checkpoint-every screening stable-after wait-to-start wait-for-return
         cluster.screening: longest jump exclude
         nodes: speed speed-correction gradient-times sigma downtime attack overlap timed-gradients

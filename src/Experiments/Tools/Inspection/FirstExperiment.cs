@@ -113,6 +113,8 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             method = method.InUnitOf(tables, loss);
         // Adaptive constants do not go with all keys, such as privacy or a penalty.
         Experiment plain = Experiment.Parse(TextOf(method), path);
+        if (IsRunAtOnce && plain.HasSecretNoise)
+            throw plain.Refusal("privacy", "none, or an experiment for 'gossip run': here the rows choose the loss and the columns");
         if (IsForPool)
             SupportTable.Require(plain, RunsOn.Pool);
         bool learnsCounts = loss == "poisson" && method.Passes is not null && !IsPrivate;
@@ -134,7 +136,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             if (written.Stop.Time is not null && !method.IsFit)
                 written = written with { Record = written.Record with { Optimum = RecordSettings.Never } };
             using Setup setup = SetupOf(written, reading);
-            if (Families.Online.PassTrial.Best(setup) is { } passes)
+            if (!IsPrivate && Families.Online.PassTrial.Best(setup) is { } passes)
                 method = method.InPasses(passes);
         }
         IEnumerable<string> ofPurpose = hasEstimates && !IsRunAtOnce ? purpose.Notes(problem) : [];
@@ -258,9 +260,10 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             .. problem.TargetNames.Count == 0 ? [] : ((string, string)[])[($"  target: {targets}", problem.TargetValues)],
             .. isStream ? [] : ((string, string)[])[($"  loss: {Quoted(loss)}", "'gossip list losses' shows the others"), method.L2],
             .. ofDelta,
-            isSparse
-                ? ("  # standardise: true", "would give every feature deviation 1, also the rarest")
-                : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
+            IsPrivate && !isStream ? ("  # deviations: { age: 15 }", "public sizes of the features; means centres them")
+            : IsPrivate ? ("  # scale: 10", "a public size of the features")
+            : isSparse ? ("  # standardise: true", "would give every feature deviation 1, also the rarest")
+            : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
             .. method.OfModel(loss),
             .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", string.Join("; ", flaws))],
             .. problem.Dates is [] ? [] : ((string, string)[])[("  dates: days", $"numbers of days for {WordList.Of(problem.Dates)}")],
@@ -268,7 +271,8 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
                 ? []
                 : ((string, string)[])
                     [
-                        method.IsForInference && !problem.HasUnmeasured
+                        IsPrivate ? ("  missing: drop", "only complete rows, since a private model must not contain means")
+                        : method.IsForInference && !problem.HasUnmeasured
                             ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps")
                         : asked is Methods.Online.SeaOmd ? ("  missing: indicator", "the learner knows a gap for what it is; or mean, drop")
                         : ("  missing: mean", "fills gaps; or median, indicator, drop"),

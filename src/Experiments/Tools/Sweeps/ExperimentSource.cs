@@ -18,6 +18,9 @@ internal sealed record ExperimentSource(string Text, string Path, string? Inside
     public Experiment Read(IEnumerable<Change> changes, IReadOnlyDictionary<string, string>? kept)
     {
         Document document = Document.Parse(Text, Path, Sets.Concat(changes.OrderBy(change => change.Path.Split('.').Length)), Inside);
+        // Cells are compared seed by seed, and leave no model.
+        if (document.Has("privacy") && !document.Has(PrivacySettings.GeneratorKey))
+            document = document.With([document.Default(PrivacySettings.GeneratorKey, PrivacySettings.Seed)]);
         return Experiment.Of(kept is null ? document : document.Keeping(kept), Path);
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Stored;
@@ -25,6 +26,8 @@ internal static class SweepRunner
         SweepFolder folder = new(options.Folder, options.Stop);
         Sweep? stored = folder.HasSweep && !options.Fresh ? Sweep.Read(folder[SweepFolder.Sweep]) : null;
         sweep = stored is null ? sweep : sweep.Continuing(stored);
+        if (stored is null)
+            foreach (Experiment experiment in sweep.Experiments.OfType<Experiment>()) PrivacyRules.RefuseNewRun(experiment);
         SortedDictionary<string, string> inputs = Interruptible.Run(() => SweepInputs.Of(sweep.Experiments.OfType<Experiment>()), options.Stop);
         if (options.Resume && !folder.HasSweep) throw InputException.At("--resume", $"no sweep in {options.Folder}", "the folder of one");
         if (stored is not null) SweepResumeGuard.Require(sweep, stored, inputs, folder);

@@ -24,6 +24,9 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
 
     public bool Uses(int column) => column == Client || Targets.Contains(column) || Features.Contains(column);
 
+    /// <summary>Whether a column is named like the numbers of rows. Its cells then decide whether it is a feature.</summary>
+    public static bool MayCountRows(RawData data, int column) => s_index.Contains(data.Names?[column]);
+
     public static ColumnRoles Of(RawData data, ColumnOptions options, List<string> notes)
     {
         if (data.Rows == 0) throw InputException.At(data.Source, "no rows", "one sample per line");

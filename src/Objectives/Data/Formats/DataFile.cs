@@ -57,7 +57,7 @@ public static class DataFile
                 FileKind.Arrow => ArrowFile.Read(path, options, reading),
                 _ => throw InputException.At(path, "a file of unknown kind", $"{Kinds}; docs/how-to/plug-ins.md shows how to add one"),
             }, options);
-            if (decoding.Note is { } assumed) data = data with { Notes = [.. data.Notes, assumed] };
+            if (decoding.Note is { } assumed) data = data with { Notes = [.. data.Notes, assumed], HasGuessedEncoding = true };
             return kind is FileKind.Csv or FileKind.Arff or FileKind.Excel ? Codes.InCategories(data, options, reading) : data;
         }
         catch (Exception error) when (error is InvalidDataException or EndOfStreamException)

@@ -31,6 +31,8 @@ internal sealed class TableMaker
         UsesWords = files.Zip(_roles, (file, roles) => file.Words.Keys.Any(roles.Uses)).Contains(true);
         notes.AddRange(NotesOf(files).Concat(told).Distinct());
         notes.AddRange(Codes.NoteOnNumbers(files.Zip(_roles)));
+        if (options.Levels is not null)
+            foreach ((RawData file, ColumnRoles roles) in files.Zip(_roles)) PublicColumns.Check(file, roles, options, notes);
         _isPlain = files.All(file => file is { Words.Count: 0, Mixed.Count: 0 }) && options.All?.HasTexts != true;
         _features = new TextColumn?[_isPlain ? 0 : _roles[0].Features.Length];
         if (_isPlain) return;
@@ -39,11 +41,13 @@ internal sealed class TableMaker
         for (int p = 0; p < _features.Length; p++)
         {
             string name = files[0].FeatureOf(_roles[0].Features[p]);
-            _features[p] = TextColumn.Of(files, [.. _roles.Select(role => role.Features[p])], options, options.All?.TextsOf(name), options.All?.HasGaps(name) == true);
+            IEnumerable<string>? known = options.Levels is null ? options.All?.TextsOf(name) : options.Levels.GetValueOrDefault(name);
+            int[] places = [.. _roles.Select(role => role.Features[p])];
+            _features[p] = TextColumn.Of(files, places, options, known, options.All?.HasGaps(name) == true);
             bool wantsDays = options.Dates == DateColumns.Days;
             if (wantsDays && _features[p] is { IsDeclared: false } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
                 throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column").In(name);
-            if (_features[p] is not { IsFlag: false, IsLeft: false } texts || options.IsPart) continue;
+            if (_features[p] is not { IsFlag: false, IsLeft: false } texts || options.IsPart || options.Levels is not null) continue;
             bool isInFormula = options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
             bool isNeeded = isInFormula || _features.Length == 1;
             texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit, isNeeded);
@@ -58,7 +62,8 @@ internal sealed class TableMaker
                 [.. _roles.Select(role => role.Client).Where(client => client >= 0)],
                 options
             );
-        if (_roles[0].Targets is [_]) _target = TextColumn.Of(files, [.. _roles.Select(role => role.Targets[0])], options, options.All?.Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _)) == true ? options.All.Labels : null);
+        if (_roles[0].Targets is [var target])
+            _target = TextColumn.Of(files, [.. _roles.Select(role => role.Targets[0])], options, KnownLabels(files[0].FeatureOf(target)));
         foreach (TextColumn column in several.Where(texts => !texts.IsLeft).Concat([_client, _target]).OfType<TextColumn>())
             if (SameText.FindCaseTwins(column.Texts) is { } twins) notes.Add($"{twins} in column {column.Name} differ only by letter case, and are kept apart");
         notes.AddRange(several.Where(texts => !texts.IsLeft).SelectMany(Codes.NoteOnLevels));
@@ -110,6 +115,12 @@ internal sealed class TableMaker
                select table.Part([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
         ];
     }
+
+    /// <summary>The texts of the target that are declared, or that other sites have told; null takes those of the files.</summary>
+    private IEnumerable<string>? KnownLabels(string target) =>
+        _options.Levels is not null ? _options.Levels.GetValueOrDefault(target)
+        : _options.All?.Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _)) == true ? _options.All.Labels
+        : null;
 
     /// <summary>The notes of all files; one that not all of them have begins with its file.</summary>
     private static IEnumerable<string> NotesOf(IReadOnlyList<RawData> files) =>

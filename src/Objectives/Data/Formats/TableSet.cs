@@ -48,6 +48,7 @@ internal sealed record TableSet(
     private static TableSet Of(RawData[] files, int count, ColumnOptions options, List<string> notes)
     {
         files = SparseFiles.Settle(files, count, options, notes);
+        if (options.Levels is { } levels) files = Array.ConvertAll(files, file => PublicColumns.Respelt(file, levels));
         Formulas.ModelFormula? formula = ModelFrame.WithTruths(options.Formula, files);
         TableMaker maker = new(files, options, notes, tests: files.Length - count);
         IReadOnlyList<Table>[] made = [.. files.Select(maker.MakeInPlace)];
@@ -60,13 +61,15 @@ internal sealed record TableSet(
         }
         Table[] training = [.. made.Take(count).SelectMany(tables => tables)], tests = [.. made.Skip(count).SelectMany(tables => tables)];
         if (tests.Length > 0) notes.AddRange(SeenRows.Warnings(training, tests));
+        // A text file shows the kinds of its columns and the spelling of its labels only by its rows.
+        bool trustsRows = options.Levels is null;
         return new(training, tests.Length == 0 ? null : HeldOut.Joined(tests, made[0][0]), maker.Categories, notes)
         {
             Formula = formula,
             FirstIndex = files[0].FirstIndex,
-            NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop),
-            Kinds = CellKinds.Of(files[..count], maker.Roles),
-            Spelling = LabelSpelling.Of(files, maker.Roles, options),
+            NeedsAll = (trustsRows && maker.UsesWords) || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop),
+            Kinds = trustsRows ? CellKinds.Of(files[..count], maker.Roles) : null,
+            Spelling = trustsRows ? LabelSpelling.Of(files, maker.Roles, options) : LabelSpelling.None,
         };
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives;
 
@@ -14,6 +15,27 @@ internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, Lis
     private static readonly string[] s_no = ["no", "nein", "non", "nee", "nej", "nie", "não", "false", "negative"];
 
     private readonly SortedSet<double> _labels = [.. tables.SelectMany(table => table.Targets), .. Elsewhere(tables[0], sums)];
+
+    /// <summary>
+    /// Labels that no row decides: the declared texts, or else the numbers from 0. Of two classes, −1 may stand for 0 in all rows.
+    /// </summary>
+    /// <exception cref="InputException">A row has another label, or nothing says how many classes there are.</exception>
+    public static ClassLabels Declared(IReadOnlyList<Table> tables, Labels kind, int? given, List<string> notes)
+    {
+        string column = tables[0].TargetNames is [var name] ? name : "y";
+        string list = $"a list of the labels, as privacy.levels: {{ {column}: [1, 2, 3] }}";
+        int count = tables[0].Texts?.Count ?? (kind == Labels.Signs ? 2 : given)
+            ?? throw InputException.At("problem.classes", "nothing", $"the number of classes, or {list}; {PublicColumns.Why}");
+        ClassLabels labels = new(tables, isWhole: true, notes);
+        double[] declared = [.. Enumerable.Range(0, Math.Min(count, MostClasses)).Select(k => (double)k)];
+        if (kind == Labels.Signs && labels._labels.IsSubsetOf([-1, 1]))
+            labels.Replace(label => Math.Max(0, label));
+        else if (labels._labels.Except(declared).ToArray() is [var other, ..])
+            throw labels.Refused(other, $"a number from 0 to {count - 1}, or {list}");
+        labels._labels.Clear();
+        labels._labels.UnionWith(declared);
+        return labels;
+    }
 
     /// <summary>
     /// Turns two labels into −1 and 1: the larger is 1, unless it means no, or the one that is <paramref name="positive"/>, which may stand against several others.

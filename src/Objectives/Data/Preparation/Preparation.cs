@@ -60,16 +60,19 @@ internal static class Preparation
     /// <param name="positive">The positive class of two where it is said.</param>
     /// <param name="isWhole">Whether all labels are known.</param>
     /// <param name="sums">What is known of other nodes' rows.</param>
-    public static (int Count, IReadOnlyList<string> Names) Classes(IReadOnlyList<Table> tables, Labels labels, List<string> notes, int? given = null, string? positive = null, bool isWhole = true, AllSums? sums = null)
+    /// <param name="areDeclared">Whether no row may decide the labels.</param>
+    public static (int Count, IReadOnlyList<string> Names) Classes(
+        IReadOnlyList<Table> tables, Labels labels, List<string> notes,
+        int? given = null, string? positive = null, bool isWhole = true, AllSums? sums = null, bool areDeclared = false)
     {
         if (labels != Labels.Vectors && tables.FirstOrDefault(table => table.Outputs > 1) is { } several)
             throw InputException.At(several.Source, $"{several.Outputs} columns of targets", $"one, or problem.loss: {string.Join(" or ", RowsLoss.Several)}");
         if (labels == Labels.Classes)
         {
-            IReadOnlyList<string> names = new ClassLabels(tables, isWhole, notes, sums).ToClasses(given);
+            IReadOnlyList<string> names = Known().ToClasses(given);
             return (names.Count, names);
         }
-        if (labels == Labels.Signs) return (2, new ClassLabels(tables, isWhole, notes, sums).ToSigns(positive));
+        if (labels == Labels.Signs) return (2, Known().ToSigns(positive));
         if (tables[0].Texts is { } texts)
         {
             string? name = tables[0].TargetNames is [var only] ? only : null;
@@ -84,5 +87,7 @@ internal static class Preparation
                 for (int r = 0; r < table.Rows; r++)
                     if (table.Targets[r] < 0) throw InputException.At(table.Place(r), $"{table.Targets[r]}", "0 or more: a count");
         return (0, []);
+
+        ClassLabels Known() => areDeclared ? ClassLabels.Declared(tables, labels, given, notes) : new(tables, isWhole, notes, sums);
     }
 }

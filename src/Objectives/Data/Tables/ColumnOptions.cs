@@ -1,5 +1,6 @@
 using System.Text;
 using Gossip.Core;
+using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
@@ -73,7 +74,18 @@ public sealed record ColumnOptions
     /// <summary>The columns of <c>problem.codes</c>, whose fields are categories even where they look like numbers.</summary>
     internal IReadOnlyList<string> CodeNames { get; init; } = [];
 
-    /// <summary>These, and the factors of the formula.</summary>
+    /// <summary>The declared levels by column, where rows may decide none, not even labels; null takes them from the rows.</summary>
+    internal IReadOnlyDictionary<string, IReadOnlyList<string>>? Levels { get; private init; }
+
+    /// <summary>These options with <see cref="Levels"/>. Their columns are categories even where they look like numbers.</summary>
+    internal ColumnOptions Declaring(IReadOnlyDictionary<string, IReadOnlyList<string>> levels) =>
+        this with
+        {
+            Levels = levels.ToDictionary(each => each.Key, IReadOnlyList<string> (each) => [.. each.Value.Select(SameText.Normalise)]),
+            CodeNames = [.. CodeNames.Union(levels.Keys)],
+        };
+
+    /// <summary>The columns of codes, and the factors of the formula.</summary>
     internal string[] Factors => [.. CodeNames, .. Formula?.Factors ?? []];
 
     /// <summary>Whether the rows are for a fit, which takes columns of any size.</summary>

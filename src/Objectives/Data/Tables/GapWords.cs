@@ -95,6 +95,8 @@ internal static class GapWords
     /// <summary>Among true and false, dates, and numbers that are factors, the words always mean a gap.</summary>
     private static bool HasCategories(RawData[] files, string name, ColumnOptions options)
     {
+        if (options.Levels?.ContainsKey(name) == true)
+            return true;
         string[] texts =
         [
             .. files.SelectMany(file => file.Words.Where(column => file.FeatureOf(column.Key) == name).SelectMany(column => column.Value)),
