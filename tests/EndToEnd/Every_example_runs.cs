@@ -73,7 +73,7 @@ public sealed class Every_example_runs : IDisposable
     public void The_private_one_tells_its_price_and_fails_its_audit_only_with_a_fault()
     {
         string example = Path.Combine(Repository.Root, "examples/private.yaml");
-        _shell.Inside("run", example).Out.ShouldMatch(@"price +test accuracy 0\.[7-9]\d* instead of 0\.95322");
+        _shell.Inside("run", example).Out.ShouldMatch(@"price +test accuracy 0\.[89]\d* instead of 0\.95322");
         JsonNode.Parse(_shell.Inside("forecast", example, "--json").Out)!["privacy"]!["epsilon"]!.GetValue<double>().ShouldBe(3, 1e-4);
         _shell.Inside("audit", "runs/private").Code.ShouldBe(0);
         _shell.Inside("audit", example, "--fault", "seeded-noise").Code.ShouldBe(1);

@@ -163,7 +163,7 @@ public sealed class Client_optimizers : IDisposable
 
     [Theory]
     [InlineData("optimizer: igt, correction: fedprox", "its own direction")]
-    [InlineData("optimizer: harpg", "no privacy", "privacy={ noise: 1 }")]
+    [InlineData("optimizer: harpg", "no privacy", "privacy={ noise: 1, generator: seed }")]
     [InlineData("optimizer: frugal, gap: 5", "state: keep")]
     [InlineData("optimizer: m-fac, damping: 0.01", "step-size as well")]
     [InlineData("decay: 1, shape: { kind: refined, norms: x.csv }", "replaces both")]

@@ -56,7 +56,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     private static readonly Line s_privacy = (
         "# privacy: { epsilon: 3 }",
-        "hides each row; keep the run short then (docs/how-to/privacy.md)"
+        "hides each row; needs public scales and a short run (docs/how-to/privacy.md)"
     );
 
     private static readonly Line s_model = ("  model: mlp", "a small neural network");
