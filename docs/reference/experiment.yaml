@@ -479,7 +479,6 @@ exchange:                   # compressed (docs/methods/compression.md), clipped 
   adaptive-clip: null       # for dgd, instead of clip: true clips to the second largest difference of each round
   secure: null              # true: secure aggregation on a cluster, for fedavg, newton and lbfgs; nobody learns more than the sum of the updates or
                             #   summands (docs/how-to/privacy.md)
-  range: null               # (secure: true) with secure: the largest size of a number in an update; default 8. Numbers are rounded to 22 bits
 
 privacy:                    # differential privacy; default: none (docs/how-to/privacy.md)
   epsilon: null             # the most that the whole run may spend; the noise follows from it and from stop.time

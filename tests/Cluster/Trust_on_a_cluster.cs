@@ -35,7 +35,7 @@ public sealed class Trust_on_a_cluster : IDisposable
     [FullFact]
     public void Secure_sums_survive_the_death_of_the_server()
     {
-        Running run = Start(3, [.. s_server, "exchange={ secure: true, range: 1 }", "stop.error=1e-7"]);
+        Running run = Start(3, [.. s_server, "exchange.secure=true", "stop.error=1e-7"]);
         _lab.WaitForTime("out", 4, run);
         Running.Signal(run.Child("p0"), Running.Kill);
         run.Code().ShouldBe(0, run.Said);

@@ -92,7 +92,7 @@ public sealed class Every_key_counts : IDisposable
         ["privacy.levels"] = "{ client: [0, 1, 2, 3] }", ["privacy.levels-from-rows"] = "true",
         ["method.aggregator.kind"] = "median", ["method.aggregator.liars"] = "0", ["method.aggregator.nearest-neighbour-mixing"] = "true", ["method.aggregator.clip"] = "0.01",
         ["nodes.attack.kind"] = "silent", ["nodes.attack.nodes"] = "[2]", ["nodes.attack.factor"] = "2", ["nodes.attack.value"] = "-3",
-        ["exchange.clip"] = "0.001", ["exchange.adaptive-clip"] = "true", ["exchange.secure"] = "true", ["exchange.range"] = "1",
+        ["exchange.clip"] = "0.001", ["exchange.adaptive-clip"] = "true", ["exchange.secure"] = "true",
         ["stop.at-once"] = "true",
         ["start.far-levels"] = "true",
         ["stop.error"] = "10", ["stop.time"] = "2|1", ["stop.rounds"] = "2",

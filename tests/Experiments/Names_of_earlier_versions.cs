@@ -40,6 +40,7 @@ public sealed class Names_of_earlier_versions : IDisposable
     [InlineData("graph: ring:3\nrates: optimal", "run.yaml:3: rates: unknown key 'rates'; it is now edge-rates")]
     [InlineData("graph: ring:3\nmethod: { name: extra, rate: 0.1 }", "method.rate: unknown key 'rate'; it is now step-size")]
     [InlineData("graph: ring:3\ncluster: { float32: true }", "unknown key 'float32'; it is now messages: float32, for true")]
+    [InlineData("method: fedavg\nexchange: { secure: true, range: 100 }", "it is now needless, since masks take numbers of any size")]
     [InlineData("method: { name: fedavg, sampling: md, sample: 2 }", "found 'md', expected multinomial, as it is now called")]
     public void Get_one_line_with_the_name_of_today(string keys, string expected) =>
         Should.Throw<InputException>(() => Read(keys)).Message.ShouldEndWith(expected);
@@ -70,6 +71,10 @@ public sealed class Names_of_earlier_versions : IDisposable
     [InlineData("runtime: cluster", true), InlineData("runtime: actors", false)]
     public void Ask_for_float32_messages_only_where_they_did(string runtime, bool isSingle) =>
         (Read($"graph: ring:3\n{runtime}\nfolder: .\ncluster: {{ float32: true }}").Messages is not null).ShouldBe(isSingle);
+
+    [Fact]
+    public void Lose_the_range_of_secure_sums_in_a_stored_file() =>
+        Read(Stored + "method: fedavg\nruntime: cluster\nexchange: { secure: true, range: 100 }").Exchange.Secure.ShouldBe(true);
 
     /// <summary>tests/data/earlier has what version 0.1.0 left when it was interrupted.</summary>
     [FullFact]

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.InteropServices;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Trust;
@@ -8,19 +9,50 @@ namespace Gossip.Federated.Tests;
 public class Secure_sums
 {
     private static readonly int[] s_five = [0, 1, 2, 3, 4];
+    private static readonly double[][] s_updates = [.. s_five.Select(i => (double[])[350_000.25 * i, -0.5 - i, Math.ScaleB(i, -60), 0])];
+
+    private static readonly FixedPointForm[] s_forms = [FixedPointForm.Narrow, FixedPointForm.Wide];
 
     [Fact]
-    public void Round_and_mask_as_the_reference_does()
+    public void Add_and_subtract_as_whole_numbers_do()
     {
-        SecureAggregation secure = new(2);
-        foreach (int i in s_five)
+        Random random = new(1);
+        foreach (FixedPointForm form in s_forms)
+        foreach (int sign in (int[])[1, -1])
         {
-            uint[] y = [.. Row("update", $"{i}").Select(secure.Encode)];
-            y.ShouldBe(Whole("fixed", $"{i}"));
-            foreach (int j in s_five) Masks.Add(i == j ? Whole("own-mask", $"{i}") : Whole("pair-mask", $"{Math.Min(i, j)}-{Math.Max(i, j)}"), i, j, y);
-            y.ShouldBe(Whole("sent", $"{i}"));
+            (byte[] a, byte[] b) = (random.GetItems<byte>([0, 1, 255], 6400), random.GetItems<byte>([0, 1, 255], 6400));
+            BigInteger allBits = (BigInteger.One << (8 * form.BytesPerNumber)) - 1;
+            BigInteger[] expected = [.. Integers(a).Zip(Integers(b), (left, right) => (left + sign * right) & allBits)];
+
+            form.Add(sign, b, a);
+
+            Integers(a).ShouldBe(expected);
+
+            IEnumerable<BigInteger> Integers(byte[] bytes) =>
+                bytes.Chunk(form.BytesPerNumber).Select(each => new BigInteger(each, isUnsigned: true));
         }
-        foreach (string who in (string[])["0 1 2 3 4", "0 1 3 4", "1 4"]) Whole("sum", who).Select(sum => secure.Decode(sum, who.Split(' ').Length)).ShouldBe(Row("value", who));
+    }
+
+    /// <summary>The server adds the noise of private clients for updates that are no longer than the clip.</summary>
+    [Fact]
+    public void Never_lengthen_an_update_by_rounding()
+    {
+        double unit = Math.ScaleB(1, -64);
+
+        FixedPointForm.Narrow.Decode(FixedPointForm.Narrow.Encode([1.9 * unit, -1.9 * unit], 3)).ShouldBe([unit, -unit]);
+    }
+
+    [Theory]
+    [InlineData(2e18), InlineData(double.NaN), InlineData(double.NegativeInfinity)]
+    public void Have_no_total_with_a_number_that_does_not_fit_and_do_not_show_the_total_of_the_others(double number)
+    {
+        FixedPointForm form = FixedPointForm.Narrow;
+        byte[] others = form.Encode([1, 2], 3);
+
+        byte[] sum = form.Sum(others, form.Encode([number, 0], 3));
+
+        form.Decode(sum).ShouldBe([double.NaN, double.NaN]);
+        MemoryMarshal.Cast<byte, ulong>(sum).ToArray().Intersect(MemoryMarshal.Cast<byte, ulong>(others).ToArray()).ShouldBeEmpty();
     }
 
     [Theory]
@@ -29,20 +61,25 @@ public class Secure_sums
     [InlineData(2, "0 1 3 4", 2)]
     [InlineData(3, "0 1 2 3 4", 0, 2)]
     [InlineData(2, null, 0, 2, 3)]
-    public void Are_exact_whenever_clients_drop_out_unless_most_do(int step, string? senders, params int[] lost)
+    public void Are_exact_whenever_clients_drop_out_unless_most_do(int step, string? senders, params int[] lost) =>
+        Array.ForEach(s_forms, form => SumWithout(form, step, senders, lost));
+
+    private static void SumWithout(FixedPointForm form, int step, string? senders, int[] lost)
     {
-        SecureClient[] clients = [.. s_five.Select(i => new SecureClient(i, Whole("fixed", $"{i}")))];
-        SecureSum sum = new(s_five, 4);
+        SecureClient[] clients = [.. s_five.Select(i => new SecureClient(i, s_updates[i]))];
+        SecureSum sum = new(s_five, 4, form);
         for (; !sum.IsOver; sum.Advance(IsLost))
             foreach (int i in s_five.Where(i => !IsLost(i)))
             {
                 if (sum.Step == SecureStep.Unmask) clients[i].Answer(sum.Step, Parcel.Of([i], _ => []).Words()).ShouldBeNull("a sum of one");
                 double[] answer = clients[i].Answer(sum.Step, sum.Question(i))!;
-                MemoryMarshal.Cast<double, uint>(answer.AsSpan(1, 2)).ToArray().Intersect(Whole("fixed", $"{i}")).ShouldBeEmpty();
+                ulong[] unmasked = [.. MemoryMarshal.Cast<byte, ulong>(form.Encode(s_updates[i], 5))];
+                if (sum.Step == SecureStep.Masked) answer[1..].Select(BitConverter.DoubleToUInt64Bits).Intersect(unmasked).ShouldBeEmpty();
                 clients[i].Answer(sum.Step, Parcel.Of([1, 3, 4], _ => []).Words()).ShouldBeSameAs(answer, "a second question gets no other shares");
                 sum.Receive(i, sum.Step, answer);
             }
-        sum.Result.ShouldBe(senders is null ? null : Whole("sum", senders));
+        int[]? counted = senders is null ? null : [.. senders.Split(' ').Select(int.Parse)];
+        sum.Result.ShouldBe(counted is null ? null : [.. Enumerable.Range(0, 4).Select(k => counted.Sum(i => s_updates[i][k]))]);
         foreach (SecureClient client in clients) client.Dispose();
 
         bool IsLost(int client) => (int)sum.Step >= step && lost.Contains(client);
@@ -115,10 +152,6 @@ public class Secure_sums
             double[] δ = [.. rounds[round].Select(u => 0.05 * (u.Client + 1) * (Toy.Centres[u.Client][0] - x[(int)u.Base])).Order()];
             x.Add(x[^1] + (δ.Length < 3 ? 0 : rule is null ? δ.Sum() : δ.Length * (δ[δ.Length / 2] + δ[(δ.Length - 1) / 2]) / 2) / 5);
         }
-        run.Server.State.Model[0].ShouldBe(x[^1], rule is null ? 2e-5 : 1e-12);
+        run.Server.State.Model[0].ShouldBe(x[^1], 1e-12);
     }
-
-    private static double[] Row(string what, string who) => [.. Reference.Rows("trust", "secagg.csv").Single(row => row["what"] == what && row["who"] == who).Values.Skip(2).Select(Reference.Number)];
-
-    private static uint[] Whole(string what, string who) => [.. Row(what, who).Select(number => (uint)number)];
 }

@@ -1,6 +1,5 @@
 using Gossip.Core;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Federated.Secure;
 
 namespace Gossip.Experiments.Settings;
 
@@ -20,12 +19,6 @@ public sealed record ExchangeSettings(
     [Key("true: secure aggregation on a cluster, for fedavg, newton and lbfgs; nobody learns more than the sum of the updates or "
         + "summands (docs/how-to/privacy.md)")]
     public bool? Secure { get; init; }
-
-    /// <summary>c of secure aggregation.</summary>
-    [Key("with secure: the largest size of a number in an update; default 8. Numbers are rounded to 22 bits", Above = 0, Most = 1e12, Beside = "secure: true")]
-    public double? Range { get; init; }
-
-    internal SecureAggregation? SecureAggregation => Secure == true ? new(Range ?? SecureAggregation.UsualRange) : null;
 
     internal double? Radius => AdaptiveClip == true ? double.NaN : Clip;
 

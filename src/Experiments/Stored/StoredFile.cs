@@ -119,6 +119,7 @@ internal sealed record StoredFile(int? Edition, YamlMappingNode Defaults)
     {
         bool isOfFirstCommit = tree.At("folder") is not null && tree.At("cluster.unit") is not null && edition == Releases.First;
         StoredKeys.Rename(tree, "", kind: null, edition);
+        tree.Take(StoredKeys.Range);
         if ($"{tree.Take(StoredKeys.Float32)}" == "true" && isReal)
             tree.Children.TryAdd("messages", "float32");
         string? method = tree.WordAt("method.name") ?? tree.WordAt("method");

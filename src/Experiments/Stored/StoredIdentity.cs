@@ -71,7 +71,7 @@ internal static class StoredIdentity
             let key = experiment.Source.Declared.ShortForm(each.Key)
             where now.ContainsKey(key) && stored.All(part => part.Key != key)
             select new IdentityPart(PartKind.Setting, key, each.Value, IsDefault: true);
-        return stored.Where(part => part.Key != Releases.Key && !WasIgnored(part)).Concat(added);
+        return stored.Where(part => part.Key is not (Releases.Key or StoredKeys.Range) && !WasIgnored(part)).Concat(added);
 
         bool WasIgnored(IdentityPart part) =>
             part is { Kind: PartKind.Setting or PartKind.End, IsDefault: false }

@@ -8,6 +8,9 @@ internal static class StoredKeys
 {
     public const string Float32 = "cluster.float32";
 
+    /// <summary>The size to which secure aggregation cut numbers.</summary>
+    public const string Range = "exchange.range";
+
     private const string Parameter = "problem.stream.par";
 
     /// <summary>The name of today, by the earlier name within the section of today.</summary>
@@ -68,6 +71,7 @@ internal static class StoredKeys
         path switch
         {
             Float32 => "messages: float32, for true",
+            Range => "needless, since masks take numbers of any size",
             Parameter => string.Join(", ", s_parameters.Select(kind => $"{kind.Value} for {kind.Key}")),
             _ => s_names.GetValueOrDefault(path),
         };

@@ -280,13 +280,6 @@ public sealed class Private_runs : IDisposable
     [InlineData(Clients + "method=fedavg;privacy.adaptive-clip=true", "drown")]
     public void Are_refused_with_the_reason(string changes, string reason) => Should.Throw<InputException>(() => _bench.Run(changes.Split(';'))).Message.ShouldContain(reason);
 
-    [Fact]
-    public void Are_refused_where_secure_sums_would_round_the_updates_away()
-    {
-        Experiment experiment = _bench.Read($"{Clients}method=fedavg;exchange.secure=true;privacy.clip=1e-5;runtime=cluster".Split(';'));
-        Should.Throw<InputException>(() => Setup.Of(experiment)).Message.ShouldContain("rounding would take away");
-    }
-
     [Theory]
     [InlineData("problem.standardise=true", "exact means")]
     [InlineData("privacy.generator=seed", "subtract the noise")]

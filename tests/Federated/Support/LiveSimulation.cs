@@ -34,7 +34,7 @@ internal sealed class LiveSimulation : IDisposable
     public LiveSimulation(FederatedMethod method, ClientDurations times, int processes, ulong seed, double trouble = 0.1, bool isMeasured = false, int? bits = null, bool isSecure = false, Quadratic[]? objectives = null)
     {
         Federation = Federation.ForHorizon(method, objectives ?? Toy.Different.Objectives, times, 1000, seed) with { Compression = bits is null ? null : new(new Methods.Messages.RotatedCoder(bits.Value), seed) };
-        _all = new() { Federation = Federation, Digest = new byte[32], IsMeasured = isMeasured, Secure = isSecure ? new() : null };
+        _all = new() { Federation = Federation, Digest = new byte[32], IsMeasured = isMeasured, IsSecure = isSecure };
         _trouble = trouble;
         _draws = new CounterStream(seed, RandomStreamId.Solver, 78).From();
         for (int p = 0; p < processes; p++) Start([.. Enumerable.Range(0, Federation.Clients).Where(i => i * processes / Federation.Clients == p)], 0);
@@ -276,7 +276,7 @@ internal sealed class LiveSimulation : IDisposable
         if (header.Kind is EdgeMessageKind.Model or EdgeMessageKind.Update) Lengths[Math.Min(vector.Length, Lengths.Length - 1)]++;
         if (!from.Clients.Contains(header.To)) Numbers += vector.Length;
         Sending?.Invoke(from.Process, header, vector);
-        if (header.Kind == EdgeMessageKind.Update && _all.Secure is not null) vector.ShouldBeEmpty();
+        if (header.Kind == EdgeMessageKind.Update && _all.IsSecure) vector.ShouldBeEmpty();
         if (_draws.Uniform() < _trouble) return;
         double leaves = Now;
         foreach (int seat in from.Clients.Contains(header.To) ? [] : (int[])[from.Process.Seat, header.To])

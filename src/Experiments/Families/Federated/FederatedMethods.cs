@@ -33,7 +33,7 @@ internal static class FederatedMethods
         if (method.Aggregator?.Quorum > n) throw experiment.Refusal("method.aggregator.liars", $"fewer: this rule then needs {method.Aggregator.Quorum} updates in a round, which has {n}");
         if (method.Aggregator is { TakesWeights: false } rule && experiment.Clients is { Given: not null } or { CountsRows: true })
             throw experiment.Refusal("clients.weights", $"no weights: the aggregator {Catalogue.NameOf(rule)} counts all updates alike");
-        return experiment.Exchange.Secure != true || n is >= SecureAggregation.LeastClients and <= SecureAggregation.MostClients ? method
-            : throw experiment.Refusal("exchange.secure", $"false, or {SecureAggregation.LeastClients} to {SecureAggregation.MostClients} clients in a round instead of {n}");
+        return experiment.Exchange.Secure != true || n >= SecureAggregation.LeastClients ? method
+            : throw experiment.Refusal("exchange.secure", $"false, or {SecureAggregation.LeastClients} or more clients a round, not {n}");
     }
 }

@@ -272,7 +272,7 @@ internal sealed class FederatedSetup : Setup
     {
         Federation = Federation,
         Start = Point,
-        Secure = Experiment.Exchange.SecureAggregation,
+        IsSecure = Experiment.Exchange.Secure == true,
         IsMeasured = Experiment.Clients.IsMeasured,
         Digest = ClusterDigest.OfFederated(Experiment, Federation, Problem.Features),
     };
@@ -340,8 +340,9 @@ internal sealed class FederatedSetup : Setup
         if (LatestModelsAdvice.OfSample(Experiment, Federation) is { } sampled) yield return sampled;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (OvershootCheck.Note(Experiment, Federation, Problem.L) is { } tooLong) yield return tooLong;
-        if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)
-            yield return $"secure aggregation rounds numbers by up to {NumberFormat.Number(secure.Rounding)}. In each round, a client needs about {SecureAggregation.Overhead(n)} bytes for keys, and {SecureAggregation.Threshold(n)} of {n} must stay";
+        if (_isWhole && Experiment.Exchange.Secure == true && Federation.Method.MostUpdates(Nodes) is var n)
+            yield return $"in each round of secure aggregation, a client needs about {SecureAggregation.Overhead(n)} bytes for keys, "
+                + $"and {SecureAggregation.Threshold(n)} of {n} must stay";
         if (Experiment is { Clients.IsMeasured: true, Profile.HasAsynchronousRounds: true })
         {
             if (Federation.Method is { Weights: IdenticalWeights } or { Trigger: BufferTrigger { StalenessExponent: > 0 } })

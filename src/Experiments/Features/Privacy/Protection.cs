@@ -86,9 +86,6 @@ internal sealed class Protection(Experiment experiment, PrivacyAccount account, 
         for (int i = 0; i < M; i++) account.Open(i, M, sampling.Kind == SamplingKind.Poisson ? m / M : 1, planned);
         double σ = account[0].Sigma;
         if (adapts && 3 * σ > m) throw experiment.Refusal("privacy.adaptive-clip", $"false, or {Math.Ceiling(3 * σ)} clients in a round: with {m}, noise would drown the count of short updates");
-        // clients shorten their updates by what rounding may add
-        if (experiment.Exchange.SecureAggregation is { } secure && 10 * Math.Sqrt(federation.Dimension) * secure.Rounding / account.Settings.Clip is > 1 and var times)
-            throw experiment.Refusal("exchange.range", $"at most {NumberFormat.Number(0.99 * secure.Range / times)}: rounding would take away much of an update as short as privacy.clip");
         Noise? secret = !experiment.HasSecretNoise ? null : options.SecretNoise?.Invoke(0) ?? new KeyedNoise(options.Secret is { } shared ? Encoding.UTF8.GetBytes(shared) : RandomNumberGenerator.GetBytes(32));
         ClientPrivacy privacy = new(account.Settings.Clip, σ, secret) { CountNoise = adapts ? Math.Max(m / 20, 3 * σ) : null, Limit = account.Limit(0), Exhausted = () => options.Ledger?.Exhausted() };
         if (experiment.Audit is { } audit) (account.Audit = new(audit, experiment, account)).Serve(privacy);

@@ -56,7 +56,7 @@ internal static class SecureSumRules
                 Example = Example.Server("exchange.secure=true", "exchange.bits=4"),
                 Check = (e, _) =>
                     e.Exchange.Secure == true && e.Exchange.Bits is not null
-                        ? new("exchange.bits", "null: masked updates have 32 bits per number")
+                        ? new("exchange.bits", "null: masks cancel only in sums of exact numbers")
                         : null,
             },
         ];

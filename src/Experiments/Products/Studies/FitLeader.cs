@@ -1,7 +1,7 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
-using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Federated.Secure;
 using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Experiments.Products.Studies;
@@ -59,9 +59,7 @@ internal sealed class FitLeader
     public Row Last => new(_setup.Columns, Progress.Rows[^1]);
 
     private int BytesPerNumber =>
-        IsWide ? MaskedSums.WideBytes
-        : _members.IsMasked ? MaskedSums.BytesPerNumber
-        : sizeof(double);
+        _members.IsMasked ? (IsWide ? FixedPointForm.Wide : FixedPointForm.Narrow).BytesPerNumber : sizeof(double);
 
     /// <summary>Takes the total of <see cref="Request"/>. If it did not fit behind narrow masks, the request stays, and wide ones follow.</summary>
     /// <param name="total">The total.</param>

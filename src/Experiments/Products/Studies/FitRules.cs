@@ -131,12 +131,7 @@ internal static class FitRules
                     : null
             ),
             Fit("compressed-fit", Reason.Unsound, ["exchange.bits=4"], (e, method) =>
-                Rule.FirstGiven(
-                    ("exchange.bits", e.Exchange.Bits is not null),
-                    ("messages", e.Messages is not null),
-                    ("exchange.range", e.Exchange.Range is not null)
-                )
-                    is { } key
+                Rule.FirstGiven(("exchange.bits", e.Exchange.Bits is not null), ("messages", e.Messages is not null)) is { } key
                     ? new(key, $"none: {method.Name} needs exact sums, and sends few of them")
                     : null
             ),

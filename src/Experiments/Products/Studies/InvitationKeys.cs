@@ -61,7 +61,7 @@ internal static class InvitationKeys
         clients.reweighting: kind tau first-tau cooldown
         actors: nodes-per-actor
         messages: name bits codebooks levels
-        exchange: bits clip adaptive-clip secure range
+        exchange: bits clip adaptive-clip secure
         privacy: epsilon noise delta protects clip adaptive-clip generator levels levels-from-rows
         cluster: time-scale min-time-scale checkpoint-every screening stable-after wait-to-start wait-for-return
         cluster.screening: longest jump exclude

@@ -9,6 +9,7 @@ using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Federated.Secure;
 using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Shares;
@@ -118,7 +119,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
             Ownership.Advance(round, _progress.Passes, unit: 0);
             if (Carryover is not null)
                 _journal.Ask(asked.Request.ToBytes());
-            Func<byte[], byte[], byte[]> add = asked.IsWide ? MaskedSums.AddWide : Add;
+            Func<byte[], byte[], byte[]> add = asked.IsWide ? FixedPointForm.Wide.Sum : Add;
             return Whole(round, () => _journal.Answers.Add(round, givers, () => OwnAnswer(asked, masks, round), add, Step));
         }
 
@@ -141,7 +142,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
             // A step may outlast its round, and no later one may take the method in the middle of it.
             Leading = null;
             bool isEntry = _journal.HasRoomFor(total) && !leader.IsClosing;
-            leader.Take(leader.IsWide ? MaskedSums.WideTotal(total) : TotalOf(request, total), travelsDown: isEntry);
+            leader.Take(leader.IsWide ? FixedPointForm.Wide.Decode(total) : TotalOf(request, total), travelsDown: isEntry);
             if (leader.Result is not null)
                 return [];
             Leading = leader.State;
@@ -282,20 +283,22 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         RowTotals own = new(setup.Parts.Shape, request.Wanted, FitParts.Total(answers));
         if (WithholdsHistogram)
             own.Histogram.Clear();
-        return masks is null ? Bytes(own.Numbers)
-            : message.IsWide ? masks.MaskWide(own.Numbers)
-            : masks.Mask(own.Numbers, areTooSmall: own.LeastSize() < MaskedSums.LeastSize);
+        // Sums that would lose digits count as not fitting, so the root asks again for the wide form.
+        if (masks is not null && !message.IsWide && own.LeastSize() < FixedPointForm.LeastNarrow)
+            own.Weight = double.NaN;
+        double[] sent = own.Numbers;
+        return masks?.Mask(message.IsWide ? FixedPointForm.Wide : FixedPointForm.Narrow, sent) ?? Bytes(sent);
     }
 
     private byte[] Add(byte[] a, byte[] b) =>
         IsExact ? [.. a, .. b]
-        : IsMasked ? MaskedSums.Add(a, b)
+        : IsMasked ? FixedPointForm.Narrow.Sum(a, b)
         : Bytes(FitParts.Total([Numbers(a), Numbers(b)]));
 
     private double[] TotalOf(SumRequest request, byte[] sum)
     {
         if (!IsExact)
-            return IsMasked ? MaskedSums.Total(sum) : Numbers(sum);
+            return IsMasked ? FixedPointForm.Narrow.Decode(sum) : Numbers(sum);
         int length = new RowTotals(setup.Parts.Shape, request.Wanted).Numbers.Length;
         return FitParts.Total(Numbers(sum).Chunk(1 + length).OrderBy(answer => answer[0]).Select(answer => answer[1..]));
     }

@@ -25,7 +25,7 @@ internal sealed class FederatedHost : ProcessHost
 
     /// <summary>Opens the port. <see cref="Start"/> also makes the actors and joins the cluster.</summary>
     internal FederatedHost(LiveFederation all, IReadOnlyList<int> clients, HostOptions options, FederatedRecording? recording)
-        : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0, options), CheckSeconds)
+        : base(options, clients, all.Digest, LongestVector(all), IncarnationAfter(0, options), CheckSeconds)
     {
         All = all;
         Rounds = new(all.Federation, clients) { Earlier = options.Ownership.Slots };
@@ -59,6 +59,12 @@ internal sealed class FederatedHost : ProcessHost
 
     internal LiveFederation All { get; }
 
+    private static int LongestVector(LiveFederation all)
+    {
+        int ofSecureSums = all.IsSecure ? Parcel.MostWords(all.Federation.Clients, all.Federation.Dimension) : 0;
+        return Math.Max(ReplicatedServerState.Size(all.Federation), ofSecureSums);
+    }
+
     internal FederationProcess Process { get; }
 
     internal LocalRounds Rounds { get; }
@@ -83,7 +89,9 @@ internal sealed class FederatedHost : ProcessHost
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: replicas of a server's state keep every bit");
         Federation f = all.Federation;
         f.RequireRoomForTable();
-        double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count, options.Platform) / clients.Min(client => f.Times.Nominal[client]) + (all.Secure is null ? 0 : SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)));
+        double gradient = GradientSeconds(f.Objectives[clients[0]], clients.Count, options.Platform);
+        double ofKeys = all.IsSecure ? SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)) : 0;
+        double seconds = 2 * f.Method.Local.Steps * gradient / clients.Min(client => f.Times.Nominal[client]) + ofKeys;
         FederatedHost host = new(all, clients, options.For(f.Clients, clients.Count, seconds), recording);
         host.Learn(seconds, 0);
         return await Started(host).ConfigureAwait(false);

@@ -30,7 +30,11 @@ internal sealed class FederationProcess : IDisposable
         _mail = new(Seat, _coded ?? post);
         Kept = new(ReplicatedServerState.Size(all.Federation), all.Federation.Dimension, _mail) { Incarnation = incarnation };
         Server = new(all, Kept, _mail, calls);
-        _clients = clients.ToDictionary(i => i, i => new LiveClient(i, all, _mail, compute) { Settled = settled, Secure = all.Secure is null ? null : new(i, all.Federation, all.Secure, _mail, calls.Notice) });
+        _clients = clients.ToDictionary(i => i, i => new LiveClient(i, all, _mail, compute)
+        {
+            Settled = settled,
+            Secure = all.IsSecure ? new(i, all.Federation, _mail) : null,
+        });
     }
 
     /// <summary>What the process is addressed by.</summary>
@@ -75,7 +79,7 @@ internal sealed class FederationProcess : IDisposable
         foreach (LiveClient client in _clients.Values)
         {
             double time = _all.IsMeasured ? 1 : Math.Min(interval, _all.Federation.Times.Nominal[client.Id]);
-            double sending = _all.Secure is null ? client.SettleSeconds : Server.Held?.SecureSeconds ?? 0;
+            double sending = _all.IsSecure ? Server.Held?.SecureSeconds ?? 0 : client.SettleSeconds;
             longest = Math.Max(longest, (seconds.GetValueOrDefault(client.Id) + sending) / time);
         }
         return _all.IsMeasured ? longest : Room * longest;

@@ -50,7 +50,7 @@ internal sealed class LeadingServer : IDisposable
         (_all, _term, _own, _mail, _calls) = (all, from.Term, own, mail, calls);
         _book = new(all, () => mail.Time);
         _replication = new(_term, mail, all.NewRoundTrip());
-        _secure = all.Secure is null ? null : new(all.Federation, _term, mail);
+        _secure = all.IsSecure ? new(all.Federation, _term, mail) : null;
         int clients = all.Federation.Clients, numbers = ReplicatedServerState.Size(all.Federation);
         (_sent, _settled) = (new double[numbers], new double[numbers]);
         _change = new double[own.Changes.MostNumbers];
@@ -240,12 +240,14 @@ internal sealed class LeadingServer : IDisposable
         Methods.Vectors.Norm(_difference) + (control.IsEmpty ? 0 : StrideOf(i) * Methods.Vectors.Norm(Padding.Copy(control[.._all.Federation.Dimension])));
 
     /// <summary>Ends the round with a secure sum, or without one. Each update counts as zeros, and the sum stands for them all.</summary>
-    private void CountSecure(EdgeHeader[] offers, uint[]? sum)
+    private void CountSecure(EdgeHeader[] offers, double[]? sum)
     {
         (double at, long round, double ω) = (offers.Max(offer => Math.Min(_due[offer.From], _mail.Time)), State.Rounds, _all.Federation.Weights[0].Max());
         Skipped = sum is null ? Skipped + 1 : 0;
         if (Skipped == 1) _calls.Notice($"rounds are skipped from round {round + 1} on: too few clients stay for secure aggregation");
-        for (int k = 0; k < sum?.Length; k++) State.Sum[k] = ω * _all.Secure!.Decode(sum[k], offers.Length);
+        if (sum?.Any(double.IsNaN) == true && double.IsFinite(Methods.Vectors.Norm(State.Model)))
+            _calls.Notice($"an update of round {round + 1} is not finite, or too large for secure aggregation, so the run diverges");
+        for (int k = 0; k < sum?.Length; k++) State.Sum[k] = ω * sum[k];
         foreach (EdgeHeader offer in offers)
         {
             if (Lines[offer.From].Assigned == offer.Sequence) Put(offer.From, Lines[offer.From] with { Phase = ClientPhase.Idle });
@@ -336,7 +338,7 @@ internal sealed class LeadingServer : IDisposable
     {
         if (_replication.IsDone) Settle(now);
         if (_replication.IsUnderWay) return;
-        if (_secure?.Advance(Lines, _out, now) is var (offers, sum)) CountSecure(offers, sum);
+        if (_secure?.Advance(Lines, _out, State.Model, now) is var (offers, sum)) CountSecure(offers, sum);
         // nobody is at work and nobody will be: whoever the round waited for has gone
         if (double.IsInfinity(_interval) && _out == 0 && (_isCohort || State.Gathered > 0) && _isPresent.Contains(true) && !Enumerable.Range(0, Lines.Length).Any(IsFree)) Close(_mail.Time);
         Publish(now);

@@ -15,8 +15,8 @@ internal sealed record LiveFederation
     /// </summary>
     public bool IsMeasured { get; init; }
 
-    /// <summary>Hides single updates from the server; null for not. Only for cohorts with fixed weights.</summary>
-    public Secure.SecureAggregation? Secure { get; init; }
+    /// <summary>Whether masks hide single updates from the server. Only for cohorts with fixed weights.</summary>
+    public bool IsSecure { get; init; }
 
     /// <summary>SHA-256 of what must be equal at all processes.</summary>
     public required ReadOnlyMemory<byte> Digest { get; init; }

@@ -38,18 +38,20 @@ internal sealed class SecureRounds(Federation federation, ulong term, ServerMess
     }
 
     /// <summary>Asks what is due. At the end of a sum it returns the offers that are done with, and their sum or null.</summary>
-    public (EdgeHeader[] Offers, uint[]? Sum)? Advance(ClientEntry[] lines, int atWork, double now)
+    public (EdgeHeader[] Offers, double[]? Sum)? Advance(ClientEntry[] lines, int atWork, ReadOnlySpan<double> model, double now)
     {
         if (_sum is null)
         {
             foreach (int client in _offers.Keys.Where(HasGone)) _offers.Remove(client);
             if (atWork == 0 || _offers.Count < atWork) return null;
-            (_sum, _began, _number) = (new(_offers.Keys, federation.Dimension), now, _number + 1);
+            _sum = new(_offers.Keys, federation.Dimension, SecureAggregation.FormOfUpdates(model));
+            (_began, _number) = (now, _number + 1);
         }
         _sum.Advance(HasGone);
         if (_sum.IsOver)
         {
-            (EdgeHeader[], uint[]?) end = ([.. (_sum.Result is null ? _offers.Keys : _sum.Senders).Select(client => _offers[client])], _sum.Result);
+            IEnumerable<int> done = _sum.Result is null ? _offers.Keys : _sum.Senders;
+            (EdgeHeader[], double[]?) end = ([.. done.Select(client => _offers[client])], _sum.Result);
             // waiting for a dead client says nothing of the next sum
             (_sum, Seconds) = (null, Math.Clamp(now - _began, Seconds / 2, Seconds * 1.5));
             _offers.Clear();

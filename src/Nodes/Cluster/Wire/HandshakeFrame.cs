@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Wire;
 /// </summary>
 internal readonly record struct HandshakeFrame(ushort Version, GreetingType Type, byte[] Body)
 {
-    public const ushort ThisVersion = 12;
+    public const ushort ThisVersion = 13;
     public const int PrefixSize = 12;
     public const byte FirstByte = (byte)'G';
     private const uint Magic = 0x50534F47;

@@ -24,23 +24,21 @@ internal static class Masks
         return HKDF.DeriveKey(HashAlgorithmName.SHA256, own.DeriveRawSecretAgreement(point), 32, info: "gossip secure aggregation"u8.ToArray());
     }
 
-    /// <summary>The mask of a seed: AES in counter mode.</summary>
-    public static ReadOnlySpan<uint> Of(byte[] seed, int length)
+    /// <summary>The mask of a seed: AES in counter mode, for a multiple of 16 bytes.</summary>
+    public static byte[] Of(byte[] seed, int bytes)
     {
         using Aes aes = Aes.Create();
         aes.Key = seed;
-        UInt128[] counters = [.. Enumerable.Range(0, (length + 3) / 4).Select(k => (UInt128)k)];
-        return MemoryMarshal.Cast<byte, uint>(aes.EncryptEcb(MemoryMarshal.AsBytes<UInt128>(counters), PaddingMode.None))[..length];
+        byte[] mask = new byte[bytes];
+        Span<UInt128> counters = MemoryMarshal.Cast<byte, UInt128>(mask.AsSpan());
+        for (int k = 0; k < counters.Length; k++) counters[k] = (UInt128)k;
+        aes.EncryptEcb(mask, mask, PaddingMode.None);
+        return mask;
     }
 
-    /// <summary>Adds what a client adds of the mask that it has with another, or with itself: the lower number adds it, and the higher subtracts it.</summary>
-    public static void Add(ReadOnlySpan<uint> mask, int client, int other, Span<uint> to)
-    {
-        for (int k = 0; k < to.Length; k++) to[k] += client <= other ? mask[k] : 0 - mask[k];
-    }
-
-    /// <summary>Takes a client's own mask off.</summary>
-    public static void Subtract(ReadOnlySpan<uint> mask, Span<uint> from) => Add(mask, 1, 0, from);
+    /// <summary>Adds the mask of two parties, or of one with itself: the lower number adds it, and the higher subtracts it.</summary>
+    public static void Add(FixedPointForm form, byte[] seed, int party, int other, Span<byte> to) =>
+        form.Add(party <= other ? 1 : -1, Of(seed, to.Length), to);
 
     /// <summary>A key seals one message each way, so the sender's number is the nonce.</summary>
     public static byte[] Seal(byte[] key, int sender, byte[] plain)

@@ -8,8 +8,12 @@ internal sealed class Parcel : SortedDictionary<int, byte[]>
     /// <summary>A client's two public keys, and the two sealed shares for one holder.</summary>
     public const int KeyBytes = 2 * Masks.PublicBytes, BoxBytes = Masks.TagBytes + 2 * Shamir.ShareBytes;
 
-    /// <summary>The length of the longest one, apart from a masked update.</summary>
-    public static int MostWords(int clients) => clients * (1 + KeyBytes / sizeof(double));
+    /// <summary>The length of the longest one.</summary>
+    public static int MostWords(int clients, int dimension)
+    {
+        long ofUpdate = 1 + (long)dimension * FixedPointForm.Wide.BytesPerNumber / sizeof(double);
+        return int.CreateSaturating(Math.Max(ofUpdate, clients * (1 + KeyBytes / sizeof(double))));
+    }
 
     public static Parcel Of(IEnumerable<int> clients, Func<int, byte[]> bytes)
     {

@@ -3,7 +3,7 @@ namespace Gossip.Nodes.Federated.Secure;
 /// <summary>The four questions of a server, and their answers.</summary>
 internal enum SecureStep
 {
-    /// <summary>Nothing; two new public keys.</summary>
+    /// <summary>The bytes of a number in this sum; two new public keys.</summary>
     Keys,
 
     /// <summary>The keys of all; for each of them, sealed shares of the client's two secrets.</summary>

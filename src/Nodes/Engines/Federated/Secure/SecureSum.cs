@@ -1,10 +1,9 @@
-using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
 namespace Gossip.Nodes.Federated.Secure;
 
 /// <summary>The server's side of one secure sum. Each step waits for all clients that are left.</summary>
-internal sealed class SecureSum(IEnumerable<int> clients, int dimension)
+internal sealed class SecureSum(IEnumerable<int> clients, int dimension, FixedPointForm form)
 {
     private readonly SortedSet<int> _left = [.. clients];
     private readonly SortedDictionary<int, Parcel>[] _answers = [[], [], [], []];
@@ -20,12 +19,11 @@ internal sealed class SecureSum(IEnumerable<int> clients, int dimension)
     /// <summary>Whether it has ended, with or without a result.</summary>
     public bool IsOver { get; private set; }
 
-    /// <summary>The sum; null where too few clients have stayed, or their shares were wrong.</summary>
-    public uint[]? Result { get; private set; }
+    /// <summary>The sum, with NaN if an update did not fit; null where too few clients have stayed, or their shares were wrong.</summary>
+    public double[]? Result { get; private set; }
 
-    public double[] Question(int client) => (Step switch
+    public double[] Question(int client) => Step == SecureStep.Keys ? [form.BytesPerNumber] : (Step switch
     {
-        SecureStep.Keys => [],
         SecureStep.Shares => Parcel.Of(Of(SecureStep.Keys).Keys, j => Of(SecureStep.Keys)[j][j]),
         SecureStep.Masked => Parcel.Of(Of(SecureStep.Shares).Keys, j => Of(SecureStep.Shares)[j][client]),
         _ => Parcel.Of(Senders, _ => []),
@@ -39,7 +37,7 @@ internal sealed class SecureSum(IEnumerable<int> clients, int dimension)
         {
             SecureStep.Keys => (Parcel.KeyBytes, [client]),
             SecureStep.Shares => (Parcel.BoxBytes, Of(SecureStep.Keys).Keys),
-            SecureStep.Masked => (sizeof(uint) * dimension, [client]),
+            SecureStep.Masked => (form.BytesOf(dimension), [client]),
             _ => (Shamir.ShareBytes, Of(SecureStep.Shares).Keys.AsEnumerable()),
         };
         if (Parcel.Read(answer, bytes) is { } parcel && parcel.Keys.SequenceEqual(about)) Of(step).TryAdd(client, parcel);
@@ -62,10 +60,10 @@ internal sealed class SecureSum(IEnumerable<int> clients, int dimension)
 
     private byte[] PublicOf(int client) => Of(SecureStep.Keys)[client][client][Masks.PublicBytes..];
 
-    private uint[]? Unmask()
+    private double[]? Unmask()
     {
         Func<IEnumerable<byte[]>, byte[]> join = Shamir.Join([.. Of(SecureStep.Unmask).Keys]);
-        uint[] sum = new uint[dimension];
+        byte[] sum = new byte[form.BytesOf(dimension)];
         try
         {
             foreach (int i in Of(SecureStep.Shares).Keys)
@@ -73,15 +71,15 @@ internal sealed class SecureSum(IEnumerable<int> clients, int dimension)
                 byte[] secret = join(Of(SecureStep.Unmask).Values.Select(shares => shares[i]));
                 if (Of(SecureStep.Masked).TryGetValue(i, out Parcel? sent))
                 {
-                    Masks.Add(MemoryMarshal.Cast<byte, uint>(sent[i]), i, i, sum);
-                    Masks.Subtract(Masks.Of(secret, dimension), sum);
+                    form.Add(1, sent[i], sum);
+                    form.Add(-1, Masks.Of(secret, sum.Length), sum);
                     continue;
                 }
                 // the server adds the masks that the lost client would have added
                 using ECDiffieHellman key = Masks.KeyOf(PublicOf(i), secret);
-                foreach (int j in Senders) Masks.Add(Masks.Of(Masks.Agree(key, PublicOf(j)), dimension), i, j, sum);
+                foreach (int j in Senders) Masks.Add(form, Masks.Agree(key, PublicOf(j)), i, j, sum);
             }
-            return sum;
+            return form.Decode(sum);
         }
         catch (CryptographicException)
         {
