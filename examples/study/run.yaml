@@ -6,5 +6,5 @@ graph: complete:3
 method: newton
 models:
   crude: { formula: died ~ treated }
-  adjusted: { formula: died ~ treated + age + sex + log(crp) + site }
-  survival: { formula: "Surv(months, died) ~ treated + age + sex + log(crp)", loss: cox }
+  adjusted: { formula: died ~ treated + age + sex + site }
+  survival: { formula: "Surv(months, died) ~ treated + age + sex", loss: cox }

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments;
 
 namespace Gossip.Cluster.Tests;
 
@@ -33,6 +34,9 @@ public class Fits_at_sites
             await oslo.Tells("^Residual deviance: 146.13 on 558 degrees of freedom");
             ((bool)sites.Json("oslo/out/summary.json")["fit"]!["is_masked"]!).ShouldBeTrue();
 
+            // scikit-learn's roc_auc_score of the pooled fit.
+            ((double)sites.Json("oslo/out/summary.json")["fit"]!["auc"]!).ShouldBe(0.98792, 0.001);
+
             // The stored set-up has one mean of a column, that of all rows, and a zero in the place of each site's own.
             string stored = File.ReadAllText(sites["oslo/out/checkpoints/oslo.study"]);
             IEnumerable<double> means = Regex
@@ -49,15 +53,34 @@ public class Fits_at_sites
         });
 
     [Fact]
+    public Task Pass_their_guards_with_the_example_of_a_study() => World.Each(1, async world =>
+        {
+            Study sites = new(world);
+            foreach (string name in SiteFolders.Names)
+                File.Copy(Repository.PathOf($"examples/study/tables/{name}.csv"), sites[$"{name}/{sites.Data}"], overwrite: true);
+            sites.Invite(File.ReadAllText(Repository.PathOf("examples/study/run.yaml")));
+
+            await world.ShouldAllEndWell(sites.JoinAll());
+        });
+
+    [Fact]
     public Task Fit_several_formulas_in_one_meeting_behind_masks() => World.Each(10, async world =>
         {
             Study sites = new(world);
             string study = Path.Combine(Repository.Root, "examples", "study");
             foreach (string name in SiteFolders.Names)
                 File.Copy(Path.Combine(study, "tables", $"{name}.csv"), sites[$"{name}/{sites.Data}"], overwrite: true);
-            string experiment = File.ReadAllText(Path.Combine(study, "run.yaml"));
-            // The crude model has two rows more at the site that guards its counts.
-            sites.Invite(Regex.Replace(experiment, "crude: .*", "crude: null") + "exchange: { secure: true }\n");
+            sites.Invite(
+                """
+                problem: { data: tables, loss: logistic }
+                graph: complete:3
+                method: newton
+                exchange: { secure: true }
+                models:
+                  adjusted: { formula: died ~ treated + age + sex + log(crp) + site }
+                  survival: { formula: "Surv(months, died) ~ treated + age + sex + log(crp)", loss: cox }
+                """
+            );
 
             Process[] all = [sites.Join("bern"), sites.Join("graz"), sites.Join("oslo", new() { MinCount = 5 })];
 
@@ -72,7 +95,6 @@ public class Fits_at_sites
                 )
                     ((double)found!["estimate"]!).ShouldBe((double)expected["estimates"]![k]!, 1e-4 * (double)expected["errors"]![k]!);
             }
-            all[0].Said.ShouldContain("the AUC is left out");
             string[] table = File.ReadAllLines(sites["bern/out/adjusted/descriptives.csv"]);
             table.ShouldContain(line => line.StartsWith($"age,,1,{r["first_table"]!["rows"]![1]},", StringComparison.Ordinal));
             table.ShouldContain(line => line.StartsWith($"sex,M,1,{r["first_table"]!["men"]![1]},", StringComparison.Ordinal));
@@ -105,14 +127,17 @@ public class Fits_at_sites
                   trials: { formula: "cbind(treated * visits, visits - treated * visits) ~ sex + age", loss: logistic }
                 """
             );
-            (Process bern, Process graz, Process oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
+            // Some pairs of a stage and an age have only two rows.
+            GossipNodeOptions unguarded = new() { MinCount = 1 };
+            Process[] all = sites.JoinAll(unguarded);
+            (Process bern, Process graz, Process oslo) = (all[0], all[1], all[2]);
 
             const string Classes = "0, 1 at bern, oslo; 1, 2 at graz";
             (await graz.Ends()).ShouldBe(2);
             graz.Said.ShouldContain(Classes);
             await oslo.Tells(Classes);
             WriteTable("graz", "died", cell => cell);
-            await world.ShouldAllEndWell(bern, sites.Join("graz"), oslo);
+            await world.ShouldAllEndWell(bern, sites.Join("graz", unguarded), oslo);
 
             JsonNode r = JsonNode.Parse(File.ReadAllText(Repository.Data("study", "r.json")))!;
             foreach ((string model, int fit) in ((string, int)[])[("strata", 24), ("cuts", 18), ("trials", 22)])
@@ -167,16 +192,9 @@ public class Fits_at_sites
         });
 
     [Fact]
-    public Task And_secure_fedavg_measure_the_pooled_rows_behind_masks_and_warn_of_a_rare_category() => World.Each(10, async world =>
+    public Task And_secure_fedavg_measure_the_pooled_rows_behind_masks() => World.Each(10, async world =>
         {
             Study sites = new(world);
-            foreach (string name in SiteFolders.Names)
-            {
-                string[] lines = File.ReadAllLines(sites[$"{name}/patients.csv"]);
-                lines = [.. lines.Select((line, row) => $"{line},{(row == 0 ? "ward" : row == 1 ? name : "usual")}")];
-                File.WriteAllLines(sites[$"{name}/patients.csv"], lines);
-                File.WriteAllLines(sites[$"tables/{name}.csv"], lines);
-            }
             sites.Invite(
                 """
                 problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true }
@@ -187,12 +205,10 @@ public class Fits_at_sites
                 """
             );
             sites.Run("run run.yaml --set exchange.secure=false --out whole");
-            Process[] all = sites.JoinAll();
 
-            await world.ShouldAllEndWell(all);
+            await world.ShouldAllEndWell(sites.JoinAll());
 
             ((double)sites.Json("graz/out/summary.json")["loss"]!).ShouldBe((double)sites.Json("whole/summary.json")["loss"]!, 1e-3);
-            all[1].Said.ShouldContain("categories of 'ward' with fewer than 5 rows: graz (1)");
         });
 
     [FullFact]

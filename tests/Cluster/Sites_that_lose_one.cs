@@ -30,7 +30,8 @@ public class Sites_that_lose_one
                 string.Create(CultureInfo.InvariantCulture, $"problem: {{ data: tables, target: y, loss: logistic, l2: {L2}{term} }}\n")
                     + $"{method}\nstop: {{ error: 1.0e-8 }}\ncluster: {{ wait-for-return: 1, min-time-scale: 0.03 }}\n"
             );
-            Process[] all = sites.JoinAll();
+            // A site of five rows has a class of two.
+            Process[] all = sites.JoinAll(new() { MinCount = 1 });
             await world.Until(() => File.Exists(sites["oslo/out/metrics.csv"]));
             all[2].Kill();
 

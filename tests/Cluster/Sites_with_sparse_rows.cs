@@ -22,7 +22,8 @@ public class Sites_with_sparse_rows
                 """
             );
 
-            await world.ShouldAllEndWell(sites.JoinAll());
+            // Most columns have a value in only a few rows.
+            await world.ShouldAllEndWell(sites.JoinAll(new() { MinCount = 1 }));
 
             JsonNode fit = JsonNode.Parse(sites.TheModel(SiteFolders.Names))!["outputs"]![0]!;
             double[] found = [.. fit["coefficients"]!.AsObject().Select(each => (double)each.Value!), (double)fit["intercept"]!];

@@ -14,6 +14,8 @@ public sealed partial class A_study_by_formulas : IDisposable
     public A_study_by_formulas()
     {
         _shell.CopyAll(Path.Combine(Repository.Root, "examples", "study"));
+        // Unlike the example's models, two of these need crp, which some rows lack.
+        _shell.Write("run.yaml", _shell.Read("run.yaml").Replace("age + sex", "age + sex + log(crp)"));
         _shell.Write("one.yaml", "problem: { data: tables, loss: logistic }\ngraph: complete:3\nmethod: newton\n");
     }
 
@@ -259,9 +261,8 @@ public sealed partial class A_study_by_formulas : IDisposable
         string[] join = ["join", "study.gossip", "--data", "tables/oslo.csv", "--name", "oslo", "--dry-run"];
 
         // Two rows of this site lack crp, which the crude model does not need.
-        const string Cell = "only 2 rows that tell the models crude and adjusted apart";
-        Well(join).Error.ShouldContain(Cell);
-        _shell.ShouldRefuse(Cell, _shell.Inside, [.. join, "--min-count", "3"]);
+        const string Cell = "only 2 rows that tell the models crude and adjusted apart (one of them drops the rows without 'crp')";
+        _shell.ShouldRefuse(Cell, _shell.Inside, join);
         // They differ in a class or a level, so each is a cell of its own.
         _shell.ShouldRefuse("only 1 row that", _shell.Inside, [.. join, "--min-count", "2"]);
         Well([.. join, "--min-count", "1"]);

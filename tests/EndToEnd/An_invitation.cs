@@ -80,7 +80,7 @@ public sealed class An_invitation : IDisposable
     }
 
     [Fact]
-    public void Shows_what_would_leave_a_site_and_warns_of_few_rows()
+    public void Shows_what_would_leave_a_site()
     {
         Invite();
         File.Delete(_shell["net.edges"]);
@@ -89,8 +89,6 @@ public sealed class An_invitation : IDisposable
 
         dry.Out.ShouldContain("age: 3 values, mean 50, sum of squared deviations 800");
         dry.Out.ShouldContain("ward: east (2), west (1)");
-        dry.Error.ShouldContain("this site has only 3 rows");
-        dry.Error.ShouldContain("categories of 'ward' with fewer than 5 rows");
         Directory.Exists(_shell["runs"]).ShouldBeFalse();
     }
 
@@ -117,7 +115,7 @@ public sealed class An_invitation : IDisposable
         File.WriteAllText(_shell[file], rows);
         Invite();
 
-        Done(_shell.Inside("join", "run.gossip", "--data", file, "--name", "bern", "--dry-run")).Out.ShouldContain(line);
+        DryRun(file).Out.ShouldContain(line);
     }
 
     [Fact]
@@ -169,7 +167,7 @@ public sealed class An_invitation : IDisposable
         AddToInvitation("plugins: broken.cs");
         File.WriteAllText(_shell["run.gossip"], File.ReadAllText(_shell["run.gossip"]).Replace("files:\n", "files:\n  broken.cs: no C#\n"));
 
-        string told = Done(_shell.Inside("join", "run.gossip", "--data", "own.csv", "--dry-run", "--allow-programs")).Out;
+        string told = DryRun("own.csv", "--allow-programs").Out;
 
         foreach (string line in (string[])["loss: logistic", "l2: 0.1", "seed: 1", "plugins: broken.cs", "ward: east (2), west (1)"])
             told.ShouldContain(line);
@@ -267,7 +265,9 @@ public sealed class An_invitation : IDisposable
             File.ReadAllText(_shell["run.gossip"]).Replace("experiment:\n", $"experiment:\n  {line}\n")
         );
 
-    private Finished DryRun() => Done(_shell.Inside("join", "run.gossip", "--data", "own.csv", "--name", "bern", "--dry-run"));
+    /// <summary>The tables have only a few rows.</summary>
+    private Finished DryRun(string table = "own.csv", params string[] more) =>
+        Done(_shell.Inside(["join", "run.gossip", "--data", table, "--name", "bern", "--dry-run", "--min-count", "1", .. more]));
 
     private static Finished Done(Finished finished)
     {

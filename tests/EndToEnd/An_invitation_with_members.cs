@@ -44,7 +44,7 @@ public sealed class An_invitation_with_members : IDisposable
         Done(s_invite).ShouldContain("--key KEY");
 
         _shell.Read("run.gossip").ShouldNotContain("secret");
-        Done("join", "run.gossip", "--data", "own.csv", "--key", "graz.key", "--dry-run")
+        Done("join", "run.gossip", "--data", "own.csv", "--key", "graz.key", "--dry-run", "--min-count", "1")
             .ShouldContain($"Only these may take part:\n  {_bern}\n  {_graz}\n  {_hub}");
     }
 

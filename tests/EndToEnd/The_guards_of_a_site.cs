@@ -38,7 +38,7 @@ public sealed class The_guards_of_a_site : IDisposable
 
         ShouldRefuse($"ids in column 'x': most of its {120 / visits} levels");
 
-        DryRun("--allow-ids", "x").Out.ShouldContain("P-");
+        DryRun("--allow-ids", "x", "--min-count", "1").Out.ShouldContain("P-");
     }
 
     [Theory]
@@ -74,7 +74,8 @@ public sealed class The_guards_of_a_site : IDisposable
         Invite();
         WriteTable(300, row => row < 20 ? $"country {row}" : "home");
 
-        DryRun().Error.ShouldContain("categories of 'x' with fewer than 5 rows");
+        ShouldRefuse("categories of 'x' with fewer than 3 rows");
+        DryRun("--min-count", "1");
     }
 
     [Fact]
@@ -94,8 +95,9 @@ public sealed class The_guards_of_a_site : IDisposable
     [InlineData("1", "2", "the same value of 'x' in all rows but 2")]
     [InlineData("true", "false", "the same value of 'x' in all rows but 2")]
     [InlineData("7", "", "only 2 values in 'x'", "problem.missing=mean")]
-    [InlineData("", "7", "an indicator of only 2 missing values in 'x'", "problem.missing=indicator")]
-    [InlineData("", "true", "an indicator of only 2 missing values in 'x'", "problem.missing=mean", "problem.formula=y ~ age + x")]
+    [InlineData("", "7", "only 2 missing values in 'x'", "problem.missing=indicator")]
+    [InlineData("", "7", "only 2 missing values in 'x'", "problem.missing=mean")]
+    [InlineData("", "true", "only 2 missing values in 'x'", "problem.missing=mean", "problem.formula=y ~ age + x")]
     [InlineData("1", "0", "categories of 'x' with fewer than 3 rows: 1 (2)", "problem.target=x", "problem.drop=age")]
     [InlineData("4", "0", "the same value of 'x' in all rows but 2", "problem.target=x", "problem.loss=poisson", "problem.drop=age")]
     [InlineData("1", "0", "the same value of 'x'", "method=ad-psgd", "privacy.epsilon=1000", "stop.time=10")]
@@ -104,9 +106,9 @@ public sealed class The_guards_of_a_site : IDisposable
         Invite(changes);
         WriteTable(40, row => row is 0 or 2 ? ofTwo : ofOthers);
 
-        ShouldRefuse(refusal, "--min-count", "3");
+        ShouldRefuse(refusal);
 
-        DryRun("--min-count", "2").Error.ShouldNotContain("warning");
+        DryRun("--min-count", "2");
     }
 
     /// <summary>The outcome y is 1 in the odd rows.</summary>
@@ -115,6 +117,7 @@ public sealed class The_guards_of_a_site : IDisposable
     [InlineData("1", "0", "only 1 row with x=1 and y=1")]
     [InlineData("1", "2", "only 1 row with x=1 and y=1", "problem.loss=poisson")]
     [InlineData("true", "false", "only 1 row with x=1 and y=1", "method=dadao", "problem.l2=0.1")]
+    [InlineData("1", "0", "only 1 row with x=1 and y=1", "method=ad-psgd", "privacy.epsilon=1000", "stop.time=10")]
     [InlineData("", "7", "only 1 row with x=? and y=1", "problem.missing=indicator")]
     [InlineData("", "1", "only 1 row with x=? and y=1", "problem.missing=mean", "problem.formula=y ~ age + x")]
     [InlineData("2", "1", "only 1 row with x=2 and y=1", "problem.row-weights=x")]
@@ -123,21 +126,18 @@ public sealed class The_guards_of_a_site : IDisposable
         Invite(changes);
         WriteTable(60, row => row == 1 || (row < 14 && row % 2 == 0) ? ofEight : ofOthers);
 
-        DryRun().Error.ShouldContain($"warning: sums can reveal single rows: the table has {cell}");
+        ShouldRefuse(cell);
         ShouldRefuse("only 1 row with", "--min-count", "2");
     }
 
     [Fact]
-    public void Warn_of_a_small_cell_also_after_many_other_warnings()
+    public void Refuse_batches_of_few_rows()
     {
-        Invite();
-        string Line(string x, Func<int, string> rare, string y) => $"{x},{string.Join(',', Enumerable.Range(0, 12).Select(rare))},{y}";
-        IEnumerable<string> rows = Enumerable
-            .Range(0, 60)
-            .Select(row => Line(row == 1 || (row < 14 && row % 2 == 0) ? "1" : "0", k => row == 20 + k ? "1" : "0", $"{row % 2}"));
-        File.WriteAllLines(_shell["own.csv"], [Line("x", k => $"rare{k}", "y"), .. rows]);
+        Invite("method=ad-psgd", "problem.batch=2", "stop.time=10");
+        WriteTable(40, row => $"{row}");
 
-        DryRun().Error.ShouldContain("only 1 row with x=1 and y=1");
+        ShouldRefuse("problem.batch…at least 3 rows in a batch");
+        DryRun("--min-count", "2");
     }
 
     /// <summary>The column x has the causes 0, 1 and 2 in turn, and the cause 3 in one row.</summary>
@@ -150,18 +150,17 @@ public sealed class The_guards_of_a_site : IDisposable
         Invite($"models={{ {string.Join(", ", formulas.Zip("abc", (formula, name) => $"{name}: {{ formula: {formula} }}"))} }}");
         WriteTable(60, row => row == 7 ? "3" : $"{row % 3}");
 
-        DryRun().Error.ShouldContain(refusal);
+        ShouldRefuse(refusal);
         ShouldRefuse(refusal, "--min-count", "5");
     }
 
     [Fact]
-    public void Refuse_a_mean_that_one_row_dominates_or_else_warn_of_it()
+    public void Refuse_a_mean_that_one_row_dominates()
     {
         Invite();
         WriteTable(40, row => row == 7 ? "-1000" : $"{row}");
 
-        ShouldRefuse("one row that makes up more than half of the mean of 'x'", "--min-count", "3");
-        DryRun().Error.ShouldContain("warning: sums can reveal single rows: the table has one row that");
+        ShouldRefuse("one row that makes up more than half of the mean of 'x'");
     }
 
     [Fact]
@@ -171,13 +170,12 @@ public sealed class The_guards_of_a_site : IDisposable
         WriteTable(40, row => row == 7 ? "1000" : $"{row + (row % 2 == 0 ? 100 : 0)}");
 
         Invite();
-        ShouldRefuse(Mean, "--min-count", "3");
-        DryRun().Error.ShouldContain(Mean);
+        ShouldRefuse(Mean);
 
         // Only the first table has the sums of x itself, and it keeps them back.
         Invite("problem.formula=y ~ age + log(x)");
-        DryRun().Out.ShouldMatch(@"x: 0 missing\s+in class");
-        string guarded = DryRun("--min-count", "3").Out;
+        DryRun("--min-count", "1").Out.ShouldMatch(@"x: 0 missing\s+in class");
+        string guarded = DryRun().Out;
         guarded.ShouldMatch(@"age: 0 missing\s+in class");
         guarded.ShouldContain("x: 0 missing");
         guarded.ShouldNotMatch(@"x: 0 missing\s+in class");
@@ -202,8 +200,7 @@ public sealed class The_guards_of_a_site : IDisposable
         };
         WriteTable(40, row => row % 2 == 0 ? $"{10 + row}" : own.ElementAtOrDefault(row / 2) ?? usual);
 
-        DryRun().Error.ShouldContain(refusal);
-        ShouldRefuse(refusal, "--min-count", "3");
+        ShouldRefuse(refusal);
         DryRun("--min-count", "2");
     }
 
@@ -214,11 +211,27 @@ public sealed class The_guards_of_a_site : IDisposable
         string[] formula = ["problem.formula=y ~ x + I((age > 57) * age)"];
 
         Invite(formula);
-        ShouldRefuse("in all rows but 2 among those with x=a", "--min-count", "3");
+        ShouldRefuse("in all rows but 2 among those with x=a");
         Invite([.. formula, "method=dadao", "problem.l2=0.1"]);
-        DryRun("--min-count", "3");
+        DryRun();
         Invite([.. formula, "method={ name: dadao, constants: adaptive }", "problem.whiten=true"]);
-        ShouldRefuse("in all rows but 2 among those with x=a", "--min-count", "3");
+        ShouldRefuse("in all rows but 2 among those with x=a");
+    }
+
+    /// <summary>The column x is twice the age in all rows but one, so x − 2 · age marks that row.</summary>
+    [Theory]
+    [InlineData("problem.formula=null", "'x'")]
+    [InlineData("problem.formula=y ~ I(age/7) + I(x * 1e6 + 1e9)", "'I(x")]
+    public void Refuse_a_row_that_a_combination_of_columns_singles_out(string formula, string feature)
+    {
+        Invite(formula);
+        WriteTable(40, row => $"{2 * (30 + row) + (row == 7 ? 1 : 0)}");
+        ShouldRefuse($"one row that {feature}…singles out");
+
+        WriteTable(40, row => $"{2 * (30 + row)}");
+        DryRun();
+        WriteTable(40, row => $"{2 * (30 + row) + (row < 6 ? 1 : 0)}");
+        DryRun();
     }
 
     [Fact]
@@ -227,7 +240,7 @@ public sealed class The_guards_of_a_site : IDisposable
         Invite("models={ a: { formula: y ~ 1, row-weights: age }, b: { formula: y ~ 1, row-weights: x } }");
         WriteTable(40, row => row == 7 ? "5" : $"{2 * (30 + row)}");
 
-        ShouldRefuse("the same value of 'x / age' in all rows but 1", "--min-count", "3");
+        ShouldRefuse("the same value of 'x / age' in all rows but 1");
     }
 
     [Fact]
@@ -247,7 +260,7 @@ public sealed class The_guards_of_a_site : IDisposable
             );
         File.WriteAllLines(_shell["own.svm"], rows);
 
-        string[] join = ["join", "run.gossip", "--data", "own.svm", "--name", "bern", "--dry-run", "--min-count", "3"];
+        string[] join = ["join", "run.gossip", "--data", "own.svm", "--name", "bern", "--dry-run"];
         _shell.ShouldRefuse("in all rows but 2 among those with", _shell.Inside, join);
     }
 
@@ -258,7 +271,7 @@ public sealed class The_guards_of_a_site : IDisposable
         WriteTable(40, row => row is 0 or 2 or 4 ? "" : $"{row}");
 
         ShouldRefuse("only 3 rows that tell the models a and b apart", "--min-count", "4");
-        DryRun("--min-count", "3");
+        DryRun();
     }
 
     [Fact]
@@ -279,13 +292,13 @@ public sealed class The_guards_of_a_site : IDisposable
         Invite("problem.test=0.5", "graph=ring:20");
         WriteTable(100, row => row < 6 ? "rare" : "usual");
 
-        ShouldRefuse("categories of 'x' with fewer than 3 rows", "--min-count", "3");
+        ShouldRefuse("categories of 'x' with fewer than 3 rows");
     }
 
     [Theory]
     [InlineData("ids in column 'x'")]
     [InlineData("the study uses 'x'", "--columns", "age,y")]
-    [InlineData("fewer than 3 rows", "--allow-ids", "x", "--min-count", "3")]
+    [InlineData("fewer than 3 rows", "--allow-ids", "x")]
     public void Refuse_before_any_connection(string refusal, params string[] guards)
     {
         Invite();
@@ -320,7 +333,7 @@ public sealed class The_guards_of_a_site : IDisposable
         Finished dropped = DryRun();
         Invite("problem.test=0.5");
         WriteTable(10, row => $"level-{row}");
-        string heldOut = DryRun().Out;
+        string heldOut = DryRun("--min-count", "1").Out;
 
         (dropped.Out + dropped.Error).ShouldNotContain("Huntington");
         dropped.Out.ShouldNotContain("missing values");
@@ -334,8 +347,8 @@ public sealed class The_guards_of_a_site : IDisposable
         string Line(Func<int, string> cell, string last) => string.Join(',', Enumerable.Range(0, 2001).Select(cell).Append(last));
         File.WriteAllLines(_shell["own.csv"], [Line(k => $"c{k}", "y"), Line(k => $"{k}", "0"), Line(k => $"{k + 1}", "1")]);
 
-        ShouldRefuse("at most 2000 coefficients, not 2001");
-        DryRun("--set", "problem.drop=c0");
+        ShouldRefuse("at most 2000 coefficients, not 2001", "--min-count", "1");
+        DryRun("--set", "problem.drop=c0", "--min-count", "1");
     }
 
     private void WriteTable(int rows, Func<int, string> x) =>

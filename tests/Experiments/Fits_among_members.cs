@@ -129,14 +129,17 @@ public sealed class Fits_among_members : IDisposable
     }
 
     [Fact]
-    public async Task Have_no_AUC_if_one_withholds_its_histogram()
+    public async Task Have_the_AUC_of_one_process() =>
+        (await Round(Members(), [0, 1, 2])).Facts.Auc!.Value.ShouldBe(_bench.Run().Fit!.Auc!.Value, 1e-12);
+
+    [Theory]
+    [InlineData(3), InlineData(5)]
+    public async Task Keep_their_AUC_if_one_widens_its_bins(int least)
     {
         SiteFit[] members = Members();
-        (await Round(members, [0, 1, 2])).Facts.Auc!.Value.ShouldBe(_bench.Run().Fit!.Auc!.Value, 1e-12);
+        members[2] = new(FitSetup.Of(_bench.Read(), null, _ => [2]), Platform.Real, () => { }, _ => { }) { LeastInBin = least };
 
-        members[2] = new(FitSetup.Of(_bench.Read(), null, _ => [2]), Platform.Real, () => { }, _ => { }) { WithholdsHistogram = true };
-
-        (await Round(members, [0, 1, 2])).Facts.Auc.ShouldBeNull();
+        (await Round(members, [0, 1, 2])).Facts.Auc!.Value.ShouldBe(_bench.Run().Fit!.Auc!.Value, 0.005);
     }
 
     private SiteFit[] Members(params string[] changes) =>

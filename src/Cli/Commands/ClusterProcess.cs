@@ -121,8 +121,6 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
 
     public override void Progress(string line) => _progress?.Invoke(line);
 
-    public override void Confirm() => GuardOptions.Confirm(Tell);
-
     /// <summary>Tells programs, in JSON.</summary>
     public override void Announce(ClusterHost host)
     {

@@ -14,8 +14,7 @@ internal static class GuardOptions
     public static Option<string> MinCount { get; } =
         new("--min-count")
         {
-            Description =
-                "Refuse a category, a cell by outcome or a difference between models with fewer rows, and a mean that one row dominates. Default: warn below 5.",
+            Description = "Refuse a study with a group of fewer rows, such as a rare category. 1 refuses none. Default: 3.",
             HelpName = "N",
         };
 
@@ -29,17 +28,6 @@ internal static class GuardOptions
             Columns = parsed.GetResult(Columns) is { Implicit: false } ? Names(parsed, Columns) : null,
             AllowedIds = Names(parsed, AllowIds),
         };
-
-    /// <summary>Asks the person at a terminal whether to go on after warnings. Without a terminal, the site goes on.</summary>
-    /// <exception cref="InputException">The person has declined.</exception>
-    public static void Confirm(Action<string> tell)
-    {
-        if (Console.IsInputRedirected || Console.IsErrorRedirected)
-            return;
-        tell("Press y to send these sums, or another key to stop. With --min-count N, this site decides without asking.");
-        if (Console.ReadKey(intercept: true).KeyChar is not ('y' or 'Y'))
-            throw new InputException("you have declined, and nothing has been sent; merge rare categories, or drop their columns");
-    }
 
     private static int Count(string text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out int count) && count > 0

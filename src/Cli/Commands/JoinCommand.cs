@@ -147,8 +147,6 @@ internal static class JoinCommand
             ShowExperiment(invitation, experiment.Source.Resolved());
             foreach (string line in table.Disclosure(experiment, name))
                 Console.Out.WriteLine(line);
-            foreach (string warning in table.Warnings)
-                Console.Error.WriteLine($"warning: {warning}");
             return ExitCode.Done;
         });
 

@@ -124,7 +124,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
             if (shape.Classes == 0)
                 continue;
             if (shape.HasHistogram)
-                RiskHistogram.Add(_block.Predictions[r], ShareOf(1, r), _weights[r], totals.Histogram);
+                RiskHistogram.Add(_block.Predictions[r], ShareOf(1, r), _weights[r], totals.Histogram, totals.RowsOfBins);
             for (int c = 0; c < shape.Classes; c++)
                 totals.ClassWeights[c] += _weights[r] * ShareOf(c, r);
             totals.Confusion[ClassOf(r) * shape.Classes + _block.Chosen[r]]++;

@@ -32,6 +32,7 @@ internal sealed class RowTotals
             (Wanted.Meat, shape.HasClusters ? 1 : 0),
             (Wanted.Gradient, shape.Measures),
             (Wanted.Gradient, shape.Measures),
+            (Wanted.RowsOfBins, shape.HasHistogram ? RiskHistogram.Length : 0),
         ];
         _ends = new int[parts.Length + 1];
         _ends[0] = Scalars;
@@ -102,6 +103,9 @@ internal sealed class RowTotals
 
     /// <summary>The number of the objectives in each of those sums.</summary>
     public Span<double> MeasuredWeights => Part(13);
+
+    /// <summary>The number of rows behind each weight of the <see cref="Histogram"/>. It is the last part.</summary>
+    public Span<double> RowsOfBins => Part(14);
 
     /// <summary>Σ wy and Σ wy² of the held-out rows of least squares, in the two moments that its family leaves free.</summary>
     public Span<double> TestMoments => TargetMoments.IsEmpty ? [] : TargetMoments[^2..];

@@ -27,4 +27,7 @@ internal enum Wanted
 
     /// <summary>The factor S of <see cref="Kronecker"/> alone. It is the Hessian of the intercepts.</summary>
     OutputFactor = 128,
+
+    /// <summary>The rows in each bin of the AUC's histogram. A site counts them for itself, and never sends them.</summary>
+    RowsOfBins = 256,
 }

@@ -19,8 +19,8 @@ internal sealed record ColumnTally(string Name)
     /// <summary>Whether one row has more than half of Σ|x|.</summary>
     public bool IsDominated { get; private init; }
 
-    /// <summary>The rows without a number, where an indicator marks them.</summary>
-    public long MarkedGaps { get; private init; }
+    /// <summary>The rows without a number, where gaps are filled. They all get one known value, which marks them.</summary>
+    public long FilledGaps { get; private init; }
 
     /// <summary>Tallies the features and the targets of some rows, in one pass over their entries.</summary>
     /// <param name="table">The rows, before gaps are filled.</param>
@@ -30,11 +30,12 @@ internal sealed record ColumnTally(string Name)
     {
         FeatureMap features = new(table.Columns, [], [], [], false, []) { Categories = categories };
         Spread[] spreads = SpreadsOf(table);
+        bool fillsGaps = options.Table.Missing is MissingValues.Mean or MissingValues.Indicator;
         List<ColumnTally> columns = [];
         foreach ((int k, (string name, string? text)) in features.Origins.Index())
         {
             if (text is null)
-                columns.Add(OfNumbers(name, spreads[k]) with { MarkedGaps = MarksGaps(name, k) ? table.Rows - spreads[k].Count : 0 });
+                columns.Add(OfNumbers(name, spreads[k]) with { FilledGaps = fillsGaps ? table.Rows - spreads[k].Count : 0 });
             else if (columns is not [.., var last] || last.Name != name)
                 columns.Add(new(name));
             if (text is not null && spreads[k].Size > 0)
@@ -42,17 +43,7 @@ internal sealed record ColumnTally(string Name)
         }
         columns.AddRange(Enumerable.Range(0, table.Outputs).Select(output => OfTarget(table, output, options.Targets)));
         return columns;
-
-        bool MarksGaps(string name, int k) => AreGapsMarked(name, spreads[k].IsBinary, options.Table);
     }
-
-    /// <summary>
-    /// Whether the gaps of a column get an indicator. A formula gives one to true and false, and a column of 0 and 1 is taken for those
-    /// if another site spells them out.
-    /// </summary>
-    public static bool AreGapsMarked(string column, bool isBinary, ColumnOptions options) =>
-        options.Missing == MissingValues.Indicator
-        || (isBinary && !column.Contains('=') && options is { Missing: MissingValues.Mean, Formula: not null });
 
     private static ColumnTally OfNumbers(string name, Spread spread) =>
         new(name)
@@ -115,9 +106,6 @@ internal sealed record ColumnTally(string Name)
         public double Size,
             Least,
             Greatest;
-
-        /// <summary>Whether all numbers are 0 or 1.</summary>
-        public readonly bool IsBinary => Least is 0 or 1 && Greatest is 0 or 1 && AtLeast + AtGreatest >= Count;
 
         public void Add(double value, long rows)
         {

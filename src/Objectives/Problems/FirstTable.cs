@@ -192,7 +192,7 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
         IReadOnlyDictionary<string, IReadOnlyList<string>> categories,
         ProblemOptions options
     ) =>
-        options.Guards is { MinCount: not null } guards
+        options.Guards is { } guards
             ? ColumnTally.Of(rows, categories, options).Where(column => guards.SmallCells([column]).Any()).Select(column => column.Name)
             : [];
 

@@ -18,6 +18,9 @@ internal sealed class ModelGroups
     private readonly Table _training;
     private readonly int _bound;
 
+    /// <summary>The rows as the model takes them, and their columns that are no features, such as times and weights.</summary>
+    private readonly (Table Rows, IReadOnlyList<string> Carried) _design;
+
     /// <summary>The feature that has the row weights; −1 for none.</summary>
     private readonly int _weights;
 
@@ -33,15 +36,14 @@ internal sealed class ModelGroups
         (_training, _bound) = (training, bound);
         _weights = training.Columns.ToList().IndexOf(options.Table.RowWeights!);
         Weights = _weights < 0 ? null : options.Table.RowWeights;
+        _design = (terms ?? training, options.Table.Formula?.Carried ?? []);
         All = GroupOf("", Enumerable.Range(0, training.Rows));
         (string Name, int[] Rows)[] classes = [.. ClassesOf(options)];
         Classes = [.. classes.Select(each => GroupOf(each.Name, each.Rows))];
         List<FeatureValues> features = [.. FeatureValues.Of(training), .. terms is null ? [] : FeatureValues.Of(terms)];
         // The weights are among them: with two values, weighted sums less plain ones are sums over the rows of one value.
         features = [.. features.DistinctBy(feature => feature.Name)];
-        Indicators = features.SelectMany(feature =>
-            IndicatorsOf(feature, ColumnTally.AreGapsMarked(feature.Name, feature.IsBinary, options.Table))
-        );
+        Indicators = features.SelectMany(feature => IndicatorsOf(feature, AreGapsMarked(feature.Name, feature.IsBinary, options.Table)));
         IsWide = features.Count(feature => feature.IsIndicator) > MostIndicators;
         if (!IsWide)
             Indicators =
@@ -52,7 +54,7 @@ internal sealed class ModelGroups
         Counted = CountedRows();
         // Indicators are counted by class instead, and the gradient has no sums of times or weights.
         HashSet<string> numbers = [.. features.Where(feature => !feature.IsIndicator).Select(feature => feature.Name)];
-        numbers.ExceptWith(options.Table.Formula?.Carried ?? []);
+        numbers.ExceptWith(_design.Carried);
         Dominated = [.. classes.SelectMany(each => DominatedIn(terms ?? training, each, numbers, options)).Take(MostDominated)];
         _numbers = [.. features.Where(feature => feature.HasMore && (numbers.Contains(feature.Name) || feature.Name == Weights))];
     }
@@ -62,6 +64,9 @@ internal sealed class ModelGroups
 
     /// <summary>Whether sums of products of features leave.</summary>
     public bool HasHessian { get; init; }
+
+    /// <summary>The columns for whose gaps the model leaves rows out.</summary>
+    public IReadOnlyList<string> Incomplete { get; init; } = [];
 
     public bool IsWide { get; }
 
@@ -113,6 +118,16 @@ internal sealed class ModelGroups
         from part in Parts(byIndicator: true)
         select ($"{other.Weights} / {Weights}", part, part.Rows.Select(row => (double)(float)(other.WeightOf(row) / WeightOf(row))));
 
+    /// <summary>The feature by which a Hessian singles out one row, in a combination with earlier ones; null for none.</summary>
+    public string? SinglingFeature()
+    {
+        (Table rows, IReadOnlyList<string> carried) = _design;
+        if (!HasHessian || rows.Rows == 0 || rows.Width > Leverage.MostFeatures)
+            return null;
+        int[] features = [.. Enumerable.Range(0, rows.Width).Where(k => !carried.Append(Weights).Contains(rows.Columns[k]))];
+        return Leverage.FirstToReachOne(rows, features) is { } feature ? rows.Columns[feature] : null;
+    }
+
     private IEnumerable<RowGroup> Parts(bool byIndicator) => [All, .. Classes, .. byIndicator && !IsWide ? Indicators : []];
 
     private double WeightOf(int number) => number < _bound && Places[number] >= 0 ? _training.At(Places[number], _weights) : 0;
@@ -125,6 +140,14 @@ internal sealed class ModelGroups
             places[_training.NumberOf(row)] = row;
         return places;
     }
+
+    /// <summary>
+    /// Whether the gaps of a column get an indicator. A formula gives one to true and false, and a column of 0 and 1 is taken for those
+    /// if another site spells them out.
+    /// </summary>
+    private static bool AreGapsMarked(string column, bool isBinary, ColumnOptions options) =>
+        options.Missing == MissingValues.Indicator
+        || (isBinary && !column.Contains('=') && options is { Missing: MissingValues.Mean, Formula: not null });
 
     private static IEnumerable<string> DominatedIn(
         Table features,

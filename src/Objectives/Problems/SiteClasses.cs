@@ -10,6 +10,9 @@ namespace Gossip.Objectives.Shares;
 /// <param name="HasOthers">Whether the site keeps rare values back.</param>
 internal sealed record Coding(IReadOnlyList<string> Values, IReadOnlyList<string> Common, bool HasOthers)
 {
+    /// <summary>The rows that a value needs to be told, where the site has chosen no count.</summary>
+    private const int UsualRows = 5;
+
     /// <summary>A common value has so many times the rows that a value needs to be told.</summary>
     private const int CommonFactor = 3;
 
@@ -21,7 +24,7 @@ internal sealed record Coding(IReadOnlyList<string> Values, IReadOnlyList<string
     {
         if (table.Keys.OutcomeCodes?.Where(double.IsFinite).CountBy(code => code).ToArray() is not { } counts)
             return null;
-        long least = options.Guards?.MinCount ?? SiteGuards.UsualCount;
+        long least = options.Guards?.MinCount ?? UsualRows;
         bool areClasses = counts.Length == 2 && table.Targets.Contains(0) && table.Targets.Contains(1);
         KeyValuePair<double, int>[] told = [.. counts.Where(code => areClasses || code.Value >= least).OrderBy(code => code.Key)];
         if (told.Length > ColumnOptions.MostTexts || 2L * told.Sum(code => code.Value) <= counts.Sum(code => code.Value))

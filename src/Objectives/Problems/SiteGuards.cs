@@ -8,8 +8,8 @@ namespace Gossip.Objectives.Shares;
 /// </summary>
 internal sealed record SiteGuards
 {
-    /// <summary>The count below which a site without <see cref="MinCount"/> is warned.</summary>
-    public const int UsualCount = 5;
+    /// <summary>The fewest rows of a group, as in DataSHIELD. Of two rows, each follows from the sum and the other.</summary>
+    private const int UsualCount = 3;
 
     /// <summary>A column of ids has more than <see cref="FewLevels"/> levels, and most have at most <see cref="RowsOfId"/> rows.</summary>
     private const int FewLevels = 10,
@@ -18,8 +18,11 @@ internal sealed record SiteGuards
     /// <summary>The rare levels of a real category, such as countries, have less than this share of the rows, and are not too many.</summary>
     private const double RareShare = 0.1;
 
-    /// <summary>The fewest rows that a sum, or a difference of sums, may rest on; null only warns.</summary>
+    /// <summary>The <see cref="Least"/> that the site's owner has chosen; null for the default.</summary>
     public int? MinCount { get; init; }
+
+    /// <summary>The fewest rows that a sum, or a difference of sums, may rest on.</summary>
+    public int Least => MinCount ?? UsualCount;
 
     /// <summary>The only columns that may leave; null for all.</summary>
     public IReadOnlyList<string>? Columns { get; init; }
@@ -58,33 +61,37 @@ internal sealed record SiteGuards
             )
             : null;
 
-    /// <summary>The refusal of the first of some <see cref="SmallCells"/>; null for none, and without <see cref="MinCount"/>.</summary>
-    public InputException? CheckCells(IEnumerable<string> cells, string file, string cure = "merge categories, or drop the column") =>
-        MinCount is not null && cells.FirstOrDefault() is { } cell
-            ? InputException.At(file, cell, $"no number that rests on fewer rows than --min-count {MinCount}; {cure}")
+    /// <summary>The refusal of the first of some groups with too few rows, each given as a phrase; null for none.</summary>
+    public InputException? CheckGroups(IEnumerable<string> groups, string file) =>
+        groups.FirstOrDefault() is { } group
+            ? InputException.At(
+                file,
+                group,
+                $"groups of at least {Least} rows, since sums over fewer reveal them; merge rare levels, complete or remove these rows, "
+                    + "leave the column or a model out, or accept the risk with a lower --min-count"
+            )
             : null;
 
     /// <summary>The numbers of some columns that would rest on too few rows, a phrase each.</summary>
     public IEnumerable<string> SmallCells(IEnumerable<ColumnTally> columns)
     {
-        int least = MinCount ?? UsualCount;
-        foreach (ColumnTally column in least > 1 ? columns : [])
+        foreach (ColumnTally column in Least > 1 ? columns : [])
         {
-            string[] rare = [.. column.Levels.Where(level => level.Value < least).Select(level => $"{level.Key} ({level.Value})")];
+            string[] rare = [.. column.Levels.Where(level => IsFew(level.Value)).Select(level => $"{level.Key} ({level.Value})")];
             if (rare.Length > 0)
-                yield return $"categories of '{column.Name}' with fewer than {least} rows: {WordList.Of(rare, 10)}";
+                yield return $"categories of '{column.Name}' with fewer than {Least} rows: {WordList.Of(rare, 10)}";
             else if (IsFew(column.Count))
                 yield return $"only {column.Count} values in '{column.Name}'";
             else if (IsFew(column.Exceptions))
                 yield return $"the same value of '{column.Name}' in all rows but {column.Exceptions}";
             else if (column.IsDominated)
                 yield return $"one row that makes up more than half of the mean of '{column.Name}'";
-            else if (IsFew(column.MarkedGaps))
-                yield return $"an indicator of only {column.MarkedGaps} missing values in '{column.Name}'";
+            else if (IsFew(column.FilledGaps))
+                yield return $"only {column.FilledGaps} missing values in '{column.Name}'";
         }
-
-        bool IsFew(long rows) => rows > 0 && rows < least;
     }
+
+    public bool IsFew(long rows) => rows > 0 && rows < Least;
 
     /// <summary>The rows of each level but those for gaps. An invitation can make gaps a level, beside which ids would look like a tail.</summary>
     private static long[] Filled(ColumnTally column) =>

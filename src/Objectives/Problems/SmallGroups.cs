@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Objectives.Shares;
 
 /// <summary>
@@ -16,7 +18,12 @@ internal sealed class SmallGroups(IReadOnlyList<ModelGroups> models, int least)
     {
         IEnumerable<string> dominated = models.SelectMany(model => model.Dominated);
         IEnumerable<string> groups = models.SelectMany(Cells).Concat(Differences()).Concat(Combinations());
-        return least < 2 ? [] : groups.Concat(dominated).Concat(Numbers()).Distinct();
+        IEnumerable<string> singled =
+            from model in models
+            let feature = model.SinglingFeature()
+            where feature is not null
+            select $"one row that '{feature}' singles out, in a combination with the columns before it";
+        return least < 2 ? [] : groups.Concat(dominated).Concat(Numbers()).Concat(singled).Distinct();
     }
 
     private static string Rows(int count) => count == 1 ? "1 row" : $"{count} rows";
@@ -99,7 +106,10 @@ internal sealed class SmallGroups(IReadOnlyList<ModelGroups> models, int least)
         foreach ((RowGroup one, RowGroup other, int apart) in Near([.. owners.Keys], (a, b) => !owners[a].Overlaps(owners[b])))
         {
             string which = one.Name == "" && other.Name == "" ? "" : $", as {NameOf(one)} and {NameOf(other)}";
-            yield return $"only {Rows(apart, "tell")} the models {owners[one].First().Name} and {owners[other].First().Name} apart{which}";
+            (ModelGroups first, ModelGroups second) = (owners[one].First(), owners[other].First());
+            string[] gaps = [.. first.Incomplete.Except(second.Incomplete), .. second.Incomplete.Except(first.Incomplete)];
+            string cause = gaps is [] ? "" : $" (one of them drops the rows without {WordList.Of(gaps, 5)})";
+            yield return $"only {Rows(apart, "tell")} the models {first.Name} and {second.Name} apart{which}{cause}";
         }
 
         static string NameOf(RowGroup group) => group.Name == "" ? "all rows" : $"'{group.Name}'";

@@ -133,7 +133,7 @@ public sealed record GossipNodeOptions
     /// <summary>Whether to run the programs and plug-ins that an invitation names, with this process's rights.</summary>
     public bool AllowPrograms { get; init; }
 
-    /// <summary>The fewest rows that a sum may rest on when it leaves an invited site. Default: warn below 5.</summary>
+    /// <summary>The fewest rows that a sum may rest on when it leaves an invited site. Default: 3.</summary>
     public int? MinCount
     {
         get => Guards.MinCount;

@@ -196,8 +196,9 @@ internal sealed class Incarnation : IDisposable
         NodeSetup? unused = null;
         try
         {
-            // A site finds the mistakes of its own table before it waits for anybody.
-            Confirm(gate?.Check(Member!.HasToldRows, setup.Reading) ?? []);
+            // A site finds the mistakes of its own table before it waits for anybody. One that has finished sends no sums again.
+            if (!WasOver)
+                gate?.Check(Member!.HasToldRows, setup.Reading);
             NodeSetup nodes = unused = Role.Build(_plan.NodesIn(Options.Layout) ?? ((_, _) => Member!.Others!.Own), setup);
             setup.Parsed?.Clear();
             Member?.State.Roster = Member.Others?.Seats;
@@ -240,7 +241,7 @@ internal sealed class Incarnation : IDisposable
             Log = observer.Tell,
             Told = progress,
             Ledger = _process.Files.Ledger,
-            Guards = _plan.Options.Guards,
+            Guards = isInvited ? _plan.Options.Guards : null,
             Advises = !_plan.Options.WithParent,
             Secret = _plan.Security.Secret,
             Sites = Member?.Others,
@@ -249,14 +250,5 @@ internal sealed class Incarnation : IDisposable
             AdmitNodes = observer.Admit,
             Stop = _stop,
         };
-    }
-
-    /// <summary>Has the person at the process confirm the warnings of its gate.</summary>
-    private void Confirm(IReadOnlyList<string> warnings)
-    {
-        foreach (string warning in warnings)
-            _process.Observer.Tell($"warning: {warning}");
-        if (warnings.Count > 0)
-            _process.Observer.Confirm();
     }
 }

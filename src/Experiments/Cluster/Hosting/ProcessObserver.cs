@@ -43,9 +43,6 @@ internal class ProcessObserver(Action<string>? tell = null)
     /// <summary>Does work that reports its progress.</summary>
     public virtual T Show<T>(Func<Action<string>, T> work) => work(Progress);
 
-    /// <summary>Asks whether to go on after the warnings of a site's guards, and throws if not.</summary>
-    public virtual void Confirm() { }
-
     /// <summary>Hears what the process is about to allocate, and throws if that cannot fit; null without a limit of memory.</summary>
     public virtual Action<MemoryNeed>? Admit => null;
 

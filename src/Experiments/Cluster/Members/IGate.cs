@@ -6,11 +6,11 @@ namespace Gossip.Experiments.Cluster.Members;
 /// <summary>Checks and logs what leaves a member that does not trust the others with its rows. A plain job has no gate.</summary>
 internal interface IGate
 {
-    /// <summary>Checks the member's table, before any connection. Returns warnings that a person should confirm.</summary>
+    /// <summary>Checks the member's table, before any connection.</summary>
     /// <param name="hasToldRows">Whether an earlier start has told the others of the rows.</param>
     /// <param name="reading">How the table is read.</param>
     /// <exception cref="InputException">The table is wrong, or too much of it would leave.</exception>
-    IReadOnlyList<string> Check(bool hasToldRows, ReadOptions reading);
+    void Check(bool hasToldRows, ReadOptions reading);
 
     /// <summary>What the others may hear of a mistake in the member's input; null for nothing.</summary>
     string? Disclose(InputException mistake);

@@ -65,10 +65,8 @@ internal static class FitNotes
                 + "so the standard errors are too small; method.standard-errors: sandwich allows for that";
         if (facts.Clusters < FewClusters)
             yield return $"with only {facts.Clusters} clusters, sandwich errors tend to be too small";
-        if (facts is { Events: > 0, Auc: null } && setup.Parts.Problem.Shape.HasHistogram)
-            yield return "the AUC is left out: "
-                + (facts.IsPenalised ? "the predictions lie too close together for their histogram, or " : "")
-                + "a site with --min-count keeps the histogram of its predictions";
+        if (facts is { Events: > 0, Auc: null, IsPenalised: true } && setup.Parts.Problem.Shape.HasHistogram)
+            yield return "the AUC is left out: the predictions lie too close together for their histogram";
         if (facts.Clusters is not null && setup.Parts.HasSites)
             yield return $"clusters stay within sites: rows of two sites with one value of {((NewtonOptions)setup.Method).Cluster} are two clusters";
         if (facts.IsPartial && setup.Parts is { IsSplit: true, Strata: [] })
@@ -109,10 +107,10 @@ internal static class FitNotes
             yield break;
         }
         yield return $"In each pass, {receiver} this site's loss, accuracy and gradient, and {matrix}.";
-        yield return "These are weighted sums of features and of their products. For a rare category, they can reveal its rows.";
+        yield return "These are weighted sums of features and of their products, over groups of at least --min-count rows.";
         yield return "At the end, it would get the confusion matrix or sums of the targets; for sandwich errors, one more sum of products.";
         if (experiment.Problem.OfRows is LogisticLoss)
-            yield return "For the AUC, it would get a histogram of predicted risks by outcome. A bin can hold one row, so --min-count withholds it.";
+            yield return "For the AUC, it would get a histogram of predicted risks by outcome, in bins of at least --min-count rows.";
         if (experiment.Problem.OfRows is CoxLoss)
             yield return "Risk sets would stay here: of the times, only the sums above would leave, and the number of events.";
         if (experiment.Problem.ParsedFormula?.Strata.ToArray() is [_, ..] strata)
@@ -124,7 +122,7 @@ internal static class FitNotes
 
     /// <summary>The kinds of numbers that only some fits send, for a site's log. Each ends with a comma.</summary>
     public static string FurtherSums(Experiment experiment) =>
-        (experiment.Problem.OfRows is LogisticLoss ? "a histogram of predicted risks unless --min-count withholds it, " : "")
+        (experiment.Problem.OfRows is LogisticLoss ? "a histogram of predicted risks, " : "")
         + (experiment.Problem.OfRows is CoxLoss ? "the number of events, " : "")
         + (experiment.Method is NewtonOptions { Cluster: not null } ? "the number of clusters, " : "");
 

@@ -11,12 +11,10 @@ namespace Gossip.Experiments.Products.Studies;
 /// <summary>An experiment that fits the pooled rows by sums, made ready.</summary>
 internal sealed class FitSetup : SumSetup
 {
-    private readonly int? _minCount;
-
-    private FitSetup(Experiment experiment, FitParts parts, int? minCount)
+    private FitSetup(Experiment experiment, FitParts parts, int leastInBin)
         : base(experiment, FitLeader.Distance)
     {
-        (Parts, _minCount) = (parts, minCount);
+        (Parts, LeastInBin) = (parts, leastInBin);
         bool isClassical = parts.Problem is { Family.IsLikelihood: true, Shape.HasClusters: false };
         StandardErrors =
             Method is not NewtonOptions newton || parts.Problem.Penalty.Kinks is not null
@@ -47,11 +45,11 @@ internal sealed class FitSetup : SumSetup
 
     internal override RunDescription Description => new FitDescription(this);
 
-    protected override bool WithholdsHistogram => _minCount > 1;
+    protected override int LeastInBin { get; }
 
     /// <inheritdoc cref="FitParts.Of"/>
     public static FitSetup Of(Experiment experiment, SetupOptions? options, Func<int, IReadOnlyList<int>>? ownOf = null) =>
-        new(experiment, FitParts.Of(experiment, options ?? new(), ownOf), options?.Guards?.MinCount);
+        new(experiment, FitParts.Of(experiment, options ?? new(), ownOf), options?.Guards?.Least ?? 1);
 
     public override Fit BeginFit(double[]? best) =>
         Method.Begin(Parts.Problem with { Start = best, Guess = best is null ? Parts.Start : null });

@@ -56,8 +56,8 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
 
     public IEnumerable<string> MustMatch => [$"{setup.Dimension}", IdentityParts.Preparation(setup.Features)];
 
-    /// <summary>Whether the histogram for the AUC stays here, since its bins may hold single rows.</summary>
-    public bool WithholdsHistogram { get; init; }
+    /// <summary>The fewest rows that a bin of the AUC's histogram may have when it leaves this member.</summary>
+    public int LeastInBin { get; init; } = 1;
 
     /// <summary>Told each pass, with the best parameters so far.</summary>
     public Action<Row, double[]>? Show { get; init; }
@@ -277,16 +277,18 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     private byte[] Answer(FitMessage message, MaskedSums? masks, Action requireNeed)
     {
         SumRequest request = message.Request;
+        if (LeastInBin > 1 && request.Wants(Wanted.Scores))
+            request = request with { Wanted = request.Wanted | Wanted.RowsOfBins };
         IEnumerable<double[]> answers = Answers(request, requireNeed);
         if (IsExact)
             return Bytes([.. setup.Parts.Own.Zip(answers, (node, answer) => (double[])[node, .. answer]).SelectMany(each => each)]);
         RowTotals own = new(setup.Parts.Shape, request.Wanted, FitParts.Total(answers));
-        if (WithholdsHistogram)
-            own.Histogram.Clear();
+        if (!own.RowsOfBins.IsEmpty)
+            RiskHistogram.Widen(own.Histogram, own.RowsOfBins, LeastInBin);
         // Sums that would lose digits count as not fitting, so the root asks again for the wide form.
         if (masks is not null && !message.IsWide && own.LeastSize() < FixedPointForm.LeastNarrow)
             own.Weight = double.NaN;
-        double[] sent = own.Numbers;
+        double[] sent = own.Numbers[..^own.RowsOfBins.Length];
         return masks?.Mask(message.IsWide ? FixedPointForm.Wide : FixedPointForm.Narrow, sent) ?? Bytes(sent);
     }
 

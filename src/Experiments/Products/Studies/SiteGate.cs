@@ -25,7 +25,7 @@ internal sealed class SiteGate(ProcessPlan plan) : IGate
     private Entry? _last;
     private bool _isDescribed;
 
-    public IReadOnlyList<string> Check(bool hasToldRows, ReadOptions reading)
+    public void Check(bool hasToldRows, ReadOptions reading)
     {
         _isDescribed = false;
         // A study that goes on tells no names again, so one of an earlier release needs no --allow-ids.
@@ -34,7 +34,6 @@ internal sealed class SiteGate(ProcessPlan plan) : IGate
         _isDescribed = true;
         if (table.Refusal is { } refusal)
             throw refusal;
-        return hasToldRows ? [] : table.Warnings;
     }
 
     /// <summary>The others hear the column, and none of its values. A guard's refusal names no column, so nobody hears of it.</summary>

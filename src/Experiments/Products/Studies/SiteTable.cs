@@ -18,16 +18,8 @@ namespace Gossip.Experiments.Products.Studies;
 /// <param name="Rows">What the site tells of its rows; null for nothing.</param>
 internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
 {
-    /// <summary>A site with fewer rows says much about single rows.</summary>
-    private const int FewAtSite = 30;
-
-    private const int MostWarnings = 10;
-
     /// <summary>Why the site must not connect; null where it may.</summary>
     public InputException? Refusal { get; private init; }
-
-    /// <summary>The sums that say much about single rows, where the site has no <c>--min-count</c>.</summary>
-    public IReadOnlyList<string> Warnings { get; private init; } = [];
 
     /// <summary>Whether <see cref="Rows"/> are those of one possible node: the held-out rows depend on a node that is not known yet.</summary>
     private bool IsExample { get; init; }
@@ -48,18 +40,12 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             return refused;
         IEnumerable<string> few = Enumerable
             .Range(0, models.Min(model => model.Groups.Length))
-            .SelectMany(node =>
-                new SmallGroups([.. models.Select(model => model.Groups[node])], guards.MinCount ?? SiteGuards.UsualCount).Find()
-            );
-        string[] warnings = [.. models.SelectMany(model => model.Warnings).Distinct()];
-        int room = Math.Max(1, MostWarnings - warnings.Length);
-        const string Cure = "merge categories, complete or remove these rows, or leave a column or a model out";
+            .SelectMany(node => new SmallGroups([.. models.Select(model => model.Groups[node])], guards.Least).Find());
         return new(models[0].Columns, models[0].Rows)
         {
             IsExample = models[0].IsExample,
             Models = [.. several.Select(model => model with { Groups = [] })],
-            Refusal = guards.CheckCells(few, data!, Cure),
-            Warnings = guards.MinCount is null ? [.. warnings, .. few.Select(Warning).Except(warnings).Take(room)] : [],
+            Refusal = guards.CheckGroups(few, data!),
         };
     }
 
@@ -84,27 +70,27 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             return Refused(forbidden);
         if (options.IsPrivate)
             SiteProblem.Prepare(options, new([data], PerNode: true, ""), [0], reading);
-        if (options.IsPrivate && guards.MinCount is null)
-            return new(columns, null);
 
         options = options with { Table = SiteColumns.Agreed([columns], options.Table) };
         TableSet read = RowSums.ReadPart(options, data, reading);
         // Ids are sought in all rows, so that an invitation cannot thin them out by holding most rows out.
         if (guards.CheckIds(ColumnTally.Of(read.Tables[0], read.Categories, options), data) is { } ids)
             return Refused(ids);
+        if (!experiment.Profile.IsFit && options.Batch < guards.Least)
+            return Refused(experiment.Refusal("problem.batch", $"at least {guards.Least} rows in a batch, or a lower --min-count"));
         int[] nodes = options.TestShare is null ? [0] : PossibleNodes(experiment, name);
-        if (guards.CheckCells(nodes.SelectMany(SmallCells), data) is { } small)
+        if (guards.CheckGroups(nodes.SelectMany(SmallCells), data) is { } small)
             return Refused(small);
+        ModelGroups[] groups = guards.Least == 1 ? [] : [.. nodes.Select(GroupsAt)];
         if (options.IsPrivate)
-            return new(columns, null);
+            return new(columns, null) { Groups = groups };
 
         SiteRows rows = SiteRows.Of(options, data, nodes[0], reading);
         return new(columns, rows)
         {
             Refusal = FitParts.CheckWidth(experiment, columns, rows),
-            Warnings = guards.MinCount is null ? [.. WarningsOf(rows, [.. SmallCells(nodes[0])])] : [],
             IsExample = nodes.Length > 1,
-            Groups = guards.MinCount == 1 ? [] : [.. nodes.Select(GroupsAt)],
+            Groups = groups,
         };
 
         ModelGroups GroupsAt(int node)
@@ -113,6 +99,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             return new(training, TermsOf(training), read.Tables[0].NumberOf(read.Tables[0].Rows - 1) + 1, options)
             {
                 Name = experiment.Name,
+                Incomplete = training.Rows < read.Tables[0].Rows ? WithGaps(read.Tables[0]) : [],
                 HasHessian = FitParts.SendsProducts(experiment) || Whitenings.IsAsked(experiment),
             };
         }
@@ -135,9 +122,9 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             if (TermsOf(training) is { } terms)
                 cells = cells.Concat(guards.SmallCells(TalliesOfTerms(terms)));
             // The products of a few clusters' sums reveal each of these sums.
-            if (training.Keys.Clusters?.Distinct().Count() is > 1 and var clusters && clusters < (guards.MinCount ?? SiteGuards.UsualCount))
+            if (training.Keys.Clusters?.Distinct().Count() is > 1 and var clusters && guards.IsFew(clusters))
                 cells = cells.Append($"only {clusters} clusters in '{options.Table.Cluster}'");
-            return test?.Rows < guards.MinCount ? cells.Append($"only {test.Rows} held-out rows") : cells;
+            return test is not null && guards.IsFew(test.Rows) ? cells.Append($"only {test.Rows} held-out rows") : cells;
         }
 
         IEnumerable<ColumnTally> TalliesOfTerms(Table terms) =>
@@ -253,7 +240,16 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         };
     }
 
-    private static string Warning(string cell) => $"sums can reveal single rows: the table has {cell}";
+    /// <summary>The columns that some row lacks. The features of a category have its name before their level.</summary>
+    private static string[] WithGaps(Table table) =>
+        [
+            .. Enumerable
+                .Range(0, table.HasGaps ? table.Rows : 0)
+                .SelectMany(row => Gaps.Lacking(table, row))
+                .Distinct()
+                .Select(feature => $"'{table.Columns[feature].Split('=')[0]}'")
+                .Distinct(),
+        ];
 
     private static SiteTable Refused(InputException why) => new(null, null) { Refusal = why };
 
@@ -269,16 +265,6 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         NodeCount.GraphOf(experiment)?.Names is { IsDefaultOrEmpty: false } names && names.IndexOf(name) is >= 0 and var own
             ? [own]
             : [.. Enumerable.Range(0, NodeCount.Of(experiment) ?? 1)];
-
-    private static IEnumerable<string> WarningsOf(SiteRows rows, string[] cells)
-    {
-        if (rows.Rows is > 0 and < FewAtSite)
-            yield return $"this site has only {rows.Rows} rows, so its sums say much about each";
-        foreach (string cell in cells.Take(MostWarnings))
-            yield return Warning(cell);
-        if (cells.Length > MostWarnings)
-            yield return $"{cells.Length - MostWarnings} more columns have sums that can reveal single rows";
-    }
 
     private static IEnumerable<string> Sums(SiteRows rows, bool isMasked)
     {

@@ -32,8 +32,8 @@ internal abstract class SumSetup(Experiment experiment, string columns, IReadOnl
 
     internal override int Dimension => Parts.Shape.Dimension;
 
-    /// <summary>Whether the histogram of a site's predictions stays there.</summary>
-    protected virtual bool WithholdsHistogram => false;
+    /// <inheritdoc cref="SiteFit.LeastInBin"/>
+    protected virtual int LeastInBin => 1;
 
     /// <inheritdoc cref="FitParts.Of"/>
     public static SumSetup For(Experiment experiment, SetupOptions? options, Func<int, IReadOnlyList<int>>? ownOf = null) =>
@@ -64,7 +64,7 @@ internal abstract class SumSetup(Experiment experiment, string columns, IReadOnl
     internal override IMemberRun AsMember(IMemberContext site) =>
         new SiteFit(this, site.Platform, site.BeginOutput, line => site.Progress(site.State.Standing = line))
         {
-            WithholdsHistogram = WithholdsHistogram,
+            LeastInBin = LeastInBin,
             Show = site.Show,
             Carryover = site.Carryover,
             Ownership = site.Ownership,
