@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # What kill -9 does to a cluster of eight real processes: one of them, three of them, and every one in turn, at random moments.
 # Prints a line for each trial: who was killed when, how it ended, the squared relative error to the optimum of the nodes left
-# and to that of all, and seconds. A good end is code 0 with an error of 1e-18 or less: within 1e-9 of the exact optimum.
+# and to that of all, and seconds. A good end has an error of 1e-18 or less, which is within 1e-9 of the exact optimum.
+# Its code is 0 if all nodes have returned, and 1 otherwise.
 # Usage: benchmarks/cluster-faults.sh [trials] [one|three|rolling ...]
 set -uo pipefail
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
@@ -54,7 +55,11 @@ for case in "${cases[@]}"; do
     error=$(value relative_squared_distance)
     printf '%-8s %-14s %-8s %-5s %-12.3g %-12.3g %-6s %s\n' "$case" "$killed" "$moment" "$code" "${error:-nan}" \
         "$(value relative_squared_distance_of_all || echo nan)" "$(value nodes_alive)" "$seconds"
-    if [ "$code" -ne 0 ] || ! awk -v e="${error:-1}" 'BEGIN { exit !(e <= 1e-18) }'; then bad=$((bad + 1)); cp "$work/log" "/tmp/cluster-faults-$case-$trial.log"; fi
+    expected=1; [ "$case" = rolling ] && expected=0
+    if [ "$code" -ne "$expected" ] || ! awk -v e="${error:-1}" 'BEGIN { exit !(e <= 1e-18) }'; then
+      bad=$((bad + 1))
+      cp "$work/log" "/tmp/cluster-faults-$case-$trial.log"
+    fi
     [ "$case" = rolling ] && break
   done
 done

@@ -921,7 +921,8 @@ def run(experiment=None, set={}, out=None, resume=None, processes=None, replace=
 
     `set` overrides keys: {"problem.l2": 0.1}. An array, a DataFrame, a pair (X, y) or a networkx graph may stand where a file is expected. Ctrl-C ends the
     run and keeps its state: run(resume=folder) continues it. `processes` divides the nodes among as many processes of this machine; if some die, the others
-    continue. Another result that is in the folder moves to its subfolder `earlier`, unless you ask to `replace` it."""
+    write a model of their own rows, and the call raises `Error`.
+    Another result that is in the folder moves to its subfolder `earlier`, unless you ask to `replace` it."""
     processes = None if resume else processes    # the folder of a run says how many it has
     said = _said("cluster" if processes else "run", experiment, set, out, resume, processes, replace)
     said["metrics"] = _table(os.path.join(said.folder, "metrics.csv"))

@@ -506,8 +506,8 @@ cluster:                    # options of a cluster in real time
     exclude: null           # exclude whoever is reported, without waiting for an operator; default false
   stable-after: null        # seconds for which a process must stay unreachable before the others expel it; default: 10 log10(processes), at least 5
   wait-to-start: null       # seconds that sites wait for one that has not arrived, before more than half of them start without it; default 3600
-  wait-for-return: null     # seconds that members wait for one that has gone, before they give it up and more than half of them finish without it;
-                            #   default 600. With async-fedavg, fedbuff or fedfix and one server, the training goes on at once by default
+  wait-for-return: null     # seconds that members wait for one that has gone, before more than half of them give it up; default 600
+  exclude: null             # nodes that nobody waits for, and whose rows the model may lack, such as 3 or 0-1,7
 
 nodes:                      # simulated nodes; all keys but speed, overlap and attack require virtual time (sequential, actors)
   speed: null               # slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed

@@ -15,7 +15,7 @@ public sealed class A_cluster_of_processes : IDisposable
         Running run = _lab.Start("run", "lab.yaml", "--out", "out", "--set", "runtime={ kind: cluster, processes: 3 }", "--set", "record.events=true", "--set", "cluster.secret-file=secret.txt");
         _lab.WaitForTime("out", 4, run);
         Running.Signal(run.Child("p1"), Running.Kill);
-        run.Code().ShouldBe(0, run.Said);
+        run.Code().ShouldBe(1, run.Said);
 
         Dictionary<int, double[]> estimates = _lab.Estimates("out");
         estimates.Keys.ShouldBe([0, 1, 2, 6, 7], ignoreOrder: true);
@@ -26,7 +26,7 @@ public sealed class A_cluster_of_processes : IDisposable
         run.Prints(@"without nodes 3-5: \S+ from the optimum of all 8");
 
         foreach (string file in (string[])["experiment.yaml", "metrics.csv", "events.csv", "cluster.csv", "convergence.svg", "report.html"]) File.Exists(_lab[$"out/{file}"]).ShouldBeTrue(file);
-        foreach (string folder in (string[])["checkpoints", "recordings"]) Directory.Exists(_lab[$"out/{folder}"]).ShouldBeFalse(folder);
+        Directory.Exists(_lab["out/recordings"]).ShouldBeFalse();
         JsonNode summary = _lab.Summary("out"), cluster = summary["cluster"]!;
         summary["runtime"]!.GetValue<string>().ShouldBe("cluster");
         summary["stop_reason"]!.GetValue<string>().ShouldBe("error");
@@ -40,6 +40,12 @@ public sealed class A_cluster_of_processes : IDisposable
         // both ends of an exchange send a vector, except between nodes of one process
         summary["bytes_sent"]!.GetValue<long>()
             .ShouldBeGreaterThan(summary["exchanges"]!.GetValue<long>() * sizeof(double) * Lab.Dimension);
+
+        run.Tells("^error: the model lacks the data of node 3, node 4, node 5; .*gossip run --resume out with --set cluster.exclude=3-5$");
+        Running resumed = _lab.Start("run", "--resume", "out");
+        resumed.Code().ShouldBe(0, resumed.Said);
+        Lab.Distance(_lab.Estimates("out").Values, Lab.All).ShouldBeLessThan(1e-9, resumed.Said);
+        Directory.Exists(_lab["out/checkpoints"]).ShouldBeFalse();
     }
 
     [LongFact]
@@ -84,7 +90,7 @@ public sealed class A_cluster_of_processes : IDisposable
         Running run = _lab.Start("cluster", "lab.yaml", "--processes", "2", "--out", "out");
         _lab.WaitForTime("out", 4, run);
         Running.Signal(run.Child("p0"), Running.Kill);
-        run.Code().ShouldBe(0, run.Said);
+        run.Code().ShouldBe(1, run.Said);
         Lab.Distance(_lab.Estimates("out").Values, [4, 5, 6, 7]).ShouldBeLessThan(1e-6, run.Said);
     }
 
@@ -105,7 +111,7 @@ public sealed class A_cluster_of_processes : IDisposable
         Running run = _lab.Start("cluster", "lab.yaml", "--processes", "8", "--set", "exchange.bits=4", "--out", "out");
         _lab.WaitForTime("out", 4, run);
         Running.Signal(run.Child("p5"), Running.Kill);
-        run.Code().ShouldBe(0, run.Said);
+        run.Code().ShouldBe(1, run.Said);
         Dictionary<int, double[]> estimates = _lab.Estimates("out");
         estimates.Keys.ShouldBe([0, 1, 2, 3, 4, 6, 7], ignoreOrder: true);
         Lab.Distance(estimates.Values, estimates.Keys).ShouldBeLessThan(1e-9, run.Said);

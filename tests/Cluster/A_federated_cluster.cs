@@ -76,7 +76,7 @@ public sealed class A_federated_cluster : IDisposable
         Running run = _lab.Start("run", "fed.yaml", "--out", "out", "--set", "runtime={ kind: cluster, processes: 4 }");
         _lab.WaitForTime("out", 3, run);
         Running.Signal(run.Child("p0"), Running.Kill);
-        run.Code().ShouldBe(0, run.Said);
+        run.Code().ShouldBe(1, run.Said);
         run.Tells("^6 of 8 clients take part, without 0-1; the error now refers to their own optimum");
         Lab.Distance([Model("out")], Enumerable.Range(2, 6)).ShouldBeLessThan(1e-9);
         run.Prints(@"without clients 0-1: \S+ from the optimum of all 8");

@@ -53,7 +53,7 @@ public sealed class A_late_joiner
                 """;
             Experiment experiment = Experiment.Parse(Keys, Path.Combine(world.Folder, "late.yaml"));
 
-            await world.ShouldAllEndWell(Start(0), Start(1));
+            await world.ShouldAllEndWithout("node 2", Start(0), Start(1));
 
             Process Start(int node) =>
                 world.Start(

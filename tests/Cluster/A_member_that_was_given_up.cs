@@ -1,9 +1,10 @@
 using System.Globalization;
 using Gossip.Cluster.Tests.Simulated;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>Three members of a job have finished without the fourth. Members that are told μ and L need no common set-up.</summary>
+/// <summary>Three members of a job have lost the fourth. Members that are told μ and L need no common set-up.</summary>
 public sealed class A_member_that_was_given_up
 {
     private const string Keys = """
@@ -15,41 +16,114 @@ public sealed class A_member_that_was_given_up
 
     private const string Constants = "mu: 0.1, l: 1";
 
-    [Theory, InlineData(Constants), InlineData("")]
-    public Task Gets_the_result_from_a_finished_one_and_nobody_trains_again(string problem) => World.Each(10, async world =>
+    /// <summary>Little of this time is left after the loss, so only the state from before is near the optimum.</summary>
+    private const string ByTime = "\nstop: { time: 300 }\ncluster: { min-time-scale: 0.5, wait-for-return: 20 }";
+
+    private const string OnGraph = "graph: ring:4\nmethod: { name: dadao, constants: tuned }" + ByTime;
+    private const string Clients = "clients: { count: 4, round-times: F50 }\n";
+    private const string InRounds = Clients + "method: fedavg" + ByTime;
+    private const string OfLatestModels = Clients + "method: { name: async-fedavg, combine: latest-models }" + ByTime;
+    private const string Fit = "graph: ring:4\nmethod: lbfgs\ncluster: { wait-for-return: 5 }";
+
+    [Theory]
+    [InlineData(Keys, Constants), InlineData(Keys, ""), InlineData(Fit, "")]
+    [InlineData(OnGraph, Constants), InlineData(InRounds, Constants), InlineData(OfLatestModels, Constants)]
+    public Task Is_in_the_model_once_all_have_started_again(string keys, string problem) => World.Each(10, async world =>
         {
-            (Fleet fleet, int late, int[] others) = await FinishWithoutOne(world, problem);
-            (string result, int gradients) = (ResultOf(fleet.All[others[0]]), fleet.GradientTimes.Count);
-            int finished = others[world.Random.Next(3)];
+            (Fleet fleet, int late, int[] others) = await LoseOne(world, keys, problem);
+            await world.ShouldAllEndWithout($"node {late}", [.. others.Select(process => fleet.All[process])]);
+            fleet.All[others[0]].Said.ShouldContain("to go on with all rows, start all members again with the same command");
+            string partial = ResultOf(fleet.All[others[0]]);
+            DistanceOf(partial, fleet.Optimum).ShouldBeGreaterThan(1e-3);
 
-            fleet.StartAgain(late);
-            await fleet.All[late].Tells("may have finished without this one");
-            fleet.StartAgain(finished);
-            await world.ShouldAllEndWell(fleet.All);
-
-            fleet.All[finished].Said.ShouldContain($"the result has not reached p{late}");
-            fleet.All[late].Said.ShouldContain($"the model lacks the data of node {late}");
-
-            // Now only two members know that all have the result.
             StartAll(fleet);
             await world.ShouldAllEndWell(fleet.All);
 
-            fleet.All.Select(ResultOf).ShouldAllBe(each => each == result);
-            fleet.GradientTimes.Count.ShouldBe(gradients);
+            string whole = fleet.All.Select(ResultOf).Distinct().ShouldHaveSingleItem();
+            ShouldBeNear(whole, fleet.Optimum);
+            File.ReadAllText(fleet.All[others[0]]["out/earlier/state.csv"]).ShouldBe(partial);
             world.Story.ShouldNotContain("anew");
+
+            int gradients = fleet.GradientTimes.Count;
+            StartAll(fleet);
+            await world.ShouldAllEndWell(fleet.All);
+
+            fleet.All.Select(ResultOf).ShouldAllBe(each => each == whole);
+            fleet.GradientTimes.Count.ShouldBe(gradients);
+        });
+
+    [Theory, InlineData(Keys), InlineData(Fit), InlineData(OfLatestModels)]
+    public Task Fails_each_start_of_the_others_until_they_exclude_it(string keys) => World.Each(10, async world =>
+        {
+            (Fleet fleet, int late, int[] others) = await LoseOne(world, keys, Constants);
+            await world.ShouldAllEndWithout($"node {late}", Others());
+            Array.ForEach(others, fleet.StartAgain);
+            await world.ShouldAllEndWithout($"node {late}", Others());
+            Others()[0].Said.ShouldEndWith($"start the other members again with --set cluster.exclude={late}");
+            (string partial, int gradients, double began) = (ResultOf(Others()[0]), fleet.GradientTimes.Count, world.Now);
+
+            foreach (int process in others)
+                fleet.StartWith(process, Excluding(keys, late));
+            await world.ShouldAllEndWell(Others());
+
+            Others().Select(ResultOf).ShouldAllBe(each => each == partial);
+            fleet.GradientTimes.Count.ShouldBe(gradients);
+            world.Now.ShouldBeLessThan(began + 15);
+
+            Process[] Others() => [.. others.Select(process => fleet.All[process])];
+        });
+
+    [Theory, InlineData(Keys), InlineData(Fit), InlineData(OfLatestModels)]
+    public Task Is_not_awaited_if_it_is_excluded_from_the_start(string keys) => World.Each(10, async world =>
+        {
+            Fleet fleet = new(world, Excluding(keys, 3), processes: 4, κ: 10, isJob: true);
+
+            fleet.All[3].Kill();
+
+            await world.ShouldAllEndWell(fleet.All[..3]);
+            ShouldBeNear(ResultOf(fleet.All[0]), fleet.OptimumOf([0, 1, 2]));
+        });
+
+    [Fact]
+    public Task Stays_excluded_in_a_stored_result_if_an_order_has_excluded_it() => World.Each(10, async world =>
+        {
+            Fleet fleet = new(world, Keys.Replace("return: 5", "return: 600"), processes: 4, κ: 10, isJob: true);
+            await fleet.Trains();
+            fleet.All[3].Kill();
+            await (await world.Visit("p0")).Order(OperatorCommand.Exclude([3]));
+            await world.ShouldAllEndWell(fleet.All[..3]);
+
+            Array.ForEach([0, 1, 2], fleet.StartAgain);
+
+            await world.ShouldAllEndWell(fleet.All[..3]);
+            fleet.All[0].Said.ShouldContain("this is a stored result");
         });
 
     [Theory, InlineData(Constants), InlineData("")]
-    public Task Gets_the_result_when_all_start_again_at_once(string problem) => World.Each(10, async world =>
+    public Task Before_its_first_start_is_in_the_model_of_the_next(string problem) => World.Each(10, async world =>
         {
-            (Fleet fleet, _, int[] others) = await FinishWithoutOne(world, problem);
-            (string result, int gradients) = (ResultOf(fleet.All[others[0]]), fleet.GradientTimes.Count);
+            Fleet fleet = new(world, Keys.Replace("wait-for", "wait-to-start: 20, wait-for"), 4, κ: 10, isJob: true, problem: problem);
+            fleet.All[3].Kill();
+            await world.ShouldAllEndWithout("node 3", fleet.All[..3]);
 
             StartAll(fleet);
-            await world.ShouldAllEndWell(fleet.All);
 
-            fleet.All.Select(ResultOf).ShouldAllBe(each => each == result);
-            fleet.GradientTimes.Count.ShouldBe(gradients);
+            await world.ShouldAllEndWell(fleet.All);
+            ShouldBeNear(ResultOf(fleet.All[3]), fleet.Optimum);
+        });
+
+    [Theory, InlineData(OnGraph), InlineData(OfLatestModels)]
+    public Task And_returns_near_the_end_gets_the_time_that_was_trained_without_it(string keys) => World.Each(10, async world =>
+        {
+            Fleet fleet = new(world, keys, processes: 4, κ: 10, isJob: true, problem: Constants);
+            await world.Until(() => fleet.All[0].Time > 30);
+            fleet.All[3].Kill();
+            await world.Until(() => fleet.All[0].Time > 250);
+
+            fleet.StartAgain(3);
+
+            await world.ShouldAllEndWell(fleet.All);
+            ShouldBeNear(ResultOf(fleet.All[0]), fleet.Optimum);
         });
 
     [Theory, InlineData(Constants), InlineData("")]
@@ -94,25 +168,35 @@ public sealed class A_member_that_was_given_up
 
     private static async Task<(Fleet Fleet, int Late, int[] Others)> FinishWithoutOne(World world, string problem)
     {
-        Fleet fleet = new(world, Keys, processes: 4, κ: 10, isJob: true, problem: problem);
-        int late = world.Random.Next(4);
-        int[] others = [.. Enumerable.Range(0, 4).Except([late])];
-        await fleet.Trains();
-
-        fleet.All[late].Kill();
-        await world.ShouldAllEndWell([.. others.Select(process => fleet.All[process])]);
+        (Fleet fleet, int late, int[] others) = await LoseOne(world, Keys, problem);
+        await world.ShouldAllEndWithout($"node {late}", [.. others.Select(process => fleet.All[process])]);
 
         ShouldBeNear(ResultOf(fleet.All[others[0]]), fleet.OptimumOf(others));
         return (fleet, late, others);
     }
 
+    private static async Task<(Fleet Fleet, int Late, int[] Others)> LoseOne(World world, string keys, string problem)
+    {
+        Fleet fleet = new(world, keys, processes: 4, κ: 10, isJob: true, problem: problem);
+        int late = world.Random.Next(4);
+        world.CableOf = (_, _) => new(Delay: keys == Fit ? 0.05 : 0.001);
+        await (keys == Keys ? fleet.Trains() : world.Until(() => fleet.All[late].Time > (keys == Fit ? 1 : 250)));
+
+        fleet.All[late].Kill();
+        return (fleet, late, [.. Enumerable.Range(0, 4).Except([late])]);
+    }
+
+    private static string Excluding(string keys, int node) => keys.Replace("cluster: {", $"cluster: {{ exclude: {node},");
+
     private static void StartAll(Fleet fleet) => Array.ForEach([0, 1, 2, 3], fleet.StartAgain);
 
     private static string ResultOf(Process process) => File.ReadAllText(process["out/state.csv"]);
 
-    private static void ShouldBeNear(string result, double[] optimum)
+    private static void ShouldBeNear(string result, double[] optimum) => DistanceOf(result, optimum).ShouldBeLessThan(1e-7);
+
+    private static double DistanceOf(string result, double[] optimum)
     {
         string[] cells = result.TrimEnd().Split('\n')[^1].Split(',')[^optimum.Length..];
-        Fleet.Distance([.. cells.Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))], optimum).ShouldBeLessThan(1e-7);
+        return Fleet.Distance([.. cells.Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))], optimum);
     }
 }

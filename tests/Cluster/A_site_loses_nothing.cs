@@ -81,9 +81,13 @@ public class A_site_loses_nothing
             Study sites = new(world);
             sites.Invite(Newton + "cluster: { wait-to-start: 1, wait-for-return: 100000 }\n");
 
-            await world.ShouldAllEndWell(sites.Join("bern"), sites.Join("graz"));
+            (Process bern, Process graz) = (sites.Join("bern"), sites.Join("graz"));
 
+            await world.ShouldAllEndWithout("node 2", bern, graz);
             sites.TheModel("bern", "graz").ShouldContain("lacks_data_of");
+            bern.Said.ShouldContain("to go on with all rows, start a new study with a new invitation");
+            await world.ShouldAllEndWithout("node 2", sites.Join("bern"));
+            await world.ShouldAllEndWell(sites.Join("bern", new() { Changes = [Experiments.Yaml.Change.OfOption("cluster.exclude=2")] }));
         });
 
     [Fact]
@@ -94,15 +98,15 @@ public class A_site_loses_nothing
             (Process bern, Process graz, Process oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
             await oslo.Measures();
             oslo.Kill();
-            await world.ShouldAllEndWell(bern, graz);
+            await world.ShouldAllEndWithout("oslo", bern, graz);
 
             oslo = sites.Join("oslo");
             await oslo.Tells("the other sites may have finished without this one");
-            bern = sites.Join("bern");
+            (bern, graz) = (sites.Join("bern"), sites.Join("graz"));
 
-            await world.ShouldAllEndWell(oslo, bern);
-            bern.Said.ShouldContain("the result has not reached oslo");
-            sites.TheModel(SiteFolders.Names).ShouldContain("lacks_data_of");
+            await world.ShouldAllEndWell(oslo, bern, graz);
+            File.ReadAllText(bern["out/earlier/model.json"]).ShouldContain("lacks_data_of");
+            sites.TheModel(SiteFolders.Names).ShouldNotContain("lacks_data_of");
             bern = sites.Join("bern");
             await world.ShouldAllEndWell(bern);
             bern.Said.ShouldNotContain("has not reached");

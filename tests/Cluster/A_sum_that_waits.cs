@@ -1,7 +1,6 @@
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Node;
-using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cluster.Tests;
@@ -227,22 +226,24 @@ public sealed class A_sum_that_waits
         });
 
     [Fact]
-    public Task Fails_a_job_that_needs_all_when_the_wait_for_one_machine_is_over() => World.With(1, async world =>
+    public Task Fails_a_job_when_the_wait_for_one_machine_is_over() => World.With(1, async world =>
         {
-            TableJob job = await TableJob.Start(world, new(1), Sites, 40, TableJob.Lbfgs, AfterWait.Fail);
+            TableJob job = await TableJob.Start(world, new(1), Sites, 40, TableJob.Lbfgs);
             job.Turns = TurnsOf(world, job, Mishap.Freeze, spared: [0, 4]);
 
             job.All[4].Kill();
 
-            await job.Until(() => job.All[0].Code is not null);
-            (job.All[0].Code, job.Done).ShouldBe((1, null));
+            await job.Until(() => job.All[0].Said.Contains("going on without"));
             world.Now.ShouldBeLessThan(70);
+            (await job.Play([])).ShouldBe([4]);
+            await job.Until(() => job.All[0].Code is not null);
+            job.All[0].Code.ShouldBe(1);
         });
 
     [Fact]
     public Task Fails_no_returning_machine_for_an_excluded_one() => World.With(1, async world =>
         {
-            TableJob job = await TableJob.Start(world, new(1), Sites, 60, TableJob.Tuned, AfterWait.Fail);
+            TableJob job = await TableJob.Start(world, new(1), Sites, 60, TableJob.Tuned);
             job.All[4].Kill();
             await (await world.Visit("p0")).Order(OperatorCommand.Exclude([4]));
 

@@ -10,7 +10,7 @@ namespace Gossip.Cluster.Tests;
 public sealed class Asynchronous_servers
 {
     [Fact]
-    public Task Let_the_other_sites_train_while_one_is_away_and_take_it_back() => World.Each(10, async world =>
+    public Task Wait_for_a_site_that_is_away_and_train_on_once_it_is_back() => World.Each(10, async world =>
         {
             Study sites = new(world);
             sites.Invite(
@@ -26,8 +26,10 @@ public sealed class Asynchronous_servers
             await oslo.Measures();
 
             oslo.Kill();
-            await bern.Tells("going on without oslo");
-            await WaitForMeasurements(graz);
+            await bern.Tells("^waiting for oslo");
+            double? time = graz.Time;
+            await world.Run(100);
+            graz.Time.ShouldBe(time);
             oslo = sites.Join("oslo");
 
             await WaitForMeasurements(oslo);
@@ -39,6 +41,30 @@ public sealed class Asynchronous_servers
 
                 int Rows() => File.ReadLines(site["out/metrics.csv"]).Count();
             }
+        });
+
+    /// <summary>The model has converged, and too little time is left to learn a client's rows again.</summary>
+    [Theory]
+    [InlineData(Mishap.Kill, 0), InlineData(Mishap.Kill, 4), InlineData(Mishap.Freeze, 4), InlineData(Mishap.Term, 2)]
+    public Task Keep_the_latest_model_of_a_client_that_is_away_near_the_end(Mishap mishap, int victim) => World.Each(10, async world =>
+        {
+            const string Keys = """
+                clients: { count: 5, round-times: F50 }
+                method: { name: async-fedavg, combine: latest-models }
+                stop: { time: 300 }
+                record: { every: 1 }
+                cluster: { min-time-scale: 0.1 }
+                """;
+            Fleet fleet = new(world, Keys, processes: 5, κ: 10, isJob: true);
+            await world.Until(() => fleet.All[1].Time > 280);
+
+            new Accident(mishap, victim, Seconds: 40).Strike(world, fleet);
+            await world.Run(39);
+            fleet.Result.ShouldBeNull();
+            await world.Run(2);
+
+            await world.ShouldAllEndWell(fleet.All);
+            Fleet.Distance(fleet.Result!, fleet.Optimum).ShouldBeLessThan(1e-10);
         });
 
     [FullFact]

@@ -72,6 +72,7 @@ public sealed class Few_of_many_clients : IDisposable
         Process job = world.Start(latest, OptionsOf(0) with { Nodes = [0, 1, 2, 3] });
 
         await job.Tells("weigh less in the model: updates came late or never");
+        await world.ShouldAllEndWithout("node 3", job);
     }
 
     /// <summary>The second feature is small, so its coefficient takes hundreds of rounds.</summary>

@@ -34,7 +34,7 @@ public sealed class Networks_on_a_cluster : IDisposable
         Running run = _lab.Start("cluster", "net.yaml", "--processes", "3", "--set", "stop.time=600", "--out", "out");
         run.Tells("^p2: membership: 8 of 8 nodes");
         Running.Signal(run.Child("p2"), Running.Kill);
-        run.Code(400).ShouldBe(0, run.Said);
+        run.Code(400).ShouldBe(1, run.Said);
         run.Tells("^6 of 8 nodes take part, without 6-7$");
         run.Prints("test accuracy");
         JsonNode summary = _lab.Summary("out");
@@ -51,7 +51,7 @@ public sealed class Networks_on_a_cluster : IDisposable
         run.Tells("8 of 8 clients take part, in 3 processes$");
         _lab.WaitForTime("out", 10, run);
         Running.Signal(run.Child("p0"), Running.Kill);
-        run.Code(150).ShouldBe(0, run.Said);
+        run.Code(150).ShouldBe(1, run.Said);
         run.Tells("^p[12]: hosts the server in term [2-9]+, after [1-9][0-9]* rounds$");
         Accuracy("out/model.safetensors").ShouldBeGreaterThan(0.95);
     }

@@ -39,7 +39,7 @@ public sealed class Programs_on_a_cluster : IDisposable
         Running run = _lab.Start("cluster", "served.yaml", "--processes", "4", "--out", "out");
         run.Tells("^p2: process [0-9]+ ended with code 1; its node 2 is lost$");
         File.Delete(_lab["hold"]);
-        run.Code().ShouldBe(0, run.Said);
+        run.Code().ShouldBe(1, run.Said);
         run.Tells("^p2: node 2: out of memory$");
         run.Tells("^p2: error: node 2, draw 5: .*python3 model.py fragile ended with code 9; it last said: out of memory$");
         run.Prints("reached loss .* at time .*without node 2");

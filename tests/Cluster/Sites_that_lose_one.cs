@@ -35,7 +35,7 @@ public class Sites_that_lose_one
             await world.Until(() => File.Exists(sites["oslo/out/metrics.csv"]));
             all[2].Kill();
 
-            await world.ShouldAllEndWell(all[..2]);
+            await world.ShouldAllEndWithout("oslo", all[..2]);
             (double X, int Y)[] pooled = [.. tables[0], .. tables[1]];
             double best = Fit(pooled, l1);
             JsonNode model = JsonNode.Parse(sites.TheModel("bern", "graz"))!;

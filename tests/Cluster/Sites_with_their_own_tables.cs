@@ -217,7 +217,7 @@ public class Sites_with_their_own_tables
             await graz.Measures();
             graz.Kill();
 
-            await world.ShouldAllEndWell(bern, oslo);
+            await world.ShouldAllEndWithout("graz", bern, oslo);
             JsonNode.Parse(sites.TheModel("bern", "oslo"))!["lacks_data_of"]!.ToJsonString().ShouldBe("""["graz"]""");
             foreach (
                 string said in (string[])

@@ -32,14 +32,7 @@ internal sealed class TableJob(World world, DrawnRows rows, Process[] all, Exper
     public JsonNode Summary => JsonNode.Parse(File.ReadAllText(Done!["out/summary.json"]))!;
 
     /// <summary>Starts a process for each site, and waits until they train. Without changes, DADAO has adaptive constants.</summary>
-    public static async Task<TableJob> Start(
-        World world,
-        Random random,
-        int sites,
-        double waitForReturn,
-        string[]? changes = null,
-        Nodes.Cluster.Churn.AfterWait afterWait = default
-    )
+    public static async Task<TableJob> Start(World world, Random random, int sites, double waitForReturn, string[]? changes = null)
     {
         DrawnRows rows = new(random, sites, decades: 2);
         rows.Write(Path.Combine(world.Folder, "rows"));
@@ -70,7 +63,6 @@ internal sealed class TableJob(World world, DrawnRows rows, Process[] all, Exper
                     Nodes = [site],
                     Seeds = seeds,
                     Folder = "out",
-                    AfterWait = afterWait,
                 }
             );
     }

@@ -28,13 +28,14 @@ public sealed class The_table_of_absences
             OnGraph + "method: { name: a2cid2, step-size: 0.1 }\nstop: { error: 1e-3, gradients: 100 }",
             "problem: { stream: { kind: iid } }\ngraph: ring:4\nmethod: { name: sea-omd, schedule: asynchronous }",
         ],
-        ["private runs on a graph, and `fedavg`"] =
+        ["private runs on a graph, and a server at every node"] =
         [
             OnTables + "method: { name: ad-psgd, step-size: 0.1 }\nprivacy: { epsilon: 1, delta: 1e-5, clip: 1 }\nstop: { time: 100 }",
-            WithServer + "method: fedavg",
+            OnGraph + "method: fedavg",
         ],
-        ["`async-fedavg`, `fedbuff` or `fedfix` with one server"] =
+        ["methods with one server"] =
         [
+            WithServer + "method: fedavg",
             WithServer + "method: async-fedavg",
             WithServer + "method: { name: fedbuff, buffer: 2 }",
             WithServer + "method: { name: fedfix, interval: 1 }",
@@ -61,14 +62,13 @@ public sealed class The_table_of_absences
     }
 
     [Fact]
-    public void Is_right_that_the_key_sets_each_wait_and_makes_an_asynchronous_server_wait_too()
+    public void Is_right_that_the_key_sets_each_wait()
     {
         foreach (string keys in s_rows.Values.SelectMany(all => all))
         foreach (ClusterKind kind in (ClusterKind[])[ClusterKind.Job, ClusterKind.Invited])
         {
             AbsencePolicy policy = AbsenceRules.PolicyOf(Read(keys + "\ncluster: { wait-for-return: 7 }"), kind);
             policy.WaitForReturn.ShouldBe(7);
-            policy.Mode.ShouldNotBe(AbsenceMode.GoOnWithout);
             policy.LongestBackOff.ShouldBe(0);
         }
     }

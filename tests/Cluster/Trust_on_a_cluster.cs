@@ -38,7 +38,7 @@ public sealed class Trust_on_a_cluster : IDisposable
         Running run = Start(3, [.. s_server, "exchange.secure=true", "stop.error=1e-7"]);
         _lab.WaitForTime("out", 4, run);
         Running.Signal(run.Child("p0"), Running.Kill);
-        run.Code().ShouldBe(0, run.Said);
+        run.Code().ShouldBe(1, run.Said);
         int alive = _lab.Summary("out")["cluster"]!["nodes_alive"]!.GetValue<int>();
         alive.ShouldBeLessThan(8);
         Lab.Distance(Served(), Enumerable.Range(8 - alive, alive)).ShouldBeLessThan(1e-3);

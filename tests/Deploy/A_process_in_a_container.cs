@@ -285,15 +285,15 @@ public sealed class A_process_in_a_container : IDisposable
         _lab.Write("job.yaml", Standardised);
         _lab.Write("shards/node-07.csv", "not,a\ntable\n");
         string[] job = ["node", "job.yaml", "--replicas", "3", "--set", "cluster.wait-to-start=10"];
-        Dictionary<string, string> variables = Variables(("GOSSIP_NEEDS_ALL", "true"));
-        // With 6 of the 8 nodes, these two would otherwise go on alone. Only the second is impatient.
+        Dictionary<string, string> variables = Variables();
+        // With 6 of the 8 nodes, these two go on alone. Only the second is impatient.
         Running first = _lab.Start(variables, [.. job[..^2], "--replica", "job-0", "--out", "out-0"]);
         string seed = JsonNode.Parse(first.Prints("address"))!["address"]!.GetValue<string>();
         Running second = _lab.Start(variables, [.. job, "--replica", "job-1", "--out", "out-1", "--seeds", seed]);
 
-        ShouldEndWith(1, second).ShouldMatch("^error: still waiting for .*job-2, with .*node 6, node 7 after");
+        ShouldEndWith(1, second).ShouldMatch("^error: the model lacks the data of node 6, node 7; ");
         first.Tells("^waiting for .*job-2, with .*node 6, node 7;");
-        first.Said.ShouldNotContain("go on alone");
+        first.Code().ShouldBe(1, first.Said);
     }
 
     [LongFact]

@@ -21,7 +21,9 @@ public sealed class The_end_of_a_job(TestCluster cluster)
         foreach (string job in (string[])["gossip-1", "gossip-2"])
         {
             user.End(job).ShouldBe("Failed");
-            user.Run($"kubectl logs job/{job}").Split('\n')[^1].ShouldStartWith("error: still waiting for gossip-0");
+            string log = user.Run($"kubectl logs job/{job}");
+            log.ShouldContain("waiting for gossip-0");
+            log.ShouldContain("error: the model lacks the data of node 0, node 1, node 2; ");
         }
     }
 

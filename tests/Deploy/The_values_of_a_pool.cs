@@ -29,7 +29,7 @@ public sealed class The_values_of_a_pool
         pod.Args.ShouldBe(["node", "/etc/gossip/experiment.yaml", "--out", "/out"]);
         (variables["GOSSIP_NODES"], variables["GOSSIP_MOST_NODES"], variables["GOSSIP_SEEDS"]).ShouldBe(("any", "3", "gossip:5001"));
         (variables["GOSSIP_NAME"], variables["GOSSIP_HOST"]).ShouldBe(("metadata.name", "status.podIP"));
-        variables.Keys.Intersect(["GOSSIP_REPLICA", "GOSSIP_REPLICAS", "GOSSIP_NEEDS_ALL", "GOSSIP_PUBLIC_HOST"]).ShouldBeEmpty();
+        variables.Keys.Intersect(["GOSSIP_REPLICA", "GOSSIP_REPLICAS", "GOSSIP_PUBLIC_HOST"]).ShouldBeEmpty();
         all.OfType<V1PersistentVolumeClaim>().Single().Spec.AccessModes.ShouldBe(["ReadWriteMany"]);
         V1Container results = all.OfType<V1Deployment>().Single().Spec.Template.Spec.Containers.Single();
         foreach (V1Container container in (V1Container[])[pod, results])

@@ -171,10 +171,30 @@ public sealed class Gossip_and_Python : IDisposable
 
     /// <summary>Nodes 3 and 4 are in the process that dies. The loss of the others alone can become as small as the run asks for.</summary>
     [LongFact]
-    public void The_others_continue_where_a_process_dies() => Train(
-        [("processes=8", "processes=2"), ("ring:8", "ring:5"), ("0.25", "0.02"), ("\"time\": 200", "\"loss\": goal"), ("self.answers = ", "self.node, self.answers = node, "),
-        ("        return x -", "        if self.node == 4 and draw > 2:\n            import os; os.kill(os.getppid(), 9)\n        return x -"),
-        ("\nexperiment =", "\nothers = [Survey(node) for node in range(3)]\nbest = sum(f.answers.mean(0) for f in others) / 3\ngoal = sum(f.measure(best) for f in others) / 3 + 1e-4\nexperiment =")]).ShouldContain("from 3 nodes");
+    public void The_others_continue_where_a_process_dies_and_the_call_fails()
+    {
+        const string Death = "        if self.node == 4 and draw > 2:\n            import os; os.kill(os.getppid(), 9)\n";
+        const string Goal = """
+
+            others = [Survey(node) for node in range(3)]
+            best = sum(f.answers.mean(0) for f in others) / 3
+            goal = sum(f.measure(best) for f in others) / 3 + 1e-4
+            """;
+        (string, string)[] changes =
+        [
+            ("processes=8", "processes=2"),
+            ("ring:8", "ring:5"),
+            ("0.25", "0.02"),
+            ("\"time\": 200", "\"loss\": goal"),
+            ("self.answers = ", "self.node, self.answers = node, "),
+            ("        return x -", Death + "        return x -"),
+            ("\nexperiment =", Goal + "\nexperiment ="),
+        ];
+
+        Train(changes, code: 1).ShouldContain("Error: the model lacks the data of node 3, node 4; ");
+
+        _shell.Read("runs/survey/summary.json").ShouldContain("\"nodes_alive\": 3");
+    }
 
     /// <summary>Python on Windows takes a code page wherever no encoding is named. Here that is an error.</summary>
     [Fact]
@@ -319,7 +339,7 @@ public sealed class Gossip_and_Python : IDisposable
     }
 
     /// <summary>What the script of the page about several processes prints, after some changes.</summary>
-    private string Train((string Usual, string Here)[] changes)
+    private string Train((string Usual, string Here)[] changes, int code = 0)
     {
         string script = File.ReadAllText(Repository.PathOf("docs/how-to/use-python.md")).Split("```python\n").Single(part => part.Contains("processes=", StringComparison.Ordinal)).Split("```")[0];
         foreach ((string usual, string here) in changes)
@@ -328,9 +348,9 @@ public sealed class Gossip_and_Python : IDisposable
             script = script.Replace(usual, here, StringComparison.Ordinal);
         }
         Finished finished = Shell.Wait(Start(script, "numpy"));
-        finished.Code.ShouldBe(0, finished.Error);
+        finished.Code.ShouldBe(code, finished.Error);
         File.Exists(_shell["runs/survey/convergence.svg"]).ShouldBeTrue();
-        return finished.Out;
+        return code == 0 ? finished.Out : finished.Error;
     }
 
     private Process Start(string script, params string[] modules)

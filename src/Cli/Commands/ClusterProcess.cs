@@ -9,6 +9,7 @@ using Gossip.Dashboard.Serving;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Hosting;
+using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Measures;
@@ -84,12 +85,13 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         // Being stopped is how a service ends.
         if (_out is null || Experiment.Serves)
             return code;
-        return end.Work?.Summary is { } summary ? Conclude(summary, _out, Console.Out, Console.Error) : Unfinished(code);
+        return end.Work is { Summary: not null } work ? Conclude(work, _out, Console.Out, Console.Error) : Unfinished(code);
     }
 
     /// <summary>Offers the result in a folder, says what it is, and returns the exit code.</summary>
-    public static int Conclude(Summary summary, string path, TextWriter output, TextWriter error)
+    public static int Conclude(IProcessWork work, string path, TextWriter output, TextWriter error)
     {
+        Summary summary = work.Summary!;
         RunFolder folder = new(path);
         ResultFiles.Offer(folder.Path);
         bool hasDiverged = summary.StopReason == StopReason.Diverged;
@@ -108,7 +110,10 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         if (models.FirstOrDefault(file => File.Exists(folder[file])) is { } model)
             output.WriteLine($"model: {Path.Combine(path, model)}");
         output.WriteLine($"report: {Path.Combine(path, RunFolder.Report)}");
-        return ExitCode.Of(summary);
+        if (hasDiverged || work.Lack is null)
+            return ExitCode.Of(summary);
+        error.WriteLine($"error: {work.Lack}");
+        return ExitCode.Failed;
     }
 
     public override T Show<T>(Func<Action<string>, T> work) =>

@@ -95,7 +95,10 @@ internal static class Execution
             throw new RunFailedException($"{failure.Message}; resume with: gossip run --resume {Shown(folder)}");
         }
         Print(experiment, result.Summary, json, verbose);
-        return ExitCode.Of(result.Summary);
+        int code = ExitCode.Of(result.Summary);
+        if (code != ExitCode.Done || result.Lack is null) return code;
+        Console.Error.WriteLine($"error: {result.Lack}");
+        return ExitCode.Failed;
     }
 
     /// <summary>What starts this program again: itself, or the runtime with its library.</summary>

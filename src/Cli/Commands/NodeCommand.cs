@@ -4,7 +4,6 @@ using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Hosting;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Yaml;
-using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cli.Commands;
@@ -60,7 +59,6 @@ internal static class NodeCommand
             Job = ProcessSettings.ValueOf("job"),
             MostNodes = NodeOptions.MostNodesOf(parsed),
             Layout = layout,
-            AfterWait = ProcessSettings.IsOn("needs-all") ? AfterWait.Fail : AfterWait.GiveUp,
             Seeds = NodeOptions.Seeds.Of(parsed),
             Replicas = NodeOptions.ReplicasOf(parsed, layout),
             Folder = folder,

@@ -33,6 +33,10 @@ public sealed record ClusterSettings(
     public double? WaitToStart { get; init; }
 
     /// <summary>Seconds to wait for a node that has gone; null for ten minutes.</summary>
-    [Key("seconds that members wait for one that has gone, before they give it up and more than half of them finish without it; default 600. With async-fedavg, fedbuff or fedfix and one server, the training goes on at once by default", Least = 0)]
+    [Key("seconds that members wait for one that has gone, before more than half of them give it up; default 600", Least = 0)]
     public double? WaitForReturn { get; init; }
+
+    /// <summary>The numbers of the nodes whose rows a result may lack, as text; null for none.</summary>
+    [Key("nodes that nobody waits for, and whose rows the model may lack, such as 3 or 0-1,7")]
+    public string? Exclude { get; init; }
 }

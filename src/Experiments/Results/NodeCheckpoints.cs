@@ -11,10 +11,21 @@ internal static class NodeCheckpoints
     /// <summary>The ending of the file with the seconds for which a member has seen each node away.</summary>
     public const string Absences = ".gossip-absences";
 
+    /// <summary>The ending of a <see cref="RestartPoint"/>.</summary>
+    public const string Restart = ".gossip-restart";
+
     /// <summary>The name under which <c>gossip cluster</c> stores the identity of all its processes.</summary>
     public const string Launcher = "gossip-cluster";
 
-    private static readonly string[] s_all = ["node-*.checkpoint*", "server-*.checkpoint*", Launcher + Identity, "*" + Absences, ".*.lock"];
+    private static readonly string[] s_all =
+    [
+        "node-*.checkpoint*",
+        "server-*.checkpoint*",
+        Launcher + Identity,
+        "*" + Absences,
+        "*" + Restart,
+        ".*.lock",
+    ];
 
     /// <summary>Whether a folder has the state of a node or of a server.</summary>
     public static bool AreIn(string folder) => StatesIn(folder).Length > 0;

@@ -22,6 +22,9 @@ internal interface IMemberRun : IDisposable
     /// <inheritdoc cref="IMember.Train"/>
     Task<byte[]> Train(SumRound round, Quorum quorum, bool ends);
 
+    /// <summary>Keeps the state of now for the next start, since the run goes on without some nodes, or has ended without them.</summary>
+    void KeepWholeState(IReadOnlyList<int> givenUp) { }
+
     /// <summary>Keeps the clocks still, where the method has clocks.</summary>
     void Pause(string why) { }
 

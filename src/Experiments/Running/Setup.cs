@@ -185,6 +185,9 @@ internal abstract class Setup : IDisposable
     /// <summary>What the run came to, from the result that its sites have agreed on.</summary>
     internal virtual Outcome OutcomeOf(byte[] result) => throw new NotSupportedException();
 
+    /// <summary>The names of the sites or nodes whose rows such a result lacks.</summary>
+    internal virtual IReadOnlyList<string> LackingIn(byte[] result) => throw new NotSupportedException();
+
     /// <summary>Writes all files of such a result, and has them on the disk before the other sites hear of that.</summary>
     internal virtual Summary Conclude(byte[] result, RunFolder folder, RunOptions options)
     {

@@ -77,7 +77,7 @@ public static class Runner
             : RunInVirtualTime(experiment, options, services);
         if (result is null) return null;
         RunExports.Write(experiment.Record, new(options.Folder));
-        earlier.Settle(HasEndedWell(result.Summary));
+        earlier.Settle(HasEndedWell(result));
         return result;
     }
 
@@ -91,21 +91,26 @@ public static class Runner
         options = options with { Earlier = earlier };
         RunOutput.Check(experiment, folder, isNew: true, atSite: false);
         List<Summary> models = [];
+        string? lack = null;
         foreach (Experiment model in experiment.EachModel.TakeWhile(_ => models is not [.., { StopReason: StopReason.Interrupted }]))
         {
             string own = Path.Combine(options.Folder, model.Name);
             bool resumes = options.Resume && File.Exists(new RunFolder(own)[RunFolder.Checkpoint]);
-            models.Add(Run(model, options with { Folder = own, Resume = resumes, Notice = note => options.Notice?.Invoke($"{model.Name}: {note}") }).Summary);
+            RunResult result = Run(model, options with { Folder = own, Resume = resumes, Notice = Tell });
+            models.Add(result.Summary);
+            lack ??= result.Lack;
+
+            void Tell(string note) => options.Notice?.Invoke($"{model.Name}: {note}");
         }
         RunOutput.MakeRoom(folder, options, written: models.Select(model => model.Name));
         folder.Write(RunFolder.Experiment, text => text.Write(experiment.ResolvedFor(folder.Path)));
-        Summary summary = ModelsOutput.Write(experiment, models, folder);
-        earlier.Settle(HasEndedWell(summary));
-        return new(summary, []);
+        RunResult result = new(ModelsOutput.Write(experiment, models, folder), []) { Lack = lack };
+        earlier.Settle(HasEndedWell(result));
+        return result;
     }
 
-    private static bool HasEndedWell(Summary summary) =>
-        summary.StopReason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum);
+    private static bool HasEndedWell(RunResult result) =>
+        result.Lack is null && result.Summary.StopReason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum);
 
     private static RunResult RunInVirtualTime(Experiment experiment, RunOptions options, ServedNodes? services)
     {

@@ -169,10 +169,10 @@ internal sealed class Process
     {
         if (folder is null)
             return ExitCode.Done;
-        if (end.Work?.Summary is not { } summary)
+        if (end.Work is not { Summary: not null } work)
             return ExitCode.Interrupted;
         using StringWriter console = new();
-        int code = ClusterProcess.Conclude(summary, folder, console, console);
+        int code = ClusterProcess.Conclude(work, folder, console, console);
         foreach (string line in console.ToString().TrimEnd().Split(Environment.NewLine))
             Say(line);
         return code;

@@ -222,8 +222,9 @@ internal sealed class Schedule
         HashSet<string> givenUp = [];
         foreach ((double at, Accident accident) in play.Accidents)
         {
-            bool isExcluded = double.IsInfinity(accident.Seconds) && play.ExcludedAt is not null;
-            bool isOver = isExcluded || world.Now > at + WaitForReturn + Membership.Silence;
+            // A job repeats the training that it did without a machine that returns, so that time counts as waiting.
+            bool isLost = double.IsInfinity(accident.Seconds);
+            bool isOver = isLost && (play.ExcludedAt is not null || world.Now > at + WaitForReturn + Membership.Silence);
             if (world.Now > at + accident.Seconds)
                 continue;
             if (!isOver)

@@ -213,6 +213,14 @@ internal sealed class World : IDisposable
         processes.Select(process => process.Code).ShouldAllBe(code => code == 0);
     }
 
+    /// <summary>Lets time pass until some processes have ended, each with code 1 and a last line that says whose data it lacks.</summary>
+    public async Task ShouldAllEndWithout(string lacking, params Process[] processes)
+    {
+        (await Codes(processes)).ShouldAllBe(code => code == 1);
+        foreach (Process process in processes)
+            process.Said.Split('\n')[^1].ShouldStartWith($"error: the model lacks the data of {lacking}; ");
+    }
+
     public void Dispose()
     {
         Agenda.Dispose();

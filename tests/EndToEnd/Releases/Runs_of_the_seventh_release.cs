@@ -98,7 +98,7 @@ public sealed class Runs_of_the_seventh_release() : StoredRelease(Commit, port: 
     {
         for (int node = 0; node < 2; node++)
             StartWithOwnFile(node, "--set", "cluster.wait-to-start=20", "--set", "cluster.wait-for-return=5");
-        ShouldEndWithOneModel("nodes-absent", processes: 2);
+        ShouldEndWithOneModel("nodes-absent", processes: 2, code: 1);
         JsonNode.Parse(Copy.Read("stored/nodes-absent/0/summary.json"))!["lacks_data_of"]!.AsArray().ShouldHaveSingleItem();
     }
 
@@ -144,9 +144,9 @@ public sealed class Runs_of_the_seventh_release() : StoredRelease(Commit, port: 
         Processes.WaitForAll(0);
     }
 
-    private void ShouldEndWithOneModel(string run, int processes)
+    private void ShouldEndWithOneModel(string run, int processes, int code = 0)
     {
-        ShouldHaveContinued($"stored/{run}/0", Processes.WaitForAll(0), setAside: "checkpoints/earlier");
+        ShouldHaveContinued($"stored/{run}/0", Processes.WaitForAll(code), setAside: "checkpoints/earlier");
         Enumerable.Range(0, processes).Select(process => Copy.Read($"stored/{run}/{process}/model.json")).Distinct().ShouldHaveSingleItem();
     }
 

@@ -179,9 +179,6 @@ volumeMounts:
 {{- end }}
 {{- if and .Values.command (not $isSite) }}
 - { name: GOSSIP_PEERS, value: "{{ include "gossip.pods" . }}" }
-{{- else if and (include "gossip.isJob" .) (not $isSite) }}
-# a Job completes only with all its pods
-- { name: GOSSIP_NEEDS_ALL, value: "true" }
 {{- end }}
 {{- if (.Values.site).outboundOnly }}
 - { name: GOSSIP_OUTBOUND_ONLY, value: "true" }

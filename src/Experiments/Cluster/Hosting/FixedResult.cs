@@ -28,11 +28,13 @@ internal sealed class FixedResult(RunningProcess process) : IStoredResult
         {
             process.Observer.Progress("asking the other members whether their inputs are the same");
             AbsencePolicy policy = process.Options.Absence;
-            double seconds = policy.AfterWait == AfterWait.Fail || history.Reopens ? policy.WaitToStart : policy.WaitToCompare;
+            // A scheduler starts all processes of its job, but they may come far apart.
+            bool isScheduled = process.Plan.Options.Job is not null;
+            double seconds = isScheduled || history.Reopens ? policy.WaitToStart : policy.WaitToCompare;
             isSame = await AskOthers(member, nodes.Setup!.OwnNodes, TimeSpan.FromSeconds(Math.Min(seconds, 86_400)));
             if (isSame == false)
                 return history.Abandon("another member has other inputs, or has not finished");
-            if (isSame is null && policy.AfterWait == AfterWait.Fail && !process.IsStopped)
+            if (isSame is null && isScheduled && !process.IsStopped)
                 throw new RunFailedException("not all processes have come to confirm the stored result; start all of them again");
         }
         if (history.Reopens || process.IsStopped)

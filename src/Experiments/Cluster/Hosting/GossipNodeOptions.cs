@@ -1,7 +1,6 @@
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
-using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
@@ -188,9 +187,6 @@ public sealed record GossipNodeOptions
 
     /// <summary>The seeds, where they follow from the <see cref="Layout"/>.</summary>
     internal IReadOnlyList<PeerAddress> Replicas { get; init; } = [];
-
-    /// <summary>What follows when the wait for a missing process is over.</summary>
-    internal AfterWait AfterWait { get; init; }
 
     /// <summary>What tells the scheduler's job that has started the process from other jobs; null for nothing.</summary>
     internal string? Job { get; init; }

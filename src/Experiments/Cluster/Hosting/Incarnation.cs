@@ -201,6 +201,9 @@ internal sealed class Incarnation : IDisposable
                 gate?.Check(Member!.HasToldRows, setup.Reading);
             NodeSetup nodes = unused = Role.Build(_plan.NodesIn(Options.Layout) ?? ((_, _) => Member!.Others!.Own), setup);
             setup.Parsed?.Clear();
+            // Fits and peers count all nodes that are there.
+            if (nodes.InLobby is not null && nodes.OwnNodes.Intersect(Options.Absence.Excluded).Any())
+                throw _plan.Experiment.Refusal("cluster.exclude", "nodes of other processes; to exclude this one, do not start it");
             Member?.State.Roster = Member.Others?.Seats;
             Verdict = Member?.CompareNodes(nodes) ?? Verdict.Keep;
             if (Verdict.StartsAgain)

@@ -49,15 +49,8 @@ internal sealed record ProcessPlan(
 
     public bool IsVirtual => Experiment.Runtime.IsVirtualCluster;
 
-    /// <summary>A replica that came after the set-up could never take part in a run without an end, so its set-up needs all.</summary>
     public AbsencePolicy Absence =>
-        Options.AnyNodes
-            ? AbsenceRules.InPool(AbsenceRules.PolicyOf(Experiment, Kind))
-            : AbsenceRules.PolicyOf(
-                Experiment,
-                Kind,
-                Options is { Layout: not null, IsEndless: true } ? AfterWait.Fail : Options.AfterWait
-            );
+        Options.AnyNodes ? AbsenceRules.InPool(AbsenceRules.PolicyOf(Experiment, Kind)) : AbsenceRules.PolicyOf(Experiment, Kind);
 
     private ClusterKind Kind =>
         Invitation is not null ? ClusterKind.Invited

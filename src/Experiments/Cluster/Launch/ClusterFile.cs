@@ -32,6 +32,16 @@ internal sealed class ClusterFile : IDisposable
         return seconds;
     }
 
+    /// <summary>Removes the rows of a file that are later than some time.</summary>
+    public static void CutAfter(string path, double last)
+    {
+        string[] lines = File.Exists(path) ? [.. InputFile.Lines(path, "the states of a cluster")] : [];
+        if (Array.Exists(lines, IsLater))
+            AtomicFile.Write(path, string.Concat(lines.TakeWhile(line => !IsLater(line)).Select(line => $"{line}\n")));
+
+        bool IsLater(string line) => double.TryParse(line.Split(',')[0], CultureInfo.InvariantCulture, out double time) && time > last;
+    }
+
     public void Add(double time, double error, ulong epoch, ClusterState s, double seconds, RunCounters counters)
     {
         FormattableString[] cells = [$"{time}", $"{seconds:F3}", $"{s.Processes}", $"{s.Nodes}", $"{epoch:x16}", $"{s.Unit}", $"{s.Margin}", $"{error}", $"{s.ErrorOfAll}", $"{counters.BytesSent}", $"{counters.Resends}"];

@@ -45,15 +45,20 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private Measurement? _reading;
     private (Row Point, double Speed)? _shown;
     private Shortfall _shortfall = Shortfall.None;
+    private int[] _weightless = [];
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
     private Action<Row> _record = _ => { };
     private ClusterFile _states = null!;
     private AbsenceFile _absences = null!;
     private AbsenceLog _log = null!;
+    private RestartPoint _restart = null!;
 
     public Row Start => _points[0];
 
     public IReadOnlyList<Row> Rows => _points;
+
+    /// <summary>The nodes whose rows the model lacks, although nobody has excluded them.</summary>
+    public int[] Lacking => [.. Absent().Union(_shortfall.Lost).Union(_weightless).Except(_excluded).Order()];
 
     /// <summary>Seconds since the first clock began to run: a short run may be over when it is first measured.</summary>
     private double Seconds => _ranFrom == 0 ? 0 : _unseen + client.Platform.GetElapsedTime(_ranFrom).TotalSeconds;
@@ -70,9 +75,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     public static Columns ColumnsOf(Setup setup) => new([.. setup.Columns.Names, .. AbsentWork.ColumnsOf(setup.Experiment)]);
 
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
-    public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier, AbsenceFile absences)
+    public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier, AbsenceFile absences, RestartPoint restart)
     {
         _absences = absences;
+        _restart = restart;
         _timeAway.Recall(absences.Earlier);
         await using (_watch.ConfigureAwait(false))
         {
@@ -88,6 +94,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 _secondsOfPoints.Add(Math.Max(known.GetValueOrDefault(row.Time), _secondsOfPoints.LastOrDefault()));
             _earlierSeconds = _secondsOfPoints.LastOrDefault();
             _log = new(absences.Earlier, absences.EarlierBands, _earlierSeconds);
+            if (earlier.Count > 0) ClusterFile.CutAfter(folder[RunFolder.Cluster], earlier[^1].Time);
             using ClusterFile states = _states = new(folder[RunFolder.Cluster], continues: _isResumed = earlier.Count > 0);
             _points.AddRange(earlier);
             if (earlier.Count > 0) _counters.Continue(earlier[^1]);
@@ -122,6 +129,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             if (end.Point.Time > _points[^1].Time) Add(end, _ending?.Counts ?? _counters, _ending?.Seconds ?? seconds);
         }
         if (reason == StopReason.Time) _shortfall = ShortfallOf(living);
+        _weightless = [.. reports.SelectMany(report => report.Server?.Weightless ?? [])];
         string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"{setup.Words.Node} {node}")];
         string[] notes = [.. _shortfall.Notes(setup.Words.Node), .. LackOf(reports), .. RealTimeNotes.OfWeights(_experiment, slow)];
         if (reason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum) && WithoutResult(reason, reports) is { } why) (reason, _why) = (StopReason.LostQuorum, why);
@@ -305,7 +313,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         bool isStarting = _policy.HasSuspicion && supervisor.FirstEnd is not null && answers.Any(report => report.IsStarting);
         if (trainsOn) _clock.Take(ClockReading.Of(answers));
         int[] lost = [.. Enumerable.Range(0, setup.Nodes).Except(supervisor.Expected)];
-        client.News = _policy.HasSuspicion ? new(_clock.Uncounted, lost) : null;
+        IEnumerable<int> joined = answers.Where(report => report.Epoch != 0).SelectMany(report => report.Nodes).Select(node => node.Node);
+        int[] returning = supervisor.Restarts > 0 ? [.. supervisor.Expected.Except(joined)] : [];
+        client.News = _policy.HasSuspicion || _policy.AwaitsClients ? new(_clock.Uncounted, lost) { Returning = returning } : null;
         client.LastSnapshot = _points[^1].Time + _clock.Uncounted;
         // even the first question to a process must ask for snapshots
         foreach (PeerAddress lane in supervisor.Lanes) _watch.Follow(lane);
@@ -323,12 +333,14 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         Tell(now);
         TellPause(now);
         TimeAbsences(now, lost);
+        MarkLoss(lost);
         _hasPaused |= _isPaused = now.State.Paused.Length > 0;
         // snapshots wait to be fetched, and each question takes time from the nodes
         double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);
         _watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, least, 0.5));
         // the nodes of a process that has died are about to be set aside
         bool isAwaited = IsAnyAway || isStarting || (_policy.HasSuspicion && !now.IsWhole && supervisor.FirstEnd is not null);
+        isAwaited |= _policy.AwaitsClients && _isPaused && Absent().Union(returning).Except(lost).Except(_excluded).Any();
         return isAwaited ? [] : MeasureDue([.. answers.Select(_clock.InRunTime)], now);
     }
 
@@ -340,6 +352,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         double[] totals = _timeAway.Seconds(setup.Nodes);
         _log.Take(totals, _excluded, _earlierSeconds + Seconds);
         _absences.Keep(totals, _log.Interruptions);
+    }
+
+    /// <summary>The processes write no checkpoints while a node is given up, so a resumed run has only the measurements before.</summary>
+    private void MarkLoss(int[] lost)
+    {
+        if (_policy.KeepsWholeState && Lost().Union(lost).Except(_excluded).Any())
+            _restart.Mark(_points.Count);
+        else
+            _restart.Clear();
     }
 
     private ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => _clock.InRunTime(Snapshots.Select(answer, null)))];

@@ -7,6 +7,7 @@ using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Online;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -50,7 +51,10 @@ internal static class ClusterRunner
         Verdict verdict = options.Resume || kept is not null ? new SecondStart(stored) { Experiment = experiment }.Decide(identity, isBuilt: true) : new();
         if (verdict.WhyAnew is not null && mustContinue) return null;
         if (verdict.WhyAnew is not null) PrivacyRules.RefuseNewRun(experiment);
-        IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, ClusterRun.ColumnsOf(setup)) : [];
+        AbsencePolicy policy = AbsenceRules.PolicyOf(experiment, ClusterKind.Launched);
+        RestartPoint restart = new(stored.OwnFile(NodeCheckpoints.Restart), continues: options.Resume);
+        int most = restart.Rows ?? int.MaxValue;
+        IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, ClusterRun.ColumnsOf(setup), most) : [];
         RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
         verdict.CarryOut(stored, launch.Told);
         foreach (string note in RealTimeNotes.Of(experiment)) options.Notice?.Invoke(note);
@@ -98,7 +102,7 @@ internal static class ClusterRunner
                 client.Refused += launch.Told;
                 run = new(setup, meter, supervisor, client, processes, launch, options);
                 AbsenceFile absences = new(stored.OwnFile(NodeCheckpoints.Absences), setup.Nodes, continues: options.Resume);
-                outcome = await run.Run(folder, earlier, absences).ConfigureAwait(false);
+                outcome = await run.Run(folder, earlier, absences, restart).ConfigureAwait(false);
             }
         }
         outcome = run.WithProcesses(outcome);
@@ -110,8 +114,11 @@ internal static class ClusterRunner
         // nodes have gone on since they were last measured
         if (experiment is { ProtectsRows: true, Profile.IsOnline: false } && new Ledger(checkpoints).All() is var spent)
             outcome = outcome with { Last = setup.Account!.Count(node => spent.GetValueOrDefault(node).Releases).AddTo(outcome.Last) };
-        Summary summary = RunOutput.Conclude(setup, outcome, folder, options);
+        PartialResult? partial = PartialResult.Of(run.Lacking, node => $"{setup.Words.Node} {node}");
+        Summary summary = RunOutput.Conclude(setup, outcome, folder.Lacking(partial?.Names ?? []), options);
         bool hasEnded = outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum);
+        bool canGoOn = partial is not null && restart.Rows is not null && outcome.Reason != StopReason.Diverged;
+        hasEnded &= !canGoOn;
         if (hasEnded && kept is not null) stored.Store(identity, outcome.Reason == StopReason.Diverged ? RunPhase.Diverged : RunPhase.Finished);
         if (hasEnded && kept is null)
         {
@@ -122,7 +129,12 @@ internal static class ClusterRunner
         {
             launch.Told($"the checkpoints are kept; resume with: gossip run --resume {options.Folder}");
         }
-        return new(summary, outcome.Points);
+        string again =
+            canGoOn && kept is not null ? "start the same command again"
+            : canGoOn && NodeCheckpoints.AreIn(checkpoints) ? $"use gossip run --resume {options.Folder}"
+            : "start a new run";
+        string cost = experiment.Privacy is null ? "" : ", whose epsilon adds to the spent one";
+        return new(summary, outcome.Points) { Lack = partial?.Line(again + cost, again, policy) };
     }
 
     private static void RequireCheckpoints(RunFolder folder, string checkpoints)

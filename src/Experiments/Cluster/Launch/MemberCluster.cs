@@ -1,8 +1,11 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -20,6 +23,7 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
     private readonly Experiment _experiment = setup.Experiment;
     private readonly int _processes = ClusterRunner.Processes(setup.Experiment, setup.Nodes);
     private readonly RunFolder _folder = new(options.Folder);
+    private readonly AbsencePolicy _policy = AbsenceRules.PolicyOf(setup.Experiment, ClusterKind.Launched);
 
     /// <summary>Peers train for long, show their progress and obey orders. A fit takes a few passes.</summary>
     private bool IsOfPeers => _experiment.Profile.IsOfPeers;
@@ -60,10 +64,12 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
         Directory.CreateDirectory(Handover);
         try
         {
-            Outcome outcome = Train().GetAwaiter().GetResult();
+            (Outcome outcome, PartialResult? partial) = Train().GetAwaiter().GetResult();
             if (options.Stop.IsCancellationRequested && outcome.Reason == StopReason.StoppedByOperator)
                 outcome = outcome with { Reason = StopReason.Interrupted };
-            return new(RunOutput.ConcludeAgreed(setup, outcome, _folder, options), outcome.Points);
+            const string Again = "start the same command again";
+            Summary summary = RunOutput.ConcludeAgreed(setup, outcome, _folder, options);
+            return new(summary, outcome.Points) { Lack = partial?.Line(Again, Again, _policy) };
         }
         finally
         {
@@ -72,20 +78,23 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
         }
     }
 
-    private async Task<Outcome> Train()
+    private async Task<(Outcome, PartialResult?)> Train()
     {
         Dictionary<string, string> variables = ClusterRunner.Variables(security, launch);
-        IReadOnlyList<int>[] shares = ClusterRunner.Shares(setup.Nodes, _processes);
+        IEnumerable<int[]> included = ClusterRunner.Shares(setup.Nodes, _processes).Select(all => all.Except(_policy.Excluded).ToArray());
+        IReadOnlyList<int>[] shares = [.. included.Where(nodes => nodes.Length > 0)];
         await using ProcessSupervisor supervisor = new(launch, _folder[RunFolder.Experiment], Handover, null, variables, shares);
-        options.Planning?.Invoke($"starting {_processes} processes");
+        options.Planning?.Invoke($"starting {shares.Length} processes");
         await supervisor.Start(options.Stop).ConfigureAwait(false);
-        options.Planning?.Invoke($"training on {_processes} processes");
+        options.Planning?.Invoke($"training on {shares.Length} processes");
         if (IsOfPeers && !security.IsRandom)
             launch.Told($"for gossip status and stop, use --seeds {string.Join(',', supervisor.Addresses)}");
-        Outcome outcome = setup.OutcomeOf(await Follow(supervisor).ConfigureAwait(false));
+        byte[] result = await Follow(supervisor).ConfigureAwait(false);
+        Outcome outcome = setup.OutcomeOf(result);
         await supervisor.Leave().ConfigureAwait(false);
         supervisor.CountLateFailures();
-        return _experiment.Runtime.IsVirtualCluster ? outcome : outcome with { Cluster = Facts(supervisor) };
+        PartialResult? partial = PartialResult.Of(setup, result, DecisionLog.Empty, _policy);
+        return (_experiment.Runtime.IsVirtualCluster ? outcome : outcome with { Cluster = Facts(supervisor) }, partial);
     }
 
     /// <summary>Waits for the result.</summary>

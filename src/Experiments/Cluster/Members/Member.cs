@@ -121,10 +121,16 @@ internal sealed class Member : IMember, IDisposable
 
     public double Progress => Request.Ownership.Progress;
 
+    public bool HasPartialResult => _work?.Lack is not null;
+
+    private DecisionLog Log => (_attendee?.Agreement.AgreementState ?? _earlier ?? AgreementState.Blank).Log;
+
     /// <summary>Compares the built nodes with those of the stored run. Then it joins, if a stored set-up has spared it that.</summary>
     public Verdict CompareNodes(NodeSetup setup)
     {
         Verdict verdict = Past?.CompareNodes(SetupOf(setup), setup.Model?.Problem ?? setup.InLobby?.Data, setup.OwnNodes) ?? Verdict.Keep;
+        if (!verdict.StartsAgain && History is not null && PartialResultOf(SetupOf(setup)) is not null)
+            verdict = VerdictOnPartialResult(SetupOf(setup));
         if (!verdict.StartsAgain)
             verdict = CompareConstants(setup.Model?.Problem);
         if (verdict.StartsAgain || WasOver || Request.OnlyLoads)
@@ -133,6 +139,23 @@ internal sealed class Member : IMember, IDisposable
         if (_isSetUpTogether)
             Join();
         return verdict;
+    }
+
+    /// <summary>The agreed result if it is partial; else null. A parent judges for its processes, and a pool gives no node up.</summary>
+    public PartialResult? PartialResultOf(Setup setup) =>
+        Decided(Decision.Result) is { } result && Request is { WithParent: false, Ownership.NodesMove: false }
+            ? PartialResult.Of(setup, result.Value, Log, Request.Absence)
+            : null;
+
+    /// <summary>The line with which the member ends after such a result.</summary>
+    public string LineOn(PartialResult partial, Setup setup)
+    {
+        string wayOn =
+            VerdictOnPartialResult(setup).StartsAgain ? $"start all {Request.Noun}s again with the same command"
+            : Request.Invitation is not null ? "start a new study with a new invitation"
+            : "start a new run with new folders at all members";
+        string cost = Experiment.Privacy is null ? "" : ", whose epsilon adds to the spent one";
+        return partial.Line(wayOn + cost, $"start the other {Request.Noun}s again", Request.Absence);
     }
 
     /// <summary>Tells the others why this member cannot take part; done when one of them has heard it.</summary>
@@ -158,6 +181,9 @@ internal sealed class Member : IMember, IDisposable
             Join();
             return;
         }
+        // Nobody waits for excluded nodes to fetch the result.
+        if (work.Setup.LackingIn(Decided(Decision.Result)!.Value).Count > 0 && PartialResultOf(work.Setup) is null)
+            return;
         IReadOnlyList<string> late = _earlier!.Latecomers;
         bool mustCompare = _earlier.HasGivenUpMember && History is { MayTrainAnew: true, Reopens: false };
         if (Others is null || Request.WithParent || (late.Count == 0 && !mustCompare))
@@ -221,7 +247,7 @@ internal sealed class Member : IMember, IDisposable
             Request.Progress($"looking for the other {Request.Noun}s");
             return;
         }
-        string line = Request.Absence.AfterWait == AfterWait.Fail ? standing : standing + MemberWords.Patience(quorum, patience);
+        string line = standing + MemberWords.Patience(quorum, patience);
         Request.Progress(line);
         if (standing != _standing && !Request.Ownership.TellsOfMembers)
             Request.Notice(line);
@@ -262,7 +288,21 @@ internal sealed class Member : IMember, IDisposable
     private Setup SetupOf(NodeSetup setup) =>
         setup.InLobby ?? new MemberSetup(setup.Model!, setup.Warnings, Request.Ledger) { IsInvited = Request.Invitation is not null };
 
-    private Decision? Decided(string topic) => (_attendee?.Agreement.AgreementState ?? _earlier)?.Log.On(topic);
+    private Decision? Decided(string topic) => Log.On(topic);
+
+    /// <summary>
+    /// What the next start does with a partial result. It goes on from the state with all rows, or trains anew where the set-up lacks a
+    /// node. A run that can do neither keeps the result, and fails again.
+    /// </summary>
+    private Verdict VerdictOnPartialResult(Setup setup)
+    {
+        if (History is null)
+            return new(WhyAnew: "it keeps no state");
+        if (Log.IsSetUpWithoutSome(setup.Nodes))
+            return History.MayTrainAnew ? new(WhyAnew: "it was set up without some nodes") : Verdict.Keep;
+        bool hasWholeState = Experiment.Profile.EndsByItself || File.Exists(Request.Checkpoints!.OwnFile(NodeCheckpoints.Restart));
+        return new(Reopens: hasWholeState);
+    }
 
     /// <summary>Blocks the builder until the members have decided on its question.</summary>
     private Decision Ask(Question question)
@@ -319,6 +359,8 @@ internal sealed class Member : IMember, IDisposable
         {
             IsOfSites = Request.Invitation is not null,
             WantsResult = Request.Ends,
+            // A replica that came after the set-up could never take part in a run without an end.
+            SetUpNeedsAll = Request is { Layout: not null, Ends: false },
             MayTrainAnew = History?.MayTrainAnew == true,
             PartsGoOn = Request.Ownership.PartsGoOn,
         };

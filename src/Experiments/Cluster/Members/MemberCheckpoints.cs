@@ -140,6 +140,7 @@ internal sealed class MemberCheckpoints
         StoredRun run = ReadInTurn();
         if (!run.HasEnded)
             return;
+        WholeState.Restore(Folder);
         foreach (string file in FilesOfMembers(AgreementFile.Ending))
         {
             AgreementFile stored = AgreementFile.Read(file)!;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Objectives.Measures;
@@ -13,6 +14,8 @@ internal sealed class MemberRecord : IDisposable
 {
     private readonly List<Row> _rows;
     private readonly IMemberContext _member;
+    private readonly RestartPoint _restart;
+    private readonly WholeState? _whole;
     private RowFile? _file;
 
     public MemberRecord(MemberModel model, IEnumerable<string> programMeasures, IMemberContext member)
@@ -23,6 +26,11 @@ internal sealed class MemberRecord : IDisposable
             : member.Continues ? Earlier(member.Folder![RunFolder.Metrics])
             : [];
         Count = _rows.Count;
+        string? restart = member.CheckpointFile(NodeCheckpoints.Restart);
+        _restart = new(restart, member.Continues);
+        _whole = restart is null ? null : new(Path.GetDirectoryName(restart)!, model.Own);
+        if (_restart.Rows is null)
+            _whole?.Discard();
     }
 
     public Columns Columns { get; }
@@ -32,6 +40,9 @@ internal sealed class MemberRecord : IDisposable
 
     /// <summary>How many measurements the member has seen.</summary>
     public int Count { get; private set; }
+
+    /// <summary>Whether the checkpoints are those from before a loss again, while the measurements go beyond it.</summary>
+    public bool IsRestored => _restart.Rows is not null && _whole is { IsKept: false };
 
     public void Add(Row row)
     {
@@ -46,6 +57,28 @@ internal sealed class MemberRecord : IDisposable
         Row[] rows = [.. _rows];
         kept.Keep(PoolParts.Progress, row.Time, () => JsonSerializer.SerializeToUtf8Bytes(rows.Select(each => each.Cells()), Folds.Json));
         _member.SharedOutput?.Show(row.Time, () => Columns.Lines(rows));
+    }
+
+    /// <summary>Keeps the present state, unless an earlier loss has kept one. All further training lacks the rows of some nodes.</summary>
+    public void MarkLoss()
+    {
+        if (_restart.Rows is null || IsRestored)
+            _whole?.Keep();
+        _restart.Mark(_rows.Count);
+    }
+
+    /// <summary>Drops the measurements since <see cref="MarkLoss"/>, also that of an earlier start; false if there was no loss.</summary>
+    public bool GoBack()
+    {
+        if (_restart.Rows is not { } kept)
+            return false;
+        Count = Math.Min(kept, _rows.Count);
+        _rows.RemoveRange(Count, _rows.Count - Count);
+        _file?.Dispose();
+        _file = _file is not null || _member.Continues ? new(_member.Folder![RunFolder.Metrics], Columns, _rows) : null;
+        _restart.Clear();
+        _whole?.Discard();
+        return true;
     }
 
     /// <summary>Closes the file. Returns all measurements, with those of the agreed result as the last.</summary>

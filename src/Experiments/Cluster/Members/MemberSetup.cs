@@ -77,6 +77,8 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
         };
     }
 
+    internal override IReadOnlyList<string> LackingIn(byte[] result) => AgreedResult.Unpack<MemberResult>(result, out _).Lacking;
+
     internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x)
     {
         double[] numbers = [.. x];

@@ -37,6 +37,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private readonly MemberMeter _meter;
     private readonly WaitingMeter _waiting;
     private readonly MemberRecord _record;
+    private readonly EndCheck _endCheck;
     private readonly Ledger? _ledger;
     private readonly ITimer _limiter;
     private readonly RunClock _clock;
@@ -55,7 +56,6 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private double _startLoss = double.NaN;
     private RunCounts _counts;
     private RunCounts _reported;
-    private bool _hasCheckedEnd;
 
     /// <summary>Whether the last measurement lay on the rounding floor. Members may judge that differently, so the pulse tells all.</summary>
     private bool _hasStalled;
@@ -83,17 +83,12 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     {
         (_model, _site, _meter, _record, _ledger) = (model, site, meter, record, ledger);
         _waiting = new(meter, site.Platform);
+        _endCheck = new(model, site.Notice);
         _clock = new(model.Experiment.Stop.Time ?? double.PositiveInfinity);
         _absences = new(site.Ends ? site.CheckpointFile(NodeCheckpoints.Absences) : null, model.Nodes, site.Continues);
-        if (record.Rows is [.., var last])
-        {
-            _clock.Continue(last.Time, ClockReading.None);
-            _counts = new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0)
-            {
-                InAbsences = AbsentWork.Of(last),
-            };
-            _seconds = double.IsNaN(last[Columns.ElapsedSeconds]) ? 0 : last[Columns.ElapsedSeconds];
-        }
+        ContinueRecord();
+        if (record.Rows is [.., var last] && !double.IsNaN(last[Columns.ElapsedSeconds]))
+            _seconds = last[Columns.ElapsedSeconds];
         KeptPulse? kept = KeptPulse.Parse(site.Kept?.Read(PoolParts.Pulse));
         _earlierAway = kept?.Away ?? _absences.Earlier;
         if (kept is not null && kept.Time >= Time)
@@ -169,9 +164,18 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         Host.Resume();
     }
 
+    public void KeepWholeState(IReadOnlyList<int> givenUp)
+    {
+        if (Host.Options.Absence.KeepsWholeState && givenUp.Except(Host.Register.Excluded).Any())
+            _record.MarkLoss();
+        _site.State.GivenUp = givenUp;
+    }
+
     /// <summary>Trains with the members of a round. Where the run <paramref name="ends"/>, returns its result; else goes on until the round is over.</summary>
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
+        if (ends)
+            FollowLosses(quorum);
         (double measuredAt, double measurements) = await Recall(round);
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
         if (quorum.SumsWait)
@@ -213,7 +217,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (reading.Row.Time == 0)
             _startLoss = reading.Row["loss"];
         if (_state.Ends)
-            RequireEnd(reading.Row);
+            _endCheck.Require(reading.Row);
         yield return reading;
     }
 
@@ -264,6 +268,24 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         _limiter.Dispose();
         _keeper?.Dispose();
         _record.Dispose();
+    }
+
+    /// <summary>The training without a node that was given up no longer counts once the node is back, or the state is restored.</summary>
+    private void FollowLosses(Quorum quorum)
+    {
+        bool hasReturned = quorum.IsComplete || _site.State.GivenUp?.Except(quorum.MissingNodes).Any() == true;
+        bool isWhole = hasReturned && !quorum.GivenUp.Except(Host.Register.Excluded).Any();
+        if ((isWhole || _record.IsRestored) && _record.GoBack())
+            ContinueRecord();
+        KeepWholeState([.. quorum.GivenUp]);
+    }
+
+    /// <summary>Takes the time and the counts of the last measurement.</summary>
+    private void ContinueRecord()
+    {
+        Row? last = _record.Rows is [.., var row] ? row : null;
+        _clock.Continue(last?.Time ?? 0, _clock.Last);
+        _counts = last is null ? default : RunCounts.Of(last);
     }
 
     /// <summary>All members take the furthest counts that one of them has; returns the time and the number of the measurements so far.</summary>
@@ -374,7 +396,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // Counts and estimates say nothing of the rows of absent nodes.
         Row ofRows = _record.Columns.Row([.. measured.Measures, ("time", double.MaxValue)]);
         (string Name, double)[] cells = [.. measured.Measures, .. at.Counts.Select(cell => (cell.Key, cell.Value))];
-        RequireEnd(_record.Columns.Row(cells));
+        _endCheck.Require(_record.Columns.Row(cells));
         return new(_record.Columns.Row([.. cells.Where(cell => cell.Name != Columns.ExcessLoss)]), MayReachGoals: false, common, measured)
         {
             ByCounts = at.Halt ?? new StopRule(Experiment).Reached(ofRows),
@@ -428,23 +450,6 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         double largest = reading.Largest();
         string size = double.IsFinite(largest) ? $"has grown to {NumberFormat.Number(largest)}" : "is no longer finite";
         Host.Diverge($"the model {size} at time {NumberFormat.Number(reading.Row.Time)} (a smaller method.local.step-size may help)");
-    }
-
-    /// <summary>Refuses, at the first measurement of a start, a run that asks for a measure which sites do not have, or that nothing would end.</summary>
-    private void RequireEnd(Row row)
-    {
-        if (Experiment.Privacy is not null || !double.IsFinite(row["loss"]) || _hasCheckedEnd)
-            return;
-        _hasCheckedEnd = true;
-        if (Experiment.Stop.Goals?.Keys.FirstOrDefault(name => double.IsNaN(row[name])) is { } unknown)
-        {
-            IEnumerable<string> keys = row.Cells().Keys.Select(Column.Of).Where(column => column.IsGoal).Select(column => column.Key);
-            throw Experiment.Refusal($"stop.{Column.Of(unknown).Key}", $"a measure that these members have: {string.Join(", ", keys)}");
-        }
-        if (_model.Learner is null && Experiment.Stop is { Time: null, Goals: null } && double.IsNaN(row[StopRule.ErrorBound]))
-            throw InputException.At(Experiment.Place("stop", "time"), "nothing", Support.SiteRules.NeedsTime);
-        if (_model.Learner is null && Experiment.Source.IsGiven("stop.error") && double.IsNaN(row[StopRule.ErrorBound]))
-            _site.Notice(MemberWords.KnowsNoError);
     }
 
     /// <summary>Lets the clocks run until the next measurement or pulse is due, and never beyond the end of the run.</summary>
@@ -545,13 +550,14 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         foreach (MemberPrivacy node in spent)
             cells["epsilon"] = Math.Max(cells.GetValueOrDefault("epsilon"), node.Epsilon);
         int[] lacking = reading.Lacking ?? await _state.Roll.Agree(round, report, _state.Averaged, IsHalted);
+        int[] silent = await round.Union([.. report.Server?.Weightless ?? []]);
         CoordinateLag[] ownLag = report.Lag is { } lag ? [lag] : [];
         CoordinateLag[] lags = Experiment.IsAdaptive ? await round.Union(ownLag) : [];
         return new(
             reason,
             cells,
             [.. quorum.Names, .. quorum.Awaited.Select(quorum.NameOf)],
-            [.. quorum.Lacking.Union(lacking.Select(quorum.NameOf))]
+            [.. quorum.Lacking.Union(lacking.Union(silent).Select(quorum.NameOf))]
         )
         {
             Lag = lags.FirstOrDefault(),
@@ -588,12 +594,4 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         /// <summary>The measurement that has ended the run.</summary>
         public MemberReading? Last { get; set; }
     }
-}
-
-/// <summary>A measurement of the members' common model.</summary>
-internal sealed record MemberReading(Row Row, bool MayReachGoals, CommonModel Common, MemberMeasurement Measured)
-    : RunReading(Row, () => Divergence.Of(Measured.Model), MayReachGoals, ByCounts: null)
-{
-    /// <summary>The nodes whose rows the model lacks, if the measurement has waited for members; else null.</summary>
-    public int[]? Lacking { get; init; }
 }

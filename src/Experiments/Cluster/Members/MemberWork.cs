@@ -24,6 +24,9 @@ internal interface IProcessWork
     /// <summary>Says that the result is a stored one; null where this start has trained.</summary>
     string? Stored { get; }
 
+    /// <summary>The line of a <see cref="PartialResult"/>; null for a result with all rows that it needs.</summary>
+    string? Lack => null;
+
     /// <summary>The summary that was written; null before the end, and where the member has no folder.</summary>
     Summary? Summary { get; }
 }
@@ -61,6 +64,8 @@ internal sealed class MemberWork : IMemberContext, IProcessWork
     public byte[]? Agreed { get; private set; }
 
     public string? Stored { get; set; }
+
+    public string? Lack { get; private set; }
 
     public Summary? Summary { get; set; }
 
@@ -114,6 +119,13 @@ internal sealed class MemberWork : IMemberContext, IProcessWork
     {
         Progress("writing the results");
         BeginOutput();
+        if (_member.PartialResultOf(Setup) is { } partial)
+        {
+            // A member that has come only for the result still has the state with which it was lost.
+            if (IsHosted && !Run.HasRunClocks)
+                Run.KeepWholeState(partial.Nodes);
+            Lack = _member.LineOn(partial, Setup);
+        }
         if (_request.WithParent)
             AtomicFile.WriteBytes(Folder![MemberRequest.ResultFile], to => to.Write(result));
         else if (Folder is { } folder)

@@ -117,6 +117,10 @@ internal readonly record struct RunCounts(double Gradients, double Exchanges, do
     public static RunCounts Of(double[] numbers) =>
         new(numbers[0], numbers[1], numbers[2], numbers[3]) { InAbsences = new(numbers[4], numbers[5]) };
 
+    /// <summary>The counts of a measurement.</summary>
+    public static RunCounts Of(Measures.Row row) =>
+        new(row.Count("gradients"), row.Count("exchanges", "updates"), row.Count("bytes"), 0) { InAbsences = AbsentWork.Of(row) };
+
     /// <summary>What a node has done in its present life.</summary>
     public static RunCounts Of(NodeReport node) =>
         new(node.Gradients - node.EarlierGradients, node.Exchanges / 2.0 + node.Updates, 0, 0)

@@ -1,3 +1,4 @@
+using Gossip.Experiments.Processes;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 
@@ -22,12 +23,14 @@ internal enum ClusterKind
 /// <summary>Resolves the <see cref="AbsencePolicy"/> of an experiment. The manual's table of absences is tested against it.</summary>
 internal static class AbsenceRules
 {
-    public static AbsencePolicy PolicyOf(Experiment experiment, ClusterKind kind, AfterWait afterWait = AfterWait.GiveUp)
+    public static AbsencePolicy PolicyOf(Experiment experiment, ClusterKind kind)
     {
-        AbsenceMode mode = ModeOf(experiment, kind, afterWait);
+        AbsenceMode mode = ModeOf(experiment, kind);
         Settings.ClusterSettings keys = experiment.Cluster;
         bool isLaunched = kind == ClusterKind.Launched;
-        bool hasMembers = !isLaunched || experiment.Profile.EndsByItself;
+        bool hasResult = kind != ClusterKind.Endless && !experiment.Serves;
+        bool awaitsClients = hasResult && experiment is { Profile.HasServer: true, Graph.Specs.Count: 0 };
+        bool canWait = !isLaunched || experiment.Profile.EndsByItself || awaitsClients || mode != AbsenceMode.Majority;
         double usualWait = isLaunched && mode == AbsenceMode.Majority ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitForReturn;
         bool sumsWait = kind == ClusterKind.Job && (mode == AbsenceMode.TrainOn || IsOneFit(experiment)) && HidesNoPart(experiment);
         return new(mode)
@@ -35,21 +38,24 @@ internal static class AbsenceRules
             SumsWait = sumsWait,
             Expels = sumsWait ? Expelling.WhenInTheWay : Expelling.WhenCalm,
             Doubt = keys.StableAfter ?? AbsencePolicy.UsualDoubt,
-            AfterWait = afterWait,
+            Excluded = ExcludedBy(experiment),
+            AwaitsClients = awaitsClients,
+            // A private run cannot go back to an earlier state, since it has spent its budget meanwhile.
+            KeepsWholeState = hasResult && experiment.Privacy is null,
             WaitToStart = keys.WaitToStart ?? (isLaunched ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitToStart),
-            // Without members or suspicion, nothing would keep the run from ending during the wait.
-            WaitForReturn = hasMembers || mode != AbsenceMode.Majority ? keys.WaitForReturn ?? usualWait : 0,
+            // Without members, one server or suspicion, nothing would keep the run from ending during the wait.
+            WaitForReturn = canWait ? keys.WaitForReturn ?? usualWait : 0,
             WaitToCompare = keys.WaitToStart ?? AbsencePolicy.UsualWaitToCompare,
             LongestBackOff = kind == ClusterKind.Endless ? AbsencePolicy.UsualLongestBackOff : 0,
         };
     }
 
-    /// <summary>The same in a pool, where no node is given up, and a server's result waits too.</summary>
+    /// <summary>The same in a pool, where no node is given up, and other members soon take the missing ones.</summary>
     public static AbsencePolicy InPool(AbsencePolicy policy) =>
         policy with
         {
-            Mode = policy.Mode == AbsenceMode.GoOnWithout ? AbsenceMode.Majority : policy.Mode,
-            AfterWait = AfterWait.GiveUp,
+            AwaitsClients = false,
+            KeepsWholeState = false,
             SumsWait = false,
             Expels = Expelling.AtOnce,
             Doubt = AbsencePolicy.UsualDoubt,
@@ -71,17 +77,24 @@ internal static class AbsenceRules
     /// <summary>Whether no node can go on from the checkpoint of another, as a learner cannot in its own stream.</summary>
     public static bool NeedsEachNode(Experiment experiment) => experiment.Profile.IsOnline;
 
-    private static AbsenceMode ModeOf(Experiment experiment, ClusterKind kind, AfterWait afterWait)
+    private static AbsenceMode ModeOf(Experiment experiment, ClusterKind kind)
     {
-        bool awaitsNoClient = experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null };
-        if (awaitsNoClient && afterWait == AfterWait.GiveUp)
-            return AbsenceMode.GoOnWithout;
         if (kind == ClusterKind.Invited || !GossipsFreely(experiment))
             return AbsenceMode.Majority;
         if (kind == ClusterKind.Endless || CanMakeUp(experiment))
             return AbsenceMode.TrainOn;
         // The members of a job pause it themselves, so a suspicion would gain nothing.
         return kind == ClusterKind.Launched ? AbsenceMode.StandStill : AbsenceMode.Majority;
+    }
+
+    /// <summary>The nodes of <c>cluster.exclude</c>. Where only the data tell how many there are, any numbers pass.</summary>
+    private static IReadOnlyList<int> ExcludedBy(Experiment experiment)
+    {
+        if (experiment.Cluster.Exclude is not { } text)
+            return [];
+        int nodes = NodeCount.Of(experiment) ?? ushort.MaxValue;
+        IReadOnlyList<int> excluded = NodeList.Parse(text, nodes, experiment.Place("cluster", "exclude"), $"the run has {nodes} nodes");
+        return 2 * excluded.Count <= nodes ? excluded : throw experiment.Refusal("cluster.exclude", $"at most half of the {nodes} nodes");
     }
 
     private static bool IsOneFit(Experiment experiment) => experiment is { Profile.IsFit: true, EachModel.Count: 0 };

@@ -154,6 +154,8 @@ internal sealed class PeerSetup : Setup
 
     internal override Outcome OutcomeOf(byte[] result) => PeerResult.Parse(result).OutcomeOf(this);
 
+    internal override IReadOnlyList<string> LackingIn(byte[] result) => AgreedResult.Unpack<PeerResult>(result, out _).Lacking;
+
     private TrainingModule ModuleOn(TorchSharp.torch.Device device) =>
         DeviceFaults.Guarded(device, () => new TrainingModule(_rows[0].Network, device, _start, StartingPoints.ParametersFile(Experiment)));
 }

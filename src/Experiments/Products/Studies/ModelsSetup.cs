@@ -51,6 +51,9 @@ internal sealed class ModelsSetup : Setup
 
     internal override IMemberRun AsMember(IMemberContext site) => new InTurn([.. _fits.Select(fit => fit.AsMember(site))]);
 
+    internal override IReadOnlyList<string> LackingIn(byte[] result) =>
+        _fits[0].LackingIn(JsonSerializer.Deserialize<byte[][]>(result)![0]);
+
     internal override Summary Conclude(byte[] result, RunFolder folder, RunOptions options)
     {
         List<Summary> models = [];

@@ -78,6 +78,8 @@ internal abstract class SumSetup(Experiment experiment, string columns, IReadOnl
         return Outcome.Agreed(WitnessOf(fit), fit.Reason, rows, fit.Seconds) with { Model = () => fit.X };
     }
 
+    internal override IReadOnlyList<string> LackingIn(byte[] result) => FitResult.Parse(result).Facts.LacksDataOf;
+
     internal override Runnable Begin(IProcesses? processes = null) => new FitRun(this);
 
     private string NameOfNode(int node) =>

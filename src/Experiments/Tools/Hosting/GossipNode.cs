@@ -107,7 +107,10 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
     /// </summary>
     /// <param name="stop">Makes this member save its nodes and leave. With a folder, the next start continues.</param>
     /// <exception cref="InputException">The data are wrong, the port is taken, or this member does not fit the others.</exception>
-    /// <exception cref="RunFailedException">The run diverged, too few members came, or an objective threw its inner exception.</exception>
+    /// <exception cref="RunFailedException">
+    /// The run diverged, too few members came, the model lacks the rows of a node that is not excluded, or an objective threw its inner
+    /// exception.
+    /// </exception>
     /// <exception cref="OperationCanceledException"><paramref name="stop"/> was cancelled, or the node disposed of.</exception>
     public Task<TrainingResult> RunAsync(CancellationToken stop = default)
     {
@@ -285,9 +288,8 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
         if (end.Work is not { Agreed: { } agreed } work)
             throw new OperationCanceledException(stop);
         TrainingResult result = TrainingResult.OfStudy(work.Setup, agreed, work.Summary).With(work.Stored);
-        return result.Summary.StopReason == StopReason.Diverged
-            ? throw new RunFailedException($"{result.Summary.Name}: {result.Summary.Outcome}")
-            : result;
+        string? why = result.Summary.StopReason == StopReason.Diverged ? result.Summary.Outcome : work.Lack;
+        return why is null ? result : throw new RunFailedException($"{result.Summary.Name}: {why}");
     }
 
     private void See(MemberSight sight)

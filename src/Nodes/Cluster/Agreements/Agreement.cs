@@ -48,13 +48,12 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     private string MayHaveFinished =>
         $"the other {(plan.IsOfSites ? "sites" : "members")} may have finished without this one; "
-        + "then it gets the model when one of them, a seed if possible, starts its command again";
+        + "then they have to start their commands again";
 
     private bool HasBegun => _hasTrained || _replicator.Log.Confirmed > 0;
 
-    /// <summary>Seconds until this member would go on without the missing ones. Before and after the training, it always waits for them.</summary>
-    private double PatienceLeft =>
-        Policy.Mode == AbsenceMode.GoOnWithout && _hasTrained && _replicator.Log.On(Decision.Result) is null ? 0 : _patience.Left;
+    /// <summary>Seconds until this member would go on without the missing ones.</summary>
+    private double PatienceLeft => plan.SetUpNeedsAll && !_patience.AreMissingExcluded ? double.PositiveInfinity : _patience.Left;
 
     /// <summary>The decision on a topic, when there is one.</summary>
     /// <exception cref="InputException">This member's share does not fit the others.</exception>
@@ -91,7 +90,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     private async Task Attend(SumRound round)
     {
-        if (await _replicator.Recall(round) is { } renewed)
+        if (await _replicator.Recall(round, self.HasPartialResult) is { } renewed)
             await DropResult(round, renewed);
         while (!_mayLeave)
         {
@@ -127,7 +126,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     private async Task<bool> Advance(SumRound round, Quorum quorum, MemberStatus[] all)
     {
         bool ends = all.Any(member => member.WantsResult);
-        bool mayDecide = quorum.IsComplete || (quorum.IsMajority && all.Any(member => member.HasGivenUp));
+        bool mayDecide = quorum.IsComplete || (quorum.IsMajority && all.Any(member => member.IsImpatient));
         bool hasBegun = all.Any(member => member.HasTrained && member.SettingsHash == self.SettingsHash);
         self.Stand(quorum, PatienceLeft, ends, trainsOn: Policy.Mode == AbsenceMode.TrainOn && hasBegun);
         if (HearTrouble(round, all))
@@ -136,21 +135,13 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             return await Settle(round, quorum, _asked!.Value.Question);
         _metNodes.UnionWith(all.SelectMany(member => member.MetNodes ?? []));
         bool sumsWait = quorum.SumsWait && ends && quorum.IsMajority && _metNodes.IsSupersetOf(AwaitedBy(quorum, all));
-        bool hasFailed = sumsWait && Policy.AfterWait == AfterWait.Fail && _patience.Overdue.Except(GivenUpHere()).Any();
         if (sumsWait && !mayDecide)
             quorum.Awaited = AwaitedBy(quorum, all);
-        if ((mayDecide || !ends || (sumsWait && !hasFailed)) && AreReady(all, ends))
+        if ((mayDecide || !ends || sumsWait) && AreReady(all, ends))
             return await Train(round, quorum, ends);
         bool mayBeLate = plan is { WantsResult: true, PartsGoOn: false } && HasBegun && quorum.IsMinority;
         if (mayBeLate && _patience.Waited > Doubt)
             self.Tell(MayHaveFinished);
-        // An exclusion may have come since the roll call.
-        bool lacksSome = !mayDecide && !(quorum.IsMajority && _patience.AreMissingExcluded);
-        if (plan.WantsResult && Policy.AfterWait == AfterWait.Fail && lacksSome && (hasFailed || PatienceLeft <= 0))
-            throw new RunFailedException(
-                $"still waiting for {self.Absent(quorum)} after {(hasFailed ? Policy.WaitForReturn : _patience.Waited):0} s, "
-                    + "and this run needs all processes; start the same command again when they can run"
-            );
         if (plan.WantsResult && !quorum.IsMajority && _patience.Waited > Math.Max(Policy.WaitToStart, Policy.WaitForReturn))
             throw new RunFailedException(
                 $"only {quorum.Count} of {quorum.All} {quorum.Unit} are present after {_patience.Waited:0} s, "
@@ -197,6 +188,8 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
                 await Task.WhenAny(training, self.Delay(Later, round.Over));
         }
         byte[] result = await training;
+        if (!plan.PartsGoOn)
+            await _replicator.NoteExcluded(round, self.Register.Excluded);
         await _replicator.Decide(round, Decision.Result, await round.Broadcast(round.Self == MemberTree.Root ? result : null));
         return true;
     }
@@ -231,12 +224,6 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     private static int[] AwaitedBy(Quorum quorum, MemberStatus[] all) =>
         [.. quorum.MissingNodes.Except(all.SelectMany(member => member.GivenUp ?? []))];
 
-    /// <summary>Until its result, a run that needs all processes gives up only those that an order has excluded.</summary>
-    private int[] GivenUpHere() =>
-        Policy.AfterWait == AfterWait.GiveUp || _hasWritten
-            ? _patience.Overdue
-            : [.. _patience.Overdue.Where(node => self.Register[node] == Presence.Excluded)];
-
     private MemberStatus OwnStatus(SumRound round, Quorum quorum) =>
         new(NameOfSelf(round))
         {
@@ -246,9 +233,8 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             HasTrained = self.HasRunClocks,
             Progress = self.Progress,
             IsImpatient = PatienceLeft <= 0,
-            HasGivenUp = Policy.AfterWait == AfterWait.GiveUp ? PatienceLeft <= 0 : _patience.AreMissingExcluded,
             MetNodes = Policy.SumsWait && self.SettingsHash is not null ? [.. _metNodes.Union(quorum.NodesOf[round.Self])] : null,
-            GivenUp = Policy.SumsWait ? GivenUpHere() : null,
+            GivenUp = Policy.SumsWait ? _patience.Overdue : null,
             Waits = Policy.SumsWait ? _patience.Waits : null,
             InformedNodes = Policy.SumsWait && _hasWritten ? [.. _informedNodes.Union(quorum.NodesOf[round.Self])] : null,
             ReleasedNodes = [.. _releasedNodes],
@@ -331,9 +317,6 @@ internal sealed record MemberStatus(string Name)
 
     /// <summary>Whether it has waited long enough for those that are missing.</summary>
     public bool IsImpatient { get; init; }
-
-    /// <summary>Whether it would decide without them.</summary>
-    public bool HasGivenUp { get; init; }
 
     /// <summary>Where sums wait, the nodes that it knows to have been ready to train.</summary>
     public IReadOnlyList<int>? MetNodes { get; init; }

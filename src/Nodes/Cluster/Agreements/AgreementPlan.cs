@@ -12,6 +12,9 @@ internal sealed record AgreementPlan(int Nodes, Graph? Graph, AbsencePolicy Abse
     /// <summary>Whether the member wants a result. A run in which no member does goes on for ever.</summary>
     public bool WantsResult { get; init; }
 
+    /// <summary>Whether the set-up waits for all nodes that are not excluded, however long that takes.</summary>
+    public bool SetUpNeedsAll { get; init; }
+
     /// <summary>Whether the members are the invited sites of a study. Only these hear of sites.</summary>
     public bool IsOfSites { get; init; }
 

@@ -20,10 +20,11 @@ internal sealed record AgreementState(long Attempt, DecisionLog Log, bool IsOver
     /// <summary>The same run with its set-up, but without its result.</summary>
     public AgreementState Reopened()
     {
-        DecisionLog log = Log with { Decisions = Log.Decisions.RemoveAll(decision => decision.Topic == Decision.Result) };
+        DecisionLog log = Log with { Decisions = Log.Decisions.RemoveAll(each => each.Topic is Decision.Result or Decision.Excluded) };
         return new(Attempt, log with { Confirmed = Math.Min(log.Confirmed, log.Decisions.Count) }, IsOver: false);
     }
 
     /// <summary>The members of the result, and of the decision before it.</summary>
-    private IEnumerable<string> Owed => Log.Decisions.TakeLast(2).SelectMany(decision => decision.Members);
+    private IEnumerable<string> Owed =>
+        Log.Decisions.Where(decision => decision.Topic != Decision.Excluded).TakeLast(2).SelectMany(decision => decision.Members);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Nodes.Cluster.Agreements;
 
@@ -12,6 +13,16 @@ namespace Gossip.Nodes.Cluster.Agreements;
 internal sealed record DecisionLog(long Ballot, ImmutableList<Decision> Decisions, int Confirmed)
 {
     public static DecisionLog Empty { get; } = new(0, [], 0);
+
+    /// <summary>The nodes that were excluded when the training ended.</summary>
+    public IEnumerable<int> Excluded =>
+        Decisions.Where(decision => decision.Topic == Decision.Excluded).SelectMany(decision => Folds.Items<int>(decision.Value));
+
+    /// <summary>Whether the set-up was settled without one of so many nodes, which therefore cannot take part in this run.</summary>
+    public bool IsSetUpWithoutSome(int nodes) =>
+        Decisions
+            .Where(decision => decision.Topic is not (Decision.Training or Decision.Excluded or Decision.Result))
+            .Any(decision => Folds.Items<Share>(decision.Value).Count(share => share.Member.Length > 0) < nodes);
 
     /// <summary>The confirmed decision on a topic; null while there is none.</summary>
     public Decision? On(string topic) => Decisions.Take(Confirmed).FirstOrDefault(decision => decision.Topic == topic);
@@ -59,7 +70,7 @@ internal sealed record DecisionLog(long Ballot, ImmutableList<Decision> Decision
 }
 
 /// <summary>Something that the members of a run have settled.</summary>
-/// <param name="Topic">What it is about; a run settles each topic once, except <see cref="Training"/>.</param>
+/// <param name="Topic">Its subject. A run settles each topic once, except <see cref="Training"/> and <see cref="Excluded"/>.</param>
 /// <param name="Members">The names of the members that settled it, in their order.</param>
 /// <param name="Value">The members' <see cref="Share"/>s, or the result of the run.</param>
 internal sealed record Decision(string Topic, IReadOnlyList<string> Members, byte[] Value)
@@ -69,6 +80,9 @@ internal sealed record Decision(string Topic, IReadOnlyList<string> Members, byt
 
     /// <summary>The topic whose members have trained, and are owed the result. It is needed only where the last decision names others.</summary>
     public const string Training = "training";
+
+    /// <summary>The topic whose value lists the excluded nodes. It precedes a result, if there are any.</summary>
+    public const string Excluded = "excluded";
 
     /// <summary>The last topic.</summary>
     public const string Result = "result";

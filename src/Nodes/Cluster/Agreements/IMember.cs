@@ -21,6 +21,9 @@ internal interface IMember
     /// <summary>The time of the run that a member of a pool has reached, with any assignment; 0 outside a pool.</summary>
     double Progress => 0;
 
+    /// <summary>Whether the result that it has written lacks rows. A member may take such a result back, to go on with all.</summary>
+    bool HasPartialResult => false;
+
     /// <summary>Waits; tests supply a simulated clock.</summary>
     Task Delay(double seconds, CancellationToken stop);
 

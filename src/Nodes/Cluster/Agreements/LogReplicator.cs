@@ -11,13 +11,13 @@ internal sealed class LogReplicator(AgreementPlan plan, AgreementState state, Ac
 
     /// <summary>Begins a round: all its members adopt the latest log that one of them has, and a majority confirms it.</summary>
     /// <returns>Null, or a member that has written the result and has since begun anew. Then nobody adopts anything.</returns>
-    public async Task<string?> Recall(SumRound round)
+    public async Task<string?> Recall(SumRound round, bool hasPartialResult)
     {
         Store(AgreementState with { Attempt = round.Attempt });
         Version own = new(round.Self, Log.Ballot, Log.Decisions.Count, Log.Confirmed)
         {
             HasResult = Log.On(Decision.Result) is not null,
-            Informed = plan.MayTrainAnew ? AgreementState.Informed : null,
+            Informed = plan.MayTrainAnew && !hasPartialResult ? AgreementState.Informed : null,
         };
         Version[] versions = await round.Union(own);
         string[] informed = [.. versions.SelectMany(version => version.Informed ?? []).Distinct()];
@@ -49,9 +49,17 @@ internal sealed class LogReplicator(AgreementPlan plan, AgreementState state, Ac
     /// <summary>Makes the last decision name all who are owed the result: those present, and while nodes are missing, those before.</summary>
     public Task NoteMembers(SumRound round, Quorum quorum)
     {
-        IReadOnlyList<string> before = Log.Decisions.LastOrDefault()?.Members ?? [];
+        IReadOnlyList<string> before = Log.Decisions.LastOrDefault(decision => decision.Topic != Decision.Excluded)?.Members ?? [];
         string[] owed = [.. quorum.Present.Union(quorum.IsComplete ? [] : before)];
         return owed.ToHashSet().SetEquals(before) ? Task.CompletedTask : Append(round, new(Decision.Training, owed, []));
+    }
+
+    /// <summary>Notes the nodes that some member knows to be excluded, so that the result may lack them at a later start too.</summary>
+    public async Task NoteExcluded(SumRound round, IReadOnlyList<int> own)
+    {
+        int[] excluded = [.. (await round.Union(own.ToArray())).Distinct().Order()];
+        if (excluded.Length > 0)
+            await Decide(round, Decision.Excluded, Folds.Lines(excluded));
     }
 
     /// <summary>Notes that the member may leave, and which members have the result.</summary>

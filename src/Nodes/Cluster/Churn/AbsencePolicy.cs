@@ -13,21 +13,6 @@ internal enum AbsenceMode
     /// Nothing changes until a majority has expelled its process. A run with a result pauses until it is back or given up.
     /// </summary>
     Majority,
-
-    /// <summary>
-    /// A majority goes on at once, and neither its training nor its result waits. This suits a server that awaits no client.
-    /// </summary>
-    GoOnWithout,
-}
-
-/// <summary>What follows when the wait for a missing node is over.</summary>
-internal enum AfterWait
-{
-    /// <summary>The others go on to the optimum of their own rows.</summary>
-    GiveUp,
-
-    /// <summary>The members decide nothing without it, unless it is excluded. One that wants a result fails.</summary>
-    Fail,
 }
 
 /// <summary>When a process that cannot be reached is expelled from the cluster. Until then, no other process is admitted.</summary>
@@ -84,7 +69,14 @@ internal sealed record AbsencePolicy(AbsenceMode Mode)
     /// <summary>The policy of a host that no experiment has set up: a node is given up at its expulsion.</summary>
     public static AbsencePolicy Plain { get; } = new(AbsenceMode.Majority) { WaitForReturn = 0 };
 
-    public AfterWait AfterWait { get; init; }
+    /// <summary>The nodes that are excluded from the start. Nobody waits for them.</summary>
+    public IReadOnlyList<int> Excluded { get; init; } = [];
+
+    /// <summary>Whether a server pauses for a missing client, and keeps its latest model, until it is back or given up.</summary>
+    public bool AwaitsClients { get; init; }
+
+    /// <summary>Whether the checkpoints from before a node is given up are kept, so that the next start can go on with all rows.</summary>
+    public bool KeepsWholeState { get; init; }
 
     /// <summary>
     /// Whether a sum over rows stays open until each member has been there. Else it is discarded when the members change.

@@ -15,7 +15,6 @@ internal sealed class AbsenceRegister(Func<double> now)
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<int, double> _missedAt = [];
-    private IReadOnlyList<int> _excluded = [];
     private ImmutableHashSet<Member> _unreachable = [];
 
     /// <summary>The processes that are up and can be reached, the oldest first. One of them may still have a node that is away.</summary>
@@ -41,7 +40,10 @@ internal sealed class AbsenceRegister(Func<double> now)
 
     public Absences Records { get; private set; } = Absences.None;
 
-    public Presence this[int node] => _excluded.Contains(node) ? Presence.Excluded : Records[node]?.State ?? Presence.Present;
+    public Presence this[int node] => Excluded.Contains(node) ? Presence.Excluded : Records[node]?.State ?? Presence.Present;
+
+    /// <summary>The nodes that the user has excluded.</summary>
+    public IReadOnlyList<int> Excluded { get; private set; } = [];
 
     /// <summary>Whether a process can be reached; false for none.</summary>
     public bool Reaches(Member? process) => process is not null && !_unreachable.Contains(process);
@@ -90,8 +92,8 @@ internal sealed class AbsenceRegister(Func<double> now)
             Records = Records.Merge(records);
     }
 
-    /// <summary>Takes the nodes that an order has excluded for good.</summary>
-    public void Exclude(IReadOnlyList<int> nodes) => _excluded = nodes;
+    /// <summary>Takes the nodes that the user has excluded for good.</summary>
+    public void Exclude(IReadOnlyList<int> nodes) => Excluded = nodes;
 
     /// <summary>No reachable process has had a node for so many seconds. Its wait begins then, unless it has begun earlier.</summary>
     public void Miss(int node, double seconds = 0)

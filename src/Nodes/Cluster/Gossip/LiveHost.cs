@@ -94,8 +94,6 @@ internal sealed class LiveHost : ProcessHost
 
     internal Attendance Attendance { get; }
 
-    internal LauncherNews News { get; private set; } = LauncherNews.None;
-
     internal bool MeasuresCosts => _definition.MeasuresCosts;
 
     internal bool HasSingleRows => _nodes[0].Rows.Store.IsSingle;

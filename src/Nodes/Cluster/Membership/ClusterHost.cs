@@ -34,6 +34,7 @@ internal abstract class ClusterHost : ICandidate, IAsyncDisposable
         _wasMember = options.Known.Count > 0;
         Register = options.Member?.Register ?? new(() => Platform.GetElapsedTime(0).TotalSeconds);
         options.Member?.Register = Register;
+        Register.Exclude(options.Absence.Excluded);
         if (options.Handover is { } place)
         {
             (Port, Wire, Roles, _digest, _seeds) = (place.Port, place.Wire, place.Roles, place.Digest, place.Known);

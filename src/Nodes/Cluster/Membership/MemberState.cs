@@ -18,6 +18,9 @@ internal sealed class MemberState
     /// <summary>Why the agreement keeps the clocks still; null while they may run.</summary>
     public string? Pause { get; set; }
 
+    /// <summary>The nodes that the members have given up, once the checkpoints from before are safe; null until they train.</summary>
+    public IReadOnlyList<int>? GivenUp { get; set; }
+
     /// <summary>Whether an order to stop ends the run with a result, so that the process stays until that is written.</summary>
     public bool EndsWithResult { get; set; }
 

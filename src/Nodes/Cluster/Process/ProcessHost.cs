@@ -6,6 +6,7 @@ using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
@@ -36,6 +37,7 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
         Mean = new(options.Wall);
         _work = options.Ownership.Work ?? new(options.Wall);
         TimeAway = new(() => Platform.Seconds());
+        Orders = ControlState.None.After(OperatorCommand.Exclude(options.Absence.Excluded), now: 0);
     }
 
     /// <summary>The actors of its nodes, in the present actor system.</summary>
@@ -45,13 +47,19 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
     private protected SharedMean Mean { get; }
 
     /// <summary>What the cluster was ordered to do.</summary>
-    internal ControlState Orders { get; private set; } = ControlState.None;
+    internal ControlState Orders { get; private set; }
 
     /// <summary>Whether its clocks are to stand still until somebody says otherwise.</summary>
     internal bool IsHeld => _heldBecause is not null;
 
-    /// <summary>Whether its nodes are to begin no work: it is held, or its study keeps it still.</summary>
-    internal bool IsStill => IsHeld || Options.Member?.Pause is not null;
+    /// <summary>Whether its nodes are to begin no work: it is held, its study keeps it still, or its server waits.</summary>
+    internal bool IsStill => WhyStill is not null;
+
+    /// <summary>Says for which clients the server waits; null while it waits for none.</summary>
+    internal string? Awaiting { get; set; }
+
+    /// <summary>What <c>gossip cluster</c> has last told the process.</summary>
+    internal LauncherNews News { get; private protected set; } = LauncherNews.None;
 
     /// <summary>For how long each node has been missing.</summary>
     internal TimeAway TimeAway { get; }
@@ -90,6 +98,18 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
 
     /// <summary>Whether its nodes' states may be spoilt, so that the checkpoints on the disk are better than new ones.</summary>
     private bool IsSpoilt => HasFault || _divergence is not null;
+
+    /// <summary>
+    /// Whether a node is given up, and the checkpoints are the only state with all rows. That lasts until a member has copied them.
+    /// </summary>
+    private protected bool HoldsCheckpoints =>
+        Options.Absence.KeepsWholeState
+        && Enumerable
+            .Range(0, AllNodes)
+            .Except([.. Register.Excluded, .. Options.Member?.GivenUp ?? []])
+            .Any(node => Register.SecondsLeft(node, Options.Absence.WaitForReturn) <= 0);
+
+    private string? WhyStill => _heldBecause ?? Options.Member?.Pause ?? Awaiting;
 
     /// <summary>Whether there is anything to let time go on for.</summary>
     private protected abstract bool IsReady { get; }
@@ -173,7 +193,7 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
 
     internal void Resume()
     {
-        if ((_heldBecause ?? Options.Member?.Pause) is { } why) Pause(why);
+        if (WhyStill is { } why) Pause(why);
         if (Clock.IsRunning || !IsReady || IsStill) return;
         if (Options.Spending is { IsEstablished: false, Unknown: var unknown })
         {
@@ -278,7 +298,7 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
     private protected override async Task Finish()
     {
         Clock.Pause();
-        if (IsSpoilt) return;
+        if (IsSpoilt || HoldsCheckpoints) return;
         await Waits.Explain(SaveAll(), Platform, () => Notice("leaving; waiting for the nodes' checkpoints")).ConfigureAwait(false);
         if (HandOver is not null && !Orders.IsStopping) await HandOver(Others()).ConfigureAwait(false);
     }
@@ -340,7 +360,7 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
         {
             while (await timer.WaitForNextTickAsync(Stopped).ConfigureAwait(false))
             {
-                if (IsSpoilt || !Checkpoints!.TryBeginRound()) continue;
+                if (IsSpoilt || HoldsCheckpoints || !Checkpoints!.TryBeginRound()) continue;
                 Tell(Mean.Order());
             }
         }

@@ -7,6 +7,9 @@ internal sealed record LauncherNews(double Uncounted, int[] Lost)
 {
     public static LauncherNews None { get; } = new(0, []);
 
+    /// <summary>The nodes of processes that are starting again. The launcher knows of a death before the cluster does.</summary>
+    public int[] Returning { get; init; } = [];
+
     /// <summary>The next measurement after a time, both on the nodes' clocks, by a schedule in the run's time.</summary>
     public double NextMeasurement(Func<double, double> after, double clock)
     {

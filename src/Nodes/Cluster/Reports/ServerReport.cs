@@ -27,6 +27,9 @@ internal sealed record ServerReport(ulong Term, long Version, long Rounds, long 
     [JsonInclude]
     internal IReadOnlyDictionary<int, double>? Shares { get; set; }
 
+    /// <summary>Those of them that do not count at all.</summary>
+    internal IEnumerable<int> Weightless => Shares?.Where(share => share.Value == 0).Select(share => share.Key) ?? [];
+
     /// <summary>Why the model stands still or lacks some data, although rounds go on; null where it does neither.</summary>
     [JsonIgnore]
     public string? Standstill => Skipped < 10 ? OfSilence(Silent) : $"the last {Skipped} rounds changed nothing: too few clients take part for a secure sum or the aggregator";

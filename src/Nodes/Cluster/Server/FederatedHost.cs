@@ -54,7 +54,7 @@ internal sealed class FederatedHost : ProcessHost
             if (header.Kind == EdgeMessageKind.Announce) Clock.Hear(header.Time);
             Post.Deliver(header, vector);
         };
-        _ = new ReportHandler(Wire, Report, Stop, Obey) { Reached = Clock.Hear };
+        _ = new ReportHandler(Wire, Report, Stop, Obey) { Reached = Clock.Hear, Heard = news => News = news };
     }
 
     internal LiveFederation All { get; }
@@ -132,7 +132,8 @@ internal sealed class FederatedHost : ProcessHost
 
     /// <summary>Writes down what the process keeps for whoever holds the server, and waits for the disk; false where that fails.</summary>
     private bool Write() =>
-        Checkpoints!.Write(CheckpointSeat, _ => ServerCheckpoint.Write(Checkpoints.Shelf, CheckpointSeat, All.Digest, Process.Kept));
+        HoldsCheckpoints
+        || Checkpoints!.Write(CheckpointSeat, _ => ServerCheckpoint.Write(Checkpoints.Shelf, CheckpointSeat, All.Digest, Process.Kept));
 
     /// <summary>A private round is on disk before anybody sees its model: after a crash, it would be released again.</summary>
     private bool WriteEachRound()

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Akka.Cluster;
+using Gossip.Core;
+using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -47,10 +49,29 @@ internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<
             .Order(MemberRoles.ByAge)];
         MemberList roll = new([.. members.Select(m => _host.RolesOf(m)! is var roles
             ? new MemberEntry(roles.Nodes[0], roles.Incarnation, roles.Nodes, _host.Register.Reaches(m), m.Status != MemberStatus.Up)
-            : null!)]) { Excluded = _host.Orders.Excluded };
+            : null!)]) { Excluded = _host.Orders.Excluded, Awaited = Await(owners) };
         string text = string.Join(';', roll.Members.Select(m => $"{m.Seat},{m.Incarnation},{m.IsReachable},{m.IsLeaving}").Append($"{roll.Excluded.Count}"));
+        text += $";{string.Join(',', roll.Awaited)}";
         if (text == _told) return;
         _told = text;
         enter(roll, members);
+        _host.Awaiting = roll.Awaited is [] ? null : $"paused: waiting for {WordList.Of([.. roll.Awaited.Select(NameOf)], 8)}";
+
+        string NameOf(int client) => _host.Options.NameOf(client);
+    }
+
+    /// <summary>Times the absence of each client, and returns those for which the server waits.</summary>
+    private int[] Await(Member?[] owners)
+    {
+        AbsencePolicy policy = _host.Options.Absence;
+        IEnumerable<int> unreached = Enumerable.Range(0, owners.Length).Where(client => !_host.Register.Reaches(owners[client]));
+        int[] missing = [.. unreached.Union(_host.News.Lost).Union(_host.News.Returning).Order()];
+        foreach (int client in Enumerable.Range(0, owners.Length).Except(missing))
+            _host.Register.See(client);
+        foreach (int client in missing)
+            _host.Register.Miss(client);
+        foreach (int client in _host.News.Lost)
+            _host.Register.EndWait(client);
+        return policy.AwaitsClients ? [.. missing.Where(client => _host.Register.SecondsLeft(client, policy.WaitForReturn) > 0)] : [];
     }
 }

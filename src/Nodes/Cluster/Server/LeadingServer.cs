@@ -37,6 +37,7 @@ internal sealed class LeadingServer : IDisposable
     private readonly HashSet<int> _shutOut = [];
     private bool _hasNamedSlowest;
     private IReadOnlyList<int> _excluded = [];
+    private bool _awaitsSome;
     private double[] _sent, _settled;
     private List<int> _changed = [], _telling = [];
     private long _sentRounds, _settledRounds;
@@ -117,13 +118,14 @@ internal sealed class LeadingServer : IDisposable
     public void See(MemberList roll, double now)
     {
         (_excluded, State.Excluded) = (roll.Excluded, roll.Excluded.Count);
+        _awaitsSome = roll.Awaited.Count > 0;
         _calls.Screen?.Forget();
         foreach (int client in _excluded) _early.Remove(client);
         Array.Clear(_isPresent);
         foreach (MemberEntry member in roll.Members)
             if (!member.IsLeaving)
                 foreach (int client in member.Clients.Except(_excluded)) _isPresent[client] = true;
-        State.Latest?.KeepOnly(_isPresent);
+        State.Latest?.KeepOnly([.. _isPresent.Select((isPresent, client) => isPresent || roll.Awaited.Contains(client))]);
         if (Server.Credits is { } credits)
         {
             _isPresent.CopyTo(credits.IsPresent, 0);
@@ -162,7 +164,7 @@ internal sealed class LeadingServer : IDisposable
         if (now >= _announcedAt + AnnounceSeconds)
         {
             _announcedAt = now;
-            _silent?.Look(Lines, now, _mail.Time);
+            _silent?.Look(Lines, roll.Awaited, now, _mail.Time);
             foreach (MemberEntry member in roll.Members) _mail.Send(EdgeMessageKind.Announce, member.Seat, _term);
         }
         _replication.Beat(_sent, now);
@@ -340,7 +342,8 @@ internal sealed class LeadingServer : IDisposable
         if (_replication.IsUnderWay) return;
         if (_secure?.Advance(Lines, _out, State.Model, now) is var (offers, sum)) CountSecure(offers, sum);
         // nobody is at work and nobody will be: whoever the round waited for has gone
-        if (double.IsInfinity(_interval) && _out == 0 && (_isCohort || State.Gathered > 0) && _isPresent.Contains(true) && !Enumerable.Range(0, Lines.Length).Any(IsFree)) Close(_mail.Time);
+        bool isIdle = double.IsInfinity(_interval) && _out == 0 && !_awaitsSome && (_isCohort || State.Gathered > 0);
+        if (isIdle && _isPresent.Contains(true) && !Enumerable.Range(0, Lines.Length).Any(IsFree)) Close(_mail.Time);
         Publish(now);
     }
 

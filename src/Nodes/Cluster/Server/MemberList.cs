@@ -12,6 +12,9 @@ internal sealed record MemberList(ImmutableArray<MemberEntry> Members)
     /// <summary>Clients that count as absent although they are there.</summary>
     public IReadOnlyList<int> Excluded { get; init; } = [];
 
+    /// <summary>Clients that are missing, and for which the server waits.</summary>
+    public IReadOnlyList<int> Awaited { get; init; } = [];
+
     /// <summary>Who ought to hold the server: the oldest member that lives and stays, without an excluded client if possible; null where there is none.</summary>
     public MemberEntry? Holder => Members.OrderBy(m => m.Clients.Any(Excluded.Contains)).FirstOrDefault(m => m is { IsReachable: true, IsLeaving: false });
 

@@ -26,12 +26,13 @@ internal sealed class SilentClients(ServerState state, Action<string> notice)
 
     /// <summary>Names the clients that have newly fallen silent, and once the slowest.</summary>
     /// <param name="clients">Where each client stands.</param>
+    /// <param name="missing">The clients whose processes the server waits for. They keep their influence.</param>
     /// <param name="now">The time in seconds.</param>
     /// <param name="time">The time of the run.</param>
-    public void Look(ClientEntry[] clients, double now, double time)
+    public void Look(ClientEntry[] clients, IReadOnlyList<int> missing, double now, double time)
     {
         for (int i = 0; i < clients.Length; i++)
-            if (clients[i].Phase != ClientPhase.Out || clients[i].Assigned != _seen[i].Round)
+            if (clients[i].Phase != ClientPhase.Out || clients[i].Assigned != _seen[i].Round || missing.Contains(i))
                 _seen[i] = (clients[i].Assigned, now);
         IEnumerable<int> awaited = Enumerable.Range(0, clients.Length).Where(i => now > _seen[i].Since + LeastSeconds);
         int[] silent = [.. awaited.Where(i => Found.Contains(i) || IsOverdue(i, clients[i].Handed, time))];

@@ -1,0 +1,31 @@
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Running;
+
+namespace Gossip.Experiments.Cluster.Members;
+
+/// <summary>Refuses a run that asks for a measure which its members do not have, or that nothing would end.</summary>
+internal sealed class EndCheck(MemberModel model, Action<string> notice)
+{
+    private bool _isDone;
+
+    private Experiment Experiment => model.Experiment;
+
+    /// <summary>Checks the first measurement of a start that has a loss.</summary>
+    public void Require(Row row)
+    {
+        if (Experiment.Privacy is not null || !double.IsFinite(row["loss"]) || _isDone)
+            return;
+        _isDone = true;
+        if (Experiment.Stop.Goals?.Keys.FirstOrDefault(name => double.IsNaN(row[name])) is { } unknown)
+        {
+            IEnumerable<string> keys = row.Cells().Keys.Select(Column.Of).Where(column => column.IsGoal).Select(column => column.Key);
+            throw Experiment.Refusal($"stop.{Column.Of(unknown).Key}", $"a measure that these members have: {string.Join(", ", keys)}");
+        }
+        if (model.Learner is null && Experiment.Stop is { Time: null, Goals: null } && double.IsNaN(row[StopRule.ErrorBound]))
+            throw InputException.At(Experiment.Place("stop", "time"), "nothing", Support.SiteRules.NeedsTime);
+        if (model.Learner is null && Experiment.Source.IsGiven("stop.error") && double.IsNaN(row[StopRule.ErrorBound]))
+            notice(MemberWords.KnowsNoError);
+    }
+}
