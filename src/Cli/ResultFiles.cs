@@ -12,6 +12,9 @@ internal static class ResultFiles
     /// <summary>What 0.3.0 has left beside a result whose data had changed.</summary>
     private const string Outdated = ".outdated";
 
+    /// <summary>Stands beside a result that lacks the rows of a node, and holds the run's last line.</summary>
+    private const string Partial = ".gossip-partial";
+
     private static string? Job => ProcessSettings.ValueOf("job");
 
     /// <summary>Takes a folder's result off offer, until the job that now starts has confirmed or replaced it. Replicas count as a job.</summary>
@@ -32,6 +35,15 @@ internal static class ResultFiles
             AtomicFile.Write(mark, Job);
     }
 
+    /// <summary>Notes what a folder's result lacks; null for a whole one.</summary>
+    public static void NoteLack(string folder, string? lack)
+    {
+        if (lack is null)
+            DiskFile.Delete(Path.Combine(folder, Partial));
+        else
+            AtomicFile.Write(Path.Combine(folder, Partial), lack);
+    }
+
     /// <summary>Whether nothing says that a folder's result is that of another job.</summary>
     public static bool IsOfThisJob(string folder)
     {
@@ -42,7 +54,7 @@ internal static class ResultFiles
         return !File.Exists(Path.Combine(folder, Outdated)) && owner != "" && hasLabel;
     }
 
-    /// <exception cref="RunFailedException">The folder has no model, or that of another job.</exception>
+    /// <exception cref="RunFailedException">The folder has no model, a partial one, or that of another job.</exception>
     public static void Require(string folder)
     {
         string[] files = Of(folder);
@@ -52,6 +64,8 @@ internal static class ResultFiles
             throw new RunFailedException(
                 $"the result in {folder} is that of an earlier job; the log of the present job says how far it is"
             );
+        if (File.Exists(Path.Combine(folder, Partial)))
+            throw new RunFailedException($"in {folder}, {DiskFile.ReadText(Path.Combine(folder, Partial))}");
         string[] models = [RunFolder.Model, RunFolder.Parameters, RunFolder.State];
         if (!IsOfRun(folder) || files.Select(Path.GetFileName).Intersect(models).Any())
             return;

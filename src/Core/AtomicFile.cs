@@ -27,11 +27,16 @@ internal static class AtomicFile
         foreach (string line in lines) text.WriteLine(line);
     });
 
-    /// <summary>Copies a file in the same way.</summary>
+    /// <summary>Copies a file in the same way. A file for its owner alone stays so.</summary>
     public static void Copy(string from, string to)
     {
         using FileStream source = DiskFile.OpenRead(from);
-        WriteBytes(to, source.CopyTo);
+        WriteBytes(to, copy =>
+        {
+            if (!OperatingSystem.IsWindows() && File.GetUnixFileMode(source.SafeFileHandle) == OwnerOnly.ReadWrite)
+                File.SetUnixFileMode(((FileStream)copy).SafeFileHandle, OwnerOnly.ReadWrite);
+            source.CopyTo(copy);
+        });
     }
 
     /// <summary>The same for bytes.</summary>

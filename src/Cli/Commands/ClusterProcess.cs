@@ -93,6 +93,7 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     {
         Summary summary = work.Summary!;
         RunFolder folder = new(path);
+        ResultFiles.NoteLack(folder.Path, work.Lack);
         ResultFiles.Offer(folder.Path);
         bool hasDiverged = summary.StopReason == StopReason.Diverged;
         (hasDiverged ? error : output).WriteLine($"{(hasDiverged ? "error: " : "")}{summary.Name}: {summary.Outcome}");

@@ -94,6 +94,7 @@ internal static class Execution
         {
             throw new RunFailedException($"{failure.Message}; resume with: gossip run --resume {Shown(folder)}");
         }
+        ResultFiles.NoteLack(folder, result.Lack);
         Print(experiment, result.Summary, json, verbose);
         int code = ExitCode.Of(result.Summary);
         if (code != ExitCode.Done || result.Lack is null) return code;

@@ -104,9 +104,9 @@ public static class Runner
         }
         RunOutput.MakeRoom(folder, options, written: models.Select(model => model.Name));
         folder.Write(RunFolder.Experiment, text => text.Write(experiment.ResolvedFor(folder.Path)));
-        RunResult result = new(ModelsOutput.Write(experiment, models, folder), []) { Lack = lack };
-        earlier.Settle(HasEndedWell(result));
-        return result;
+        RunResult whole = new(ModelsOutput.Write(experiment, models, folder), []) { Lack = lack };
+        earlier.Settle(HasEndedWell(whole));
+        return whole;
     }
 
     private static bool HasEndedWell(RunResult result) =>

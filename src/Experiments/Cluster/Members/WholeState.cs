@@ -48,8 +48,7 @@ internal sealed class WholeState(string checkpoints, IReadOnlyList<int> nodes)
         {
             try
             {
-                using FileStream from = DiskFile.OpenRead(file);
-                AtomicFile.WriteBytes(Path.Combine(folder, Path.GetFileName(file)), from.CopyTo);
+                AtomicFile.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
             }
             catch (FileNotFoundException)
             {
