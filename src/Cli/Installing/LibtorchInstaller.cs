@@ -43,7 +43,7 @@ internal static class LibtorchInstaller
         void Unpack(ZipArchive zip, string entry)
         {
             using Stream from = zip.GetEntry(entry)!.Open();
-            AtomicFile.WriteBytes(Path.Combine(unfinished, Path.GetFileName(entry)), from.CopyTo);
+            AtomicFile.WriteBytes(Path.Combine(unfinished, Path.GetFileName(entry)), from.CopyTo, stop);
         }
     }
 
