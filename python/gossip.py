@@ -939,18 +939,19 @@ def run(experiment=None, set={}, out=None, resume=None, processes=None, replace=
     return said
 
 
-def fit(X: Any, y: Any, set: Mapping[str, Any] = {}, out: "Union[str, os.PathLike[str], None]" = None) -> "Model":
+def fit(X: Any, y: Any, set: Mapping[str, Any] = {}, out: "Union[str, os.PathLike[str], None]" = None, replace: bool = False) -> "Model":
     """Trains a model on all rows of X, with the loss and the keys that `gossip new --purpose predictions` chooses.
 
     X is a DataFrame of pandas or polars, an Arrow table, an array or a sparse matrix, and y has a label or a number for each row.
-    `set` overrides keys: {"problem.l2": 0.1}. Only with `out` are files kept: that folder gets the data, the experiment and its run."""
+    `set` overrides keys: {"problem.l2": 0.1}. Only with `out` are files kept: that folder gets the data, the experiment and its run.
+    Another model that is there moves to `run/earlier`, unless you ask to `replace` it."""
     try:
         import gossip_fit
     except ModuleNotFoundError as error:
         if error.name != "gossip_fit":
             raise
         raise Error("gossip.fit needs gossip_fit.py beside gossip.py; copy it too, or install the package gossip-optimizer") from None
-    return gossip_fit.fit(X, y, set, out)
+    return gossip_fit.fit(X, y, set, out, replace)
 
 
 def sweep(experiment=None, set={}, out=None, resume=None):

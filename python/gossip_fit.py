@@ -29,7 +29,7 @@ ROUTINE = re.compile(
 )
 
 
-def fit(X: Any, y: Any, keys: Mapping[str, Any], out: str | os.PathLike[str] | None) -> gossip.Model:
+def fit(X: Any, y: Any, keys: Mapping[str, Any], out: str | os.PathLike[str] | None, replace: bool) -> gossip.Model:
     notes: list[str] = []
     with workplace(out) as folder:
         is_sparse = hasattr(X, "tocsr")
@@ -42,6 +42,7 @@ def fit(X: Any, y: Any, keys: Mapping[str, Any], out: str | os.PathLike[str] | N
         given = with_places(flat(keys), words_in(y)) if is_sparse else flat(keys)
         changes = as_options({"problem.test": None, **own, **few, **given})
         words = ["new", str(data), "--purpose=predictions", f"--out={experiment}", f"--run-into={folder / 'run'}", *changes]
+        words += ["--replace"] if replace else []
         try:
             summary = json.loads(gossip._output(words, notes.append, stdin=subprocess.DEVNULL))
         except gossip.Error as error:

@@ -85,7 +85,7 @@ internal static class ResultFiles
     }
 
     /// <summary>Copies them to another folder.</summary>
-    public static void Copy(string folder, string target)
+    public static void Copy(string folder, string target, bool replace)
     {
         if (Path.GetRelativePath(folder, target) == ".")
             return;
@@ -96,17 +96,17 @@ internal static class ResultFiles
         if (File.Exists(Path.Combine(folder, RunFolder.Experiment)))
             RunFiles.RefuseToReplace(new(target), Of(folder));
         string[] files = Of(folder);
-        using EarlierResult earlier = MakeRoom(target, files);
+        using EarlierResult earlier = MakeRoom(target, files, replace);
         foreach (string file in files)
             new RunFolder(target).Put(file, path => AtomicFile.Copy(Path.Combine(folder, file), path));
         earlier.Settle(endedWell: true);
     }
 
     /// <summary>Moves the run aside that an export finds in its folder, or else those files that it would replace.</summary>
-    public static EarlierResult MakeRoom(string target, string[] files)
+    public static EarlierResult MakeRoom(string target, string[] files, bool replace)
     {
         Action<string> notice = note => Console.Error.WriteLine($"note: {note}");
-        EarlierResult earlier = new(target, replace: false, notice);
+        EarlierResult earlier = new(target, replace, notice);
         RunFolder folder = new(target);
         string[] present = [.. files.Where(file => File.Exists(folder[file]))];
         if (RunFiles.IsOwn(folder, RunFolder.Experiment))

@@ -115,7 +115,7 @@ public sealed class Learners_that_serve : IDisposable
         JsonNode.Parse(File.ReadAllText(_lab["graz/model.json"]))!["outputs"]![0]!["intercept"]!.GetValue<double>().ShouldBe(1, 0.01);
 
         Running Site(string name, params string[] more) =>
-            _lab.Start(["join", "line.gossip", "--name", name, "--out", name, "--http", "127.0.0.1:0", .. more]);
+            _lab.Start(["join", "line.gossip", "--name", name, "--out", name, "--http", "127.0.0.1:0", "--min-count", "1", .. more]);
     }
 
     [Fact]

@@ -57,7 +57,7 @@ public class Sites_beside_one_process
             sites.Invite(s_experiments[kind]);
             sites.Run("run run.yaml --out whole", code);
 
-            (await world.Codes(sites.JoinAll())).ShouldBe([code, code, code]);
+            (await world.Codes(sites.JoinAll(new() { MinCount = kind == "learner" ? 1 : null }))).ShouldBe([code, code, code]);
 
             Compare(sites, kind);
         });

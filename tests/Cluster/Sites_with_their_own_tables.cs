@@ -51,7 +51,7 @@ public class Sites_with_their_own_tables
             sites.Invite(experiment);
             sites.Run("run run.yaml --out whole");
 
-            await world.ShouldAllEndWell(sites.JoinAll());
+            await world.ShouldAllEndWell(sites.JoinAll(new() { MinCount = experiment == Learner ? 1 : null }));
 
             sites.TheModel(SiteFolders.Names);
             sites.Distance("oslo/out", "whole").ShouldBeLessThan(tolerance);
@@ -109,7 +109,7 @@ public class Sites_with_their_own_tables
                     + "method: { name: sea-omd, schedule: asynchronous }\ngraph: complete:3\nstop: { rounds: 300 }"
             );
 
-            await world.ShouldAllEndWell(sites.JoinAll());
+            await world.ShouldAllEndWell(sites.JoinAll(new() { MinCount = 1 }));
 
             JsonObject coefficients = sites.Json("oslo/out/model.json")["outputs"]![0]!["coefficients"]!.AsObject();
             ((double)coefficients.First().Value!).ShouldBe(0.001, 1e-5);
@@ -136,6 +136,16 @@ public class Sites_with_their_own_tables
             model["preparation"]!["kinds"]!.ToJsonString().ShouldBe("""{"paid":"truth","seen":"date-day-first"}""");
         });
 
+    [Theory]
+    [InlineData(1, 2), InlineData(2, 2), InlineData(3, 0)]
+    public Task Send_the_steps_of_a_learner_only_if_each_has_three_rows(int batch, int code) => World.Each(1, async world =>
+        {
+            Study sites = new(world);
+            sites.Invite(Learner.Replace("order: random", $"order: random, batch: {batch}").Replace("300", "30"));
+
+            (await world.Codes(sites.JoinAll())).ShouldBe([code, code, code]);
+        });
+
     /// <summary>One site has a word in 70 rows with the target 10. The others have it in 350 rows each, with the target 0.</summary>
     [FullFact]
     public Task Weigh_a_sparse_column_alike_however_often_they_have_it() => World.Each(1, async world =>
@@ -151,7 +161,7 @@ public class Sites_with_their_own_tables
                     + "method: { name: sea-omd, schedule: asynchronous }\ngraph: complete:3\nstop: { rounds: 2100 }"
             );
 
-            await world.ShouldAllEndWell(sites.JoinAll());
+            await world.ShouldAllEndWell(sites.JoinAll(new() { MinCount = 1 }));
 
             JsonObject coefficients = sites.Json("oslo/out/model.json")["outputs"]![0]!["coefficients"]!.AsObject();
             ((double)coefficients.Last().Value!).ShouldBe(700.0 / 770, 0.3);

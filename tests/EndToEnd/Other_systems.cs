@@ -29,7 +29,7 @@ public sealed class Other_systems
         const string OpensFile = @"(?<![\w.])open\(|\.(read|write)_text\(|\.(load|save)txt\(|TemporaryFile\(""|text=True";
         (string File, string Text)[] opening = Lines(OpensFile, "*.py", "python", "examples");
         opening.ShouldNotBeEmpty();
-        opening.ShouldAllBe(line => Regex.IsMatch(line.Text, """encoding="utf-8"|"[rwa]\+?b"[,)]"""));
+        opening.ShouldAllBe(line => Regex.IsMatch(line.Text, """encoding="utf-8"|"[rwax]\+?b"[,)]"""));
     }
 
     [Fact]

@@ -15,11 +15,19 @@ internal static class ExportCommand
     private static readonly NodeOption Results = new("results", "DIR", "The run's output folder. Once the run has ended, its files are exported instead.");
     private static readonly Option<bool> Serve = new("--serve") { Description = "Keep running, and offer the archive at /api/export of --http." };
 
+    /// <summary>The files of the export of a running cluster.</summary>
+    private static readonly string[] s_files =
+    [
+        RunFolder.State, RunFolder.Metrics, RunFolder.Summary, RunFolder.Model, RunFolder.Parameters,
+        RunFolder.Coefficients, RunFolder.Links,
+    ];
+
     public static Command Create()
     {
         Command command = new("export", "Write the model and the state of a running cluster to files.") { OutsideOptions.File };
         OutsideOptions.AddTo(command);
         command.Add(Out);
+        command.Add(Execution.Replace);
         command.Add(Results.Option);
         command.Add(Serve);
         foreach (NodeOption option in SiteSettings.All) command.Add(option.Option);
@@ -35,6 +43,7 @@ internal static class ExportCommand
         bool isArchive = parsed.GetValue(Out) == "-";
         if (isArchive && parsed.GetValue(OutsideOptions.Json)) throw InputException.At("--json", "--out - as well", "one of the two: both write to standard output");
         if (Finished(parsed) is { } results) return Copy(parsed, results);
+        bool replace = parsed.GetValue(Execution.Replace);
         return OutsideOptions.Visit(parsed, experiment, async (visit, stop) =>
         {
             OutsideMeter? meter = OutsideOptions.Meter(experiment, visit);
@@ -43,13 +52,15 @@ internal static class ExportCommand
             {
                 RunFolder folder = new(isArchive ? Directory.CreateTempSubdirectory("gossip-export-").FullName : parsed.GetValue(Out)!);
                 RunFiles.KeepStudy(folder);
-                RunFiles.RefuseToReplace(folder, [RunFolder.State, RunFolder.Metrics, RunFolder.Summary, RunFolder.Model, RunFolder.Parameters, RunFolder.Coefficients, RunFolder.Links]);
+                RunFiles.RefuseToReplace(folder, s_files);
                 try
                 {
-                    // the export of a running cluster is no finished result, so the next one replaces it
                     using (FolderLock.Take(folder.Path, stop: stop))
-                    using (ResultFiles.MakeRoom(folder.Path, files: []))
+                    using (EarlierResult earlier = ResultFiles.MakeRoom(folder.Path, [.. s_files, RunFolder.TorchState], replace))
+                    {
                         status = await ClusterExport.Write(visit, status, meter, folder, mustBeWhole: isArchive, stop);
+                        earlier.Settle(endedWell: status.Silent.IsEmpty && !LacksNodes(status));
+                    }
                     if (isArchive) await ResultFiles.Archive(folder.Path, Console.OpenStandardOutput(), stop).ConfigureAwait(false);
                 }
                 finally
@@ -60,13 +71,14 @@ internal static class ExportCommand
             }
             if (status.Edges.Concat(status.UnusedEdges).CountBy(edge => edge.LatencySeconds > 0).ToDictionary() is { Count: 2 } isTimed)
                 Console.Error.WriteLine($"note: {RunFolder.Links} lacks the links that have not been timed yet ({isTimed[false]})");
-            bool lacksNodes = status.Server is null && status.StartedNodes + status.Excluded.Length < status.Nodes;
-            if (status.Silent.IsEmpty && lacksNodes)
+            if (status.Silent.IsEmpty && LacksNodes(status))
                 Console.Error.WriteLine("error: other nodes have left the cluster or have yet to join it, so the model lacks their rows");
             foreach (string lane in status.Silent) Console.Error.WriteLine($"error: the process at {lane} does not answer; its nodes are missing from the export");
-            return status.Silent.IsEmpty && !lacksNodes ? ExitCode.Done : ExitCode.Failed;
+            return status.Silent.IsEmpty && !LacksNodes(status) ? ExitCode.Done : ExitCode.Failed;
         });
     }
+
+    private static bool LacksNodes(ClusterStatus status) => status.StartedNodes + status.Excluded.Length < status.Nodes;
 
     /// <summary>The output folder of a run that has ended, or of a script, which has no cluster to ask; else null.</summary>
     private static string? Finished(ParseResult parsed)
@@ -83,7 +95,7 @@ internal static class ExportCommand
     {
         string target = parsed.GetValue(Out)!;
         if (target == "-") ResultFiles.Archive(results, Console.OpenStandardOutput(), default).GetAwaiter().GetResult();
-        else ResultFiles.Copy(results, target);
+        else ResultFiles.Copy(results, target, parsed.GetValue(Execution.Replace));
         if (parsed.GetValue(OutsideOptions.Json)) Console.Out.WriteLine(System.Text.Json.JsonSerializer.Serialize(new { results }));
         else (target == "-" ? Console.Error : Console.Out).WriteLine($"wrote the files of {results}, last changed at {ResultFiles.LastChange(results):u}, to {(target == "-" ? "standard output" : target)}");
         return ExitCode.Done;

@@ -38,6 +38,7 @@ internal static class NewCommand
 
     /// <summary>For <c>gossip.fit</c> in Python: one process writes the file, runs it into this folder, and prints JSON.</summary>
     private static readonly Option<string?> RunInto = new("--run-into") { Hidden = true };
+    private static readonly Option<bool> Replace = new("--replace") { Hidden = true };
 
     public static Command Create()
     {
@@ -55,6 +56,7 @@ internal static class NewCommand
             Out,
             Execution.Set,
             RunInto,
+            Replace,
         };
         command.SetAction(Run);
         return command;
@@ -108,7 +110,11 @@ internal static class NewCommand
         Directory.CreateDirectory(folder);
         AtomicFile.Write(path, text);
         if (parsed.GetValue(RunInto) is { } results)
-            return Execution.Run(Experiments.Experiment.Read(path), results, resume: false, json: true, verbose: false, parsed: tables);
+        {
+            Experiments.Experiment written = Experiments.Experiment.Read(path);
+            bool replace = parsed.GetValue(Replace);
+            return Execution.Run(written, results, resume: false, json: true, verbose: false, parsed: tables, replace: replace);
+        }
         Console.Out.Write($"{text}\nwritten to {path}\n");
         if (first.IsForPool)
             Console.Out.Write(

@@ -44,8 +44,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private string _why = "", _toldPause = "";
     private Measurement? _reading;
     private (Row Point, double Speed)? _shown;
+    private readonly MissedTraining _missed = new();
     private Shortfall _shortfall = Shortfall.None;
     private int[] _weightless = [];
+    private int[] _behind = [];
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
     private Action<Row> _record = _ => { };
     private ClusterFile _states = null!;
@@ -58,7 +60,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     public IReadOnlyList<Row> Rows => _points;
 
     /// <summary>The nodes whose rows the model lacks, although nobody has excluded them.</summary>
-    public int[] Lacking => [.. Absent().Union(_shortfall.Lost).Union(_weightless).Except(_excluded).Order()];
+    public int[] Lacking => [.. Absent().Union(_shortfall.Lost).Union(_weightless).Union(_behind).Except(_excluded).Order()];
 
     /// <summary>Seconds since the first clock began to run: a short run may be over when it is first measured.</summary>
     private double Seconds => _ranFrom == 0 ? 0 : _unseen + client.Platform.GetElapsedTime(_ranFrom).TotalSeconds;
@@ -129,6 +131,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             if (end.Point.Time > _points[^1].Time) Add(end, _ending?.Counts ?? _counters, _ending?.Seconds ?? seconds);
         }
         if (reason == StopReason.Time) _shortfall = ShortfallOf(living);
+        // a goal was measured on all rows, but a limit may come right after a return
+        if (reason is StopReason.Time or StopReason.Budget) _behind = _missed.NotMadeUp;
         _weightless = [.. reports.SelectMany(report => report.Server?.Weightless ?? [])];
         string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"{setup.Words.Node} {node}")];
         string[] notes = [.. _shortfall.Notes(setup.Words.Node), .. LackOf(reports), .. RealTimeNotes.OfWeights(_experiment, slow)];
@@ -334,6 +338,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         TellPause(now);
         TimeAbsences(now, lost);
         MarkLoss(lost);
+        _missed.Take(_counters.Time, Lost().Union(lost));
         _hasPaused |= _isPaused = now.State.Paused.Length > 0;
         // snapshots wait to be fetched, and each question takes time from the nodes
         double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);

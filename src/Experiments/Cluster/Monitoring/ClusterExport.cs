@@ -61,13 +61,13 @@ internal static class ClusterExport
         }
     }
 
-    /// <summary>The model of a server is whole without some clients, and so is a mean without the nodes that were excluded.</summary>
+    /// <summary>A model is whole without the nodes that were excluded.</summary>
     private static void RequireAllNodes(ClusterStatus status, IReadOnlyList<ProcessReport> reports)
     {
         if (status.Silent is [var lane, ..]) throw new Core.RunFailedException($"the process at {lane} does not answer; {CureOfGaps}");
         int[] present = [.. reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Select(n => n.Node)];
         int[] missing = [.. Enumerable.Range(0, status.Nodes).Except(status.Excluded).Except(present)];
-        if (present.Length > 0 && missing.Length > 0 && Holder(reports) is null)
+        if (present.Length > 0 && missing.Length > 0)
             throw new Core.RunFailedException($"the model would lack {Processes.NodeList.Named(missing)}; {CureOfGaps}");
     }
 

@@ -63,7 +63,7 @@ internal static class InvitationKeys
         messages: name bits codebooks levels
         exchange: bits clip adaptive-clip secure
         privacy: epsilon noise delta protects clip adaptive-clip generator levels levels-from-rows
-        cluster: time-scale min-time-scale checkpoint-every screening stable-after wait-to-start wait-for-return
+        cluster: time-scale min-time-scale checkpoint-every screening stable-after wait-to-start wait-for-return exclude
         cluster.screening: longest jump exclude
         nodes: speed speed-correction gradient-times sigma downtime attack overlap timed-gradients
         nodes.downtime: fraction mean-duration file

@@ -51,8 +51,10 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
 
     private static SiteTable OfModel(Experiment experiment, string name, string? data, SiteGuards guards, ReadOptions? reading)
     {
+        if (SmallSteps(experiment, guards) is { } steps)
+            return Refused(steps);
         if (MemberModel.TablesOf(experiment) is not { } options)
-            return guards is { MinCount: null, Columns: null } ? new(null, null) : Refused(Unguarded(guards));
+            return guards is { MinCount: null or 1, Columns: null } ? new(null, null) : Refused(Unguarded(guards));
         if (data is not null && InputFile.IsBarred(data))
             throw SiteFiles.Unreadable(data);
         if (data is null || !(File.Exists(data) || GivenRows.IsName(data)))
@@ -76,8 +78,9 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         // Ids are sought in all rows, so that an invitation cannot thin them out by holding most rows out.
         if (guards.CheckIds(ColumnTally.Of(read.Tables[0], read.Categories, options), data) is { } ids)
             return Refused(ids);
+        string batchKey = experiment.Profile.Local?.Batch is null ? "problem.batch" : "method.local.batch";
         if (!experiment.Profile.IsFit && options.Batch < guards.Least)
-            return Refused(experiment.Refusal("problem.batch", $"at least {guards.Least} rows in a batch, or a lower --min-count"));
+            return Refused(experiment.Refusal(batchKey, $"at least {guards.Least} rows in a batch, or a lower --min-count"));
         int[] nodes = options.TestShare is null ? [0] : PossibleNodes(experiment, name);
         if (guards.CheckGroups(nodes.SelectMany(SmallCells), data) is { } small)
             return Refused(small);
@@ -252,6 +255,19 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         ];
 
     private static SiteTable Refused(InputException why) => new(null, null) { Refusal = why };
+
+    /// <summary>Each step of a learner without noise shows the rows of one round. Null for other runs, and for rounds of enough rows.</summary>
+    private static InputException? SmallSteps(Experiment experiment, SiteGuards guards)
+    {
+        if (experiment is not { Privacy: null, Problem: { Program: null, Stream: { } stream } } || stream.Batches.Min() >= guards.Least)
+            return null;
+        string cures = stream.File is null ? "" : $"problem.stream.batch: {guards.Least} or privacy in a new invitation, or ";
+        return InputException.At(
+            "problem.stream",
+            $"a learner whose steps would reveal groups of fewer than {guards.Least} rows",
+            $"{cures}your consent by --min-count {stream.Batches.Min()}"
+        );
+    }
 
     private static InputException Unguarded(SiteGuards guards) =>
         InputException.At(
