@@ -56,7 +56,7 @@ public sealed class No_command_destroys_a_finished_result : IDisposable
     }
 
     [Theory]
-    [InlineData("run run.yaml", "problem.l2=1"), InlineData("sweep sweep.yaml --fresh", "seeds=2")]
+    [InlineData("run run.yaml", "problem.l2=1"), InlineData("sweep sweep.yaml", "seeds=2")]
     public void An_option_replaces_it(string command, string change)
     {
         Do($"{command} --out out");

@@ -60,7 +60,7 @@ internal static class SweepCommand
             {
                 Folder = folder,
                 Resume = resume is not null,
-                Fresh = parsed.GetValue(Fresh),
+                Fresh = parsed.GetValue(Fresh) || (resume is null && parsed.GetValue(Execution.Replace)),
                 Replace = parsed.GetValue(Execution.Replace),
                 Cache = SweepOptions.UsualCache,
                 Threads = Options.Threads(parsed.GetValue(Threads)),

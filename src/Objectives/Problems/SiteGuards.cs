@@ -61,14 +61,16 @@ internal sealed record SiteGuards
             )
             : null;
 
-    /// <summary>The refusal of the first of some groups with too few rows, each given as a phrase; null for none.</summary>
+    /// <summary>The refusal of some groups with too few rows, each given as a phrase; null for none. It names the first five.</summary>
     public InputException? CheckGroups(IEnumerable<string> groups, string file) =>
-        groups.FirstOrDefault() is { } group
+        groups.Distinct().Take(5).ToArray() is [var group, .. var others]
             ? InputException.At(
                 file,
                 group,
                 $"groups of at least {Least} rows, since sums over fewer reveal them; merge rare levels, complete or remove these rows, "
-                    + "leave the column or a model out, or accept the risk with a lower --min-count"
+                    + "ask for a new invitation without the model or with the column in problem.drop, "
+                    + "or accept the risk with a lower --min-count"
+                    + string.Concat(others.Select(other => $"; also found {other}"))
             )
             : null;
 

@@ -59,8 +59,11 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
 
     public IReadOnlyList<Row> Rows => _points;
 
-    /// <summary>The nodes whose rows the model lacks, although nobody has excluded them.</summary>
-    public int[] Lacking => [.. Absent().Union(_shortfall.Lost).Union(_weightless).Union(_behind).Except(_excluded).Order()];
+    /// <summary>The nodes whose rows the model lacks.</summary>
+    public int[] LeftOut => [.. Absent().Union(_shortfall.Lost).Union(_weightless).Union(_behind).Union(_excluded).Order()];
+
+    /// <summary>Those of them that nobody has excluded.</summary>
+    public int[] Lacking => [.. LeftOut.Except(_excluded)];
 
     /// <summary>Seconds since the first clock began to run: a short run may be over when it is first measured.</summary>
     private double Seconds => _ranFrom == 0 ? 0 : _unseen + client.Platform.GetElapsedTime(_ranFrom).TotalSeconds;

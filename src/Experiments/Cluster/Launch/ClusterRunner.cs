@@ -114,8 +114,9 @@ internal static class ClusterRunner
         // nodes have gone on since they were last measured
         if (experiment is { ProtectsRows: true, Profile.IsOnline: false } && new Ledger(checkpoints).All() is var spent)
             outcome = outcome with { Last = setup.Account!.Count(node => spent.GetValueOrDefault(node).Releases).AddTo(outcome.Last) };
-        PartialResult? partial = PartialResult.Of(run.Lacking, node => $"{setup.Words.Node} {node}");
-        Summary summary = RunOutput.Conclude(setup, outcome, folder.Lacking(partial?.Names ?? []), options);
+        Func<int, string> nameOf = node => $"{setup.Words.Node} {node}";
+        PartialResult? partial = PartialResult.Of(run.Lacking, nameOf);
+        Summary summary = RunOutput.Conclude(setup, outcome, folder.Lacking([.. run.LeftOut.Select(nameOf)]), options);
         bool hasEnded = outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum);
         bool canGoOn = partial is not null && restart.Rows is not null && outcome.Reason != StopReason.Diverged;
         hasEnded &= !canGoOn;

@@ -256,7 +256,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
 
     private static SiteTable Refused(InputException why) => new(null, null) { Refusal = why };
 
-    /// <summary>Each step of a learner without noise shows the rows of one round. Null for other runs, and for rounds of enough rows.</summary>
+    /// <summary>Each step of a learner without noise shows the rows of one round. Null for other runs, and for enough rows.</summary>
     private static InputException? SmallSteps(Experiment experiment, SiteGuards guards)
     {
         if (experiment is not { Privacy: null, Problem: { Program: null, Stream: { } stream } } || stream.Batches.Min() >= guards.Least)

@@ -67,7 +67,7 @@ internal sealed class Acceptor(
         if (connection.Hear(GreetingType.Request, deadline.Token).Split(' ') is not [var service, var caller, var argument])
             throw WireException.Format("a request that is invalid");
         if (connection.IsOfOtherUser)
-            throw new WireException(RefusalCause.User, $"a port without a secret {Core.LocalCaller.Rule}; give both ends a secret");
+            throw new WireException(RefusalCause.User, $"its port {Core.LocalCaller.Rule}, unless both ends have a secret");
         (connection.Service, connection.Peer) = (service, PeerInfo.AddressOf(caller));
         connections.Add(connection);
         Forget(connection);

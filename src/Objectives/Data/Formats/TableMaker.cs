@@ -91,7 +91,7 @@ internal sealed class TableMaker
     private IReadOnlyList<Table> Make(RawData data, int number, bool isInPlace)
     {
         ColumnRoles roles = _roles[number];
-        if (_options.Missing == MissingValues.Refuse && data.HasGaps) RefuseGaps(data, roles);
+        if (_options.Missing == MissingValues.Refuse && data.HasGaps) RefuseGaps(data, roles, isPrivate: _options.Levels is not null);
         if (roles.Client >= 0) data.RequireValues(roles.Client);
         bool isWhole = _isPlain && roles.Features.Length == data.Width && (data.Names is null || roles.Features.SequenceEqual(Enumerable.Range(0, data.Width)));
         bool isNumbered = data.Names is null && _isPlain && roles.Features.LastOrDefault(-1) == roles.Features.Length - 1;
@@ -211,13 +211,17 @@ internal sealed class TableMaker
         }),
     ];
 
-    private static void RefuseGaps(RawData data, ColumnRoles roles)
+    private static void RefuseGaps(RawData data, ColumnRoles roles, bool isPrivate)
     {
+        string cures = isPrivate ? "drop" : "drop, mean, median or indicator";
         int[] used = [.. roles.Features, .. roles.Targets];
         double[] values = data.Values;
         for (int r = 0; r < data.Rows; r++)
             foreach (int column in used)
                 if (double.IsNaN(values[r * data.Width + column]))
-                    throw InputException.At(data.Place(r), $"{GapWords.Describe(data, values[r * data.Width + column])} in column {data.NameOf(column)}", "a value; problem.missing: drop, mean, median or indicator accepts gaps").In(data.NameOf(column));
+                    throw InputException.At(
+                        data.Place(r),
+                        $"{GapWords.Describe(data, values[r * data.Width + column])} in column {data.NameOf(column)}",
+                        $"a value; problem.missing: {cures} accepts gaps").In(data.NameOf(column));
     }
 }
