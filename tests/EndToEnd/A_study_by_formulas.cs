@@ -226,7 +226,8 @@ public sealed partial class A_study_by_formulas : IDisposable
         Directory.GetFiles(_shell["out/survival"]).ShouldBeEmpty();
         _shell.Read("out/survival/earlier/coefficients.csv").ShouldContain("treated");
         Run("died ~ age").Error.ShouldContain($"are kept in {Path.Combine("out", "crude", "earlier")}");
-        Directory.GetDirectories(_shell["out"]).SelectMany(Directory.GetFiles).Select(Path.GetFileName).ShouldBe(["mine.txt"]);
+        IEnumerable<string> ofModels = Directory.GetDirectories(_shell["out"]).Except(Directory.GetDirectories(_shell["out"], "earlier*"));
+        ofModels.SelectMany(Directory.GetFiles).Select(Path.GetFileName).ShouldBe(["mine.txt"]);
     }
 
     [Fact]

@@ -20,6 +20,7 @@ public sealed class No_command_replaces_a_file_of_the_user : IDisposable
         ["run"] = ("run.yaml", "rows.csv"),
         ["sweep"] = ("sweep.yaml", "run.yaml"),
         ["key"] = ("bern", "rows.csv"),
+        ["secret"] = ("--plain-text", "rows.csv"),
         ["invite"] = ("run.yaml --seeds 127.0.0.1:4053", "run.yaml"),
         ["join"] = ("run.gossip --data rows.csv --name bern --outbound-only", "rows.csv"),
         ["cluster"] = ("run.yaml", "rows.csv"),

@@ -48,11 +48,13 @@ public sealed class The_worth_of_nodes : IDisposable
     public void Names_a_node_with_noise_for_labels_and_shows_its_rows_to_it_alone()
     {
         OfHospitals((_, _) => false).Harmful.ShouldBeEmpty();
+        Directory.Delete(_bench["out"], recursive: true);
         Random coin = new(1);
         OfHospitals((node, _) => node == 5 && coin.Next(2) == 0).Harmful.ShouldBe(["site5"]);
         Directory.GetFiles(_bench["out"], "*", SearchOption.AllDirectories).Where(file => File.ReadAllText(file).Contains("site5.csv")).Select(Path.GetFileName).ShouldBe(["rows-of-site5.csv", "rows-of-site5.html"], ignoreOrder: true);
         _bench.Run("graph=ring:8", "stop.time=1");
         Directory.GetFiles(_bench["out/worth"]).ShouldBeEmpty();
+        File.Exists(_bench["out/earlier/worth/rows-of-site5.csv"]).ShouldBeTrue();
     }
 
     [Fact]

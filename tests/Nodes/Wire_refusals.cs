@@ -27,7 +27,7 @@ public class Wire_refusals
     public async Task Another_version_of_the_protocol_is_told_at_both_ends()
     {
         await using Inbox a = new(TcpTransport.Start(Inbox.Options("a"), version: 1)), b = Inbox.Tcp("b");
-        await BothTell(a, b, RefusalCause.Version, "protocol versions 1 and 12 differ");
+        await BothTell(a, b, RefusalCause.Version, "protocol versions 1 and 13 differ");
     }
 
     [Fact]
