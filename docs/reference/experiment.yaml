@@ -615,4 +615,4 @@ record:                     # the output in addition to the summary
     absolute: null          # ek-fac: add the damping as it is instead; default false
 
 checkpoint:                 # checkpoints, to resume an interrupted run
-  every: null               # units of time between checkpoints; Ctrl-C and kill always save one
+  every: null               # units of time between checkpoints; default: one a minute. Ctrl-C and kill always save one
