@@ -53,10 +53,12 @@ internal static class ExportCommand
                 RunFolder folder = new(isArchive ? Directory.CreateTempSubdirectory("gossip-export-").FullName : parsed.GetValue(Out)!);
                 RunFiles.KeepStudy(folder);
                 RunFiles.RefuseToReplace(folder, s_files);
+                // users give their own modules this name too
+                string[] ofTorch = RunFiles.IsOwn(folder, RunFolder.TorchState) ? [RunFolder.TorchState] : [];
                 try
                 {
                     using (FolderLock.Take(folder.Path, stop: stop))
-                    using (EarlierResult earlier = ResultFiles.MakeRoom(folder.Path, [.. s_files, RunFolder.TorchState], replace))
+                    using (EarlierResult earlier = ResultFiles.MakeRoom(folder.Path, [.. s_files, .. ofTorch], replace))
                     {
                         status = await ClusterExport.Write(visit, status, meter, folder, mustBeWhole: isArchive, stop);
                         earlier.Settle(endedWell: status.Silent.IsEmpty && !LacksNodes(status));
