@@ -4,8 +4,7 @@
 # A section with a short form may be one word: `method: dadao` is `method: { name: dadao }`.
 # `gossip list --keys` wrote this file.
 
-name: null                  # the name of the run; default: the file's name without .yaml. Output goes to runs/<name> and replaces only the files of
-                            #   an earlier run
+name: null                  # the name of the run; default: the file's name without .yaml. Output goes to runs/<name>
 seed: 1                     # the seed of random graphs, splits, minibatches and clocks
 folder: .                   # the base of relative paths in this file, itself relative to this file
 plugins: null               # files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights

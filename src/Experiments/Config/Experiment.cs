@@ -34,7 +34,7 @@ public sealed record Experiment
     private static readonly ConditionalWeakTable<ScheduleShape, IReadOnlyList<double>> s_factors = [];
 
     /// <summary>The run's name, and the name of its folder under <c>runs/</c>.</summary>
-    [Key("the name of the run; default: the file's name without .yaml. Output goes to runs/<name> and replaces only the files of an earlier run", Scope = KeyScope.None)]
+    [Key("the name of the run; default: the file's name without .yaml. Output goes to runs/<name>", Scope = KeyScope.None)]
     public string Name { get; init; } = null!;
 
     /// <summary>The root of all randomness.</summary>
