@@ -16,7 +16,7 @@ public sealed class A_job(TestCluster cluster)
         print(numpy.abs(numpy.array([found[name] for name in "abc"]) - optimum).max())
         """;
 
-    [FullFact]
+    [LongFact]
     public void Trains_on_another_users_files_survives_a_deleted_pod_and_gives_the_coefficients_of_NumPy()
     {
         using Operator user = new(cluster.Real, "usual");

@@ -10,13 +10,14 @@ version=$(sed -n 's/.*<LibtorchVersion>\(.*\)<.*/\1/p' "$root/Directory.Packages
 
 # compile PREFIX FOLDER: against the headers and libraries of a conda environment
 compile() {
-  mkdir -p "$2"
   [[ $2/libtorch_cuda.so -nt standin.cpp && $2/libtorch_cuda.so -nt streams.h ]] ||
     g++ -std=c++20 -O1 -shared -fPIC -I"$1/include" standin.cpp -o "$2/libtorch_cuda.so" -Wl,-soname,libtorch_cuda.so -L"$1/lib" -ltorch_cpu -lc10
 }
 
 [ -e "$out/conda/include/ATen" ] || micromamba create -y -q -p "$out/conda" -c conda-forge "libtorch=$version=cpu_generic*" >/dev/null
-compile "$out/conda" "$out/torch/lib"
+mkdir -p "$out/torch/lib"
+compile "$out/conda" "$out/torch/lib" &
+compiling=$!
 
 # All other libraries are those that the program is built with.
 if [ ! -e "$out/torch/lib/libtorch_cpu.so" ]; then
@@ -27,6 +28,8 @@ fi
 echo "$version" >"$out/torch/build-version"
 
 if [ -e "$root/tests/EndToEnd/obj/python/include/ATen" ]; then
+  mkdir -p "$out/python"
   compile "$root/tests/EndToEnd/obj/python" "$out/python"
   cp standin.py "$out/python/"
 fi
+wait "$compiling"
