@@ -2,7 +2,7 @@
 # Builds and runs the tests; names those that it has skipped, and why, and ends with "N passed, N failed, N skipped".
 # After a failure, its last lines name the failed tests, and a folder below TestResults that keeps what all tests said.
 #   ./test.sh                 the quick tests, which tests/quick-tests chooses, without analyzers
-#   ./test.sh --full          as in CI: analyzers, all tests, and every row of long tables instead of a third
+#   ./test.sh --full          as in CI: analyzers, and all tests but the repetitions that tests/long-tests names
 #   ./test.sh --long          from an empty package cache, with new seeds and everything that finds rare faults
 #   ./test.sh --long PART     one part of that, with the usual cache; tests/long-parts lists them
 #   ./test.sh -class '*Name*' other arguments go to the test programs, and choose among all tests
@@ -12,8 +12,8 @@ results=$(mktemp -d)
 export results
 trap 'rm -rf "$results"' EXIT
 
-# those first that take longest: some compute while others wait
-slowest="Cluster EndToEnd Deploy Experiments Torch Nodes Papers Conformance"
+# Those that run one test at a time begin first, and then those that take longest. So the short ones fill all cores at the end.
+slowest="Cluster EndToEnd Torch Experiments Deploy Nodes Papers Conformance"
 projects="$slowest $(ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE "${slowest// /|}")"
 parts=
 suite=quick
@@ -83,11 +83,16 @@ list_quick_processes() {
 list_full_processes() {
   for project in $projects; do
     half=
+    left_out=$(awk -v project="$project" '$1 == project { printf " -method- Gossip.%s.Tests.%s*", $1, $2 }' tests/long-tests)
     if [[ $project =~ ^(Cluster|EndToEnd)$ ]]; then
       half=$("$(program_of "$project")" -noLogo -noColor -list classes </dev/null |
         grep '^Gossip\.' | LC_ALL=C sort | awk 'NR % 2 { printf " -class %s", $0 }')
     fi
-    if [ -n "$half" ]; then printf '%s\n' "$project.1$half" "$project.2${half// -class / -class- }"; else echo "$project"; fi
+    if [ -n "$half" ]; then
+      printf '%s\n' "$project.1$half$left_out" "$project.2${half// -class / -class- }$left_out"
+    else
+      echo "$project$left_out"
+    fi
   done
 }
 
@@ -135,8 +140,10 @@ count() { grep -ho "<Counters [^>]*" "$results"/*.trx | grep -o " $1=\"[0-9]*\""
 passed=$(count passed); failed=$(count failed); broken=$((failed + $(ls "$results" | grep -c 'crash$')))
 echo "in all: $SECONDS s; the tests took $(tail -qn1 "$results"/*.cpu | cpu_seconds)"
 if [ "$suite" = quick ] && [ $# -eq 0 ]; then
-  echo "These were the quick tests. ./test.sh --full adds the analyzers, the benchmarks' build and all other tests, such as those of"
-  echo "real processes under faults, networks, Python, the manual, earlier releases and Kubernetes, with every row of long tables."
+  echo "These were the quick tests. ./test.sh --full adds the analyzers, the benchmarks' build and the other tests of CI:"
+  echo "real processes under faults, networks, Python, the manual, earlier releases and Kubernetes."
+elif [ "$suite" = full ] && [ $# -eq 0 ]; then
+  echo "./test.sh --long adds the tests that tests/long-tests names, further rows and further seeds."
 fi
 [ "$broken" -eq 0 ] || keep_failures
 echo "$passed passed, $broken failed, $(($(count total) - passed - failed)) skipped"

@@ -46,6 +46,7 @@ public sealed class The_script_of_the_tests : IDisposable
         }
         _shell.Write("tests/long-parts", "# a comment\ncluster Cluster\ncluster Nodes\nsites Cluster A B\n");
         _shell.Write("tests/quick-tests", "# a comment\nCluster + A.\nCluster - A.Dear\n\nCore    - B.\n");
+        _shell.Write("tests/long-tests", "# a comment\nCluster  B.Again\n\nTorch    A.\nTorch    C.\n");
         _shell.Write("tools/dotnet", "#!/bin/sh\necho \"$@\" >built\n");
     }
 
@@ -120,8 +121,17 @@ public sealed class The_script_of_the_tests : IDisposable
     {
         Run("--full").ShouldEndWith("12 passed, 0 failed, 12 skipped\ncode 0");
         Calls.ShouldContain("Core");
-        Calls.ShouldContain("Cluster -class Gossip.A -class Gossip.C");
-        Calls.ShouldContain("Cluster -class- Gossip.A -class- Gossip.C");
+        Calls.ShouldContain("EndToEnd -class Gossip.A -class Gossip.C");
+        Calls.ShouldContain("EndToEnd -class- Gossip.A -class- Gossip.C");
+    }
+
+    [Fact]
+    public void Leaves_the_listed_repetitions_to_the_long_run()
+    {
+        Run("--full").ShouldContain("./test.sh --long adds");
+        Calls.ShouldContain("Torch -method- Gossip.Torch.Tests.A.* -method- Gossip.Torch.Tests.C.*");
+        Calls.ShouldContain("Cluster -class Gossip.A -class Gossip.C -method- Gossip.Cluster.Tests.B.Again*");
+        Calls.ShouldContain("Cluster -class- Gossip.A -class- Gossip.C -method- Gossip.Cluster.Tests.B.Again*");
     }
 
     [Fact]

@@ -2,29 +2,31 @@ using System.Reflection;
 
 namespace Gossip.Tests;
 
-/// <summary>Each project checks its own lines of tests/quick-tests, since a filter that finds no test fails nothing.</summary>
-public sealed class The_list_of_quick_tests
+/// <summary>Each project checks its own lines of the lists, since a filter that finds no test fails nothing.</summary>
+public sealed class The_lists_of_tests
 {
-    private static readonly Assembly s_assembly = typeof(The_list_of_quick_tests).Assembly;
+    private static readonly Assembly s_assembly = typeof(The_lists_of_tests).Assembly;
 
-    [Fact]
-    public void Names_only_tests_that_exist()
+    [Theory]
+    [InlineData("tests/quick-tests", @"^\w+ +[+-] \S+$")]
+    [InlineData("tests/long-tests", @"^\w+ +\S+$")]
+    public void Name_only_tests_that_exist(string list, string formOfLines)
     {
         string[] tests = [.. s_assembly.GetTypes().Where(type => !type.IsAbstract).SelectMany(TestsOf)];
-        foreach (string line in File.ReadLines(Repository.PathOf("tests/quick-tests")))
+        foreach (string line in File.ReadLines(Repository.PathOf(list)))
         {
             string[] words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
             if (words.Length == 0 || line.StartsWith('#'))
                 continue;
 
-            string place = $"tests/quick-tests: '{line}'";
-            (words is [_, "+" or "-", _]).ShouldBeTrue($"{place} must have a project, + or -, and a name");
+            string place = $"{list}: '{line}'";
+            line.ShouldMatch(formOfLines, $"{place} must have the form that the top of the list describes");
             string project = $"Gossip.{words[0]}.Tests";
             File.Exists(Repository.PathOf($"tests/{words[0]}/{project}.csproj")).ShouldBeTrue($"{place} names no project");
             if (project != s_assembly.GetName().Name)
                 continue;
 
-            bool exists = tests.Any(test => test.StartsWith($"{project}.{words[2]}", StringComparison.Ordinal));
+            bool exists = tests.Any(test => test.StartsWith($"{project}.{words[^1]}", StringComparison.Ordinal));
             exists.ShouldBeTrue($"{place} names no test; write its new name, or delete the line");
         }
     }
