@@ -27,7 +27,7 @@ public sealed class A_member_that_was_given_up
 
     [Theory]
     [InlineData(Keys, Constants), InlineData(Keys, ""), InlineData(Fit, "")]
-    [InlineData(OnGraph, Constants), InlineData(InRounds, Constants), InlineData(OfLatestModels, Constants)]
+    [LongData(OnGraph, Constants), LongData(InRounds, Constants), InlineData(OfLatestModels, Constants)]
     public Task Is_in_the_model_once_all_have_started_again(string keys, string problem) => World.Each(10, async world =>
         {
             (Fleet fleet, int late, int[] others) = await LoseOne(world, keys, problem);
@@ -52,7 +52,7 @@ public sealed class A_member_that_was_given_up
             fleet.GradientTimes.Count.ShouldBe(gradients);
         });
 
-    [Theory, InlineData(Keys), InlineData(Fit), InlineData(OfLatestModels)]
+    [Theory, InlineData(Keys), InlineData(Fit), LongData(OfLatestModels)]
     public Task Fails_each_start_of_the_others_until_they_exclude_it(string keys) => World.Each(10, async world =>
         {
             (Fleet fleet, int late, int[] others) = await LoseOne(world, keys, Constants);
@@ -73,7 +73,7 @@ public sealed class A_member_that_was_given_up
             Process[] Others() => [.. others.Select(process => fleet.All[process])];
         });
 
-    [Theory, InlineData(Keys), InlineData(Fit), InlineData(OfLatestModels)]
+    [Theory, InlineData(Keys), InlineData(Fit), LongData(OfLatestModels)]
     public Task Is_not_awaited_if_it_is_excluded_from_the_start(string keys) => World.Each(10, async world =>
         {
             Fleet fleet = new(world, Excluding(keys, 3), processes: 4, κ: 10, isJob: true);
@@ -112,7 +112,7 @@ public sealed class A_member_that_was_given_up
             ShouldBeNear(ResultOf(fleet.All[3]), fleet.Optimum);
         });
 
-    [Theory, InlineData(OnGraph), InlineData(OfLatestModels)]
+    [Theory, InlineData(OnGraph), LongData(OfLatestModels)]
     public Task And_returns_near_the_end_gets_the_time_that_was_trained_without_it(string keys) => World.Each(10, async world =>
         {
             Fleet fleet = new(world, keys, processes: 4, κ: 10, isJob: true, problem: Constants);

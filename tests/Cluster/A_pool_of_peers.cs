@@ -136,7 +136,8 @@ public sealed class A_pool_of_peers : IDisposable
     public void Trains_the_network_on_machines_that_are_replaced_and_gives_a_late_one_the_result()
     {
         WriteModule();
-        string[] command = [.. CommandOf("node examples/pool/network.yaml"), .. WithTestRows()];
+        string[] shorter = Effort.Of<string[]>(["--set", "stop.time=600"], []);
+        string[] command = [.. CommandOf("node examples/pool/network.yaml"), .. WithTestRows(), .. shorter];
         Running first = _lab.Start([.. command, "--name", "a", "--set", "cluster.checkpoint-every=0.1"]);
         Wait.Until(() => StoredTime(_lab["runs/network/checkpoints"]) >= 1 || first.HasEnded, 90, () => first.Said);
         first.Signal(Running.Terminate);
@@ -145,7 +146,7 @@ public sealed class A_pool_of_peers : IDisposable
         Running[] heirs = [_lab.Start([.. command, "--name", "b"]), _lab.Start([.. command, "--name", "c"])];
 
         Array.ForEach(heirs, heir => heir.Code(300).ShouldBe(0, heir.Said));
-        ShouldHaveResult(_lab["runs/network"]);
+        ShouldHaveResult(_lab["runs/network"], batches: Effort.Of(2400, 8000));
         byte[] model = File.ReadAllBytes(_lab["runs/network/model.safetensors"]);
         Running late = _lab.Start(command);
         late.Code().ShouldBe(0, late.Said);
@@ -156,6 +157,8 @@ public sealed class A_pool_of_peers : IDisposable
     [FullFact]
     public void Trains_the_loop_on_two_machines_and_tells_a_late_one_that_the_job_is_over()
     {
+        if (!Effort.IsLong)
+            _lab.Write("examples/pool/loop.py", File.ReadAllText(_lab["examples/pool/loop.py"]).Replace("STEPS = 8000", "STEPS = 2000"));
         string[] command = Commands().Single(line => line.StartsWith("python3 examples/pool/loop.py")).Split(' ')[1..];
         Running[] both = [Script(command), Script(command)];
 
@@ -322,7 +325,7 @@ public sealed class A_pool_of_peers : IDisposable
         return ["--set", $"problem.data={_lab["train.csv"]}", "--set", $"problem.test={_lab["test.csv"]}"];
     }
 
-    private void ShouldHaveResult(string folder, int batches = 8000)
+    private void ShouldHaveResult(string folder, int batches)
     {
         JsonNode summary = JsonNode.Parse(File.ReadAllText($"{folder}/summary.json"))!;
         // Steps that have begun at the end are finished.

@@ -44,8 +44,8 @@ public sealed class A_pool_of_unlike_machines
 
     [Theory]
     [InlineData(0)]
-    [InlineData(1)]
-    [InlineData(2)]
+    [LongData(1)]
+    [LongData(2)]
     public Task Does_without_a_machine_that_is_too_slow_for_one_node_and_tries_it_again(int slow) => World.With(1, async world =>
         {
             world.Slowness = host => host == $"p{slow}" ? 10 : 1;

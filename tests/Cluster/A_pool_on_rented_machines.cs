@@ -188,8 +188,8 @@ public sealed class A_pool_on_rented_machines
 
     [Theory]
     [InlineData("dadao", 0)]
-    [InlineData("dadao", 1)]
-    [InlineData("async-fedavg", 0)]
+    [LongData("dadao", 1)]
+    [LongData("async-fedavg", 0)]
     [InlineData("async-fedavg", 1)]
     public Task Takes_the_nodes_of_a_machine_that_hangs_and_gives_them_back_afterwards(string method, int sick) =>
         World.Each(10, async world =>

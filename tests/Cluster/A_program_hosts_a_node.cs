@@ -100,7 +100,7 @@ public sealed class A_program_hosts_a_node : IDisposable
 
     /// <summary>With all files, <c>gossip node</c> asks nobody. With only its own, it learns L from the others.</summary>
     [FullTheory]
-    [InlineData(true)]
+    [LongData(true)]
     [InlineData(false)]
     public async Task With_arrays_beside_gossip_node(bool hasAllFiles)
     {

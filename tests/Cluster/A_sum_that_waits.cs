@@ -12,7 +12,7 @@ public sealed class A_sum_that_waits
 
     [Theory]
     [InlineData("dadao", Mishap.Freeze)]
-    [InlineData("dadao", Mishap.Kill)]
+    [LongData("dadao", Mishap.Kill)]
     [InlineData("lbfgs", Mishap.Freeze)]
     [InlineData("newton", Mishap.Kill)]
     public Task Ends_a_job_with_all_rows_and_absent_machines_get_the_result_later(string method, Mishap mishap) =>
@@ -33,7 +33,7 @@ public sealed class A_sum_that_waits
 
     [Theory]
     [InlineData(0)]
-    [InlineData(2)]
+    [LongData(2)]
     public Task Keeps_the_point_of_a_goal_if_a_machine_dies_before_the_result_is_agreed(int victim) => World.With(1, async world =>
         {
             world.CableOf = (_, _) => new(Delay: 0.1);
@@ -126,7 +126,7 @@ public sealed class A_sum_that_waits
         });
 
     [Theory]
-    [InlineData("", 2, 0)]
+    [LongData("", 2, 0)]
     [InlineData("", 6, 1)]
     [InlineData("stable-after: 10", 6, 0)]
     [InlineData("stable-after: 10", 20, 1)]
@@ -212,7 +212,7 @@ public sealed class A_sum_that_waits
 
     [Theory]
     [InlineData("time: 60")]
-    [InlineData("gradients: 300")]
+    [LongData("gradients: 300")]
     public Task Does_not_end_a_job_by_its_time_or_a_count(string limit) => World.With(1, async world =>
         {
             TableJob job = await Start(world, ["method.constants=tuned", $"stop={{ {limit} }}"], Mishap.Freeze);
@@ -255,7 +255,7 @@ public sealed class A_sum_that_waits
 
     /// <summary>Each other machine is away every 40 s, so none of them lives through the whole wait.</summary>
     [Theory]
-    [InlineData("dadao", Mishap.Freeze)]
+    [LongData("dadao", Mishap.Freeze)]
     [InlineData("lbfgs", Mishap.Kill)]
     public Task Gives_up_a_lost_machine_although_all_others_come_and_go(string method, Mishap mishap) => World.With(1, async world =>
         {

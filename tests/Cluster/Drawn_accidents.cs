@@ -16,7 +16,8 @@ public sealed class Drawn_accidents
     private const double TimeFactor = 1.2;
 
     /// <summary>With <c>GOSSIP_SCHEDULES=2000</c>, a long run draws so many, in about an hour.</summary>
-    internal static ulong Count => ulong.TryParse(Environment.GetEnvironmentVariable("GOSSIP_SCHEDULES"), out ulong count) ? count : 120;
+    internal static ulong Count =>
+        ulong.TryParse(Environment.GetEnvironmentVariable("GOSSIP_SCHEDULES"), out ulong count) ? count : Effort.Of(50UL, 120UL);
 
     /// <summary>In this schedule, a machine hears the others for some seconds while they do not hear it. It then trains alone.</summary>
     [Fact]

@@ -13,7 +13,7 @@ public class Sites_that_lose_one
     private const string WithServer = "method: fedavg\nclients: { count: 3, weights: samples }";
 
     [FullTheory]
-    [InlineData(OnGraph, 200, 0), InlineData(OnGraph, 200, 0.1), InlineData(OnGraph, 5, 0.1), InlineData(WithServer, 200, 0.1)]
+    [InlineData(OnGraph, 200, 0), LongData(OnGraph, 200, 0.1), InlineData(OnGraph, 5, 0.1), InlineData(WithServer, 200, 0.1)]
     public Task End_with_the_pooled_fit_of_the_remaining_rows(string method, int lostRows, double l1) => World.Each(10, async world =>
         {
             Study sites = new(world);

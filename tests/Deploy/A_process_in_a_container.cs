@@ -267,7 +267,7 @@ public sealed class A_process_in_a_container : IDisposable
 
     [FullTheory]
     [InlineData(Standardised)]
-    [InlineData(Federated)]
+    [LongData(Federated)]
     public void Trains_anew_beside_a_result_that_was_stored_without_hashes(string experiment)
     {
         _lab.Write("job.yaml", experiment);

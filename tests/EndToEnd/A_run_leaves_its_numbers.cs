@@ -80,8 +80,8 @@ public sealed class A_run_leaves_its_numbers : IDisposable
     }
 
     [Theory]
-    [InlineData("runtime=actors")]
-    [InlineData("runtime=actors", "actors.nodes-per-actor=1")]
+    [LongData("runtime=actors")]
+    [LongData("runtime=actors", "actors.nodes-per-actor=1")]
     [InlineData("runtime=actors", "actors.nodes-per-actor=3")]
     public void Every_runtime_and_number_of_threads_gives_the_same_bits(params string[] changes)
     {

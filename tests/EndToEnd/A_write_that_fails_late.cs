@@ -11,8 +11,8 @@ public sealed class A_write_that_fails_late : IDisposable
     public void Dispose() => _shell.Dispose();
 
     [FullTheory]
-    [InlineData("fsync", "model.json"), InlineData("close", "model.json")]
-    [InlineData("fsync", "/metrics.csv"), InlineData("close", "/metrics.csv")]
+    [InlineData("fsync", "model.json"), LongData("close", "model.json")]
+    [LongData("fsync", "/metrics.csv"), InlineData("close", "/metrics.csv")]
     [InlineData("fsync", "checkpoint.bin"), InlineData("close", "summary.json")]
     public void Ends_a_run_with_the_quota_and_costs_no_earlier_model(string call, string file)
     {
@@ -26,7 +26,7 @@ public sealed class A_write_that_fails_late : IDisposable
     }
 
     [FullTheory]
-    [InlineData("fsync"), InlineData("close")]
+    [LongData("fsync"), InlineData("close")]
     public void Leaves_the_file_that_it_would_replace(string call)
     {
         Train();

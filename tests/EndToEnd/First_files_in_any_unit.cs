@@ -21,10 +21,12 @@ public sealed class First_files_in_any_unit : IDisposable
     /// <summary>Only fits have Cox's model, and a server has no default step for counts.</summary>
     public static TheoryData<string, string> Pairs =>
         [
-            .. from loss in s_numeric.Concat(s_classes)
-            from method in s_methods
-            where (loss, method) != ("poisson", "server")
-            select (loss, method),
+            .. (
+                from loss in s_numeric.Concat(s_classes)
+                from method in s_methods
+                where (loss, method) != ("poisson", "server")
+                select (loss, method)
+            ).Few(),
             ("cox", "newton"),
             ("cox", "lbfgs"),
         ];

@@ -26,8 +26,8 @@ public sealed class What_a_newcomer_types : IDisposable
     [InlineData("method=DADAO", "method=dadao")]
     [InlineData("method=d-psgd", "method=dgd")]
     [InlineData("method={ name: ADOM+ }", "method=adom-plus")]
-    [InlineData("graph=cycle:8", "graph=ring:8")]
-    [InlineData("graph=Line:8", "graph=path:8")]
+    [InlineData("graph=cycle:4", "graph=ring:4")]
+    [InlineData("graph=Line:3", "graph=path:3")]
     public void Means_the_usual_name(string typed, string usual) => Digest(typed).ShouldBe(Digest(usual));
 
     [Fact]
@@ -122,5 +122,5 @@ public sealed class What_a_newcomer_types : IDisposable
     }
 
     private string Digest(string change) =>
-        (string)JsonNode.Parse(_shell.Inside("run", "run.yaml", "--set", change, "--json").Out)!["digest"]!;
+        (string)JsonNode.Parse(_shell.Inside("run", "run.yaml", "--set", "graph=ring:3", "--set", change, "--json").Out)!["digest"]!;
 }

@@ -158,7 +158,7 @@ public sealed class Every_key_counts : IDisposable
 
     private readonly TempFolder _temp = new();
 
-    public static TheoryData<string> Kinds => [.. s_kinds.Keys.Some()];
+    public static TheoryData<string> Kinds => [.. s_kinds.Keys.Few()];
 
     [Theory]
     [MemberData(nameof(Kinds))]

@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Tests;
 public sealed class Experiments_drawn_by_chance
 {
     [FullFact]
-    public void Come_to_the_same_bytes_in_every_way() => Trial.Many(2000, Draft.Of);
+    public void Come_to_the_same_bytes_in_every_way() => Trial.Many(Effort.Of(800UL, 2000UL), Draft.Of);
 
     [Fact]
     public void Do_so_too_where_they_diverge() => Trial.Many(300, seed => Draft.Diverging(Draft.Of, seed));

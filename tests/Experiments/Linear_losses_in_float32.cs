@@ -69,7 +69,7 @@ public sealed class Linear_losses_in_float32 : IDisposable
     [Theory]
     [InlineData(0.3)]
     [InlineData(0.003)]
-    [InlineData(0.0005)]
+    [LongData(0.0005)]
     public void Reach_a_goal_just_above_their_floor(double l2)
     {
         string[] changes = [Single, $"problem.l2={Key.Text(l2)}"];

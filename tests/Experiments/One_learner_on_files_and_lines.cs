@@ -15,7 +15,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
 {
     private readonly Bench _bench = new("method: sea-omd");
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Effort.Of(6, 60))];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Effort.Of(3, 60))];
 
     public void Dispose() => _bench.Dispose();
 
@@ -194,8 +194,8 @@ public sealed class One_learner_on_files_and_lines : IDisposable
 
     /// <summary>Each node has a range of targets, or a class, of its own.</summary>
     [Theory]
-    [InlineData(1, "synchronous"), InlineData(2, "synchronous"), InlineData(3, "synchronous")]
-    [InlineData(1, "asynchronous"), InlineData(2, "asynchronous"), InlineData(3, "asynchronous")]
+    [InlineData(1, "synchronous"), LongData(2, "synchronous"), LongData(3, "synchronous")]
+    [LongData(1, "asynchronous"), InlineData(2, "asynchronous"), LongData(3, "asynchronous")]
     public void Learns_as_well_on_a_graph_of_unlike_nodes(int seed, string schedule)
     {
         Law law = new(seed);

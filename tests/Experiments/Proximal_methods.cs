@@ -28,7 +28,7 @@ public sealed class Proximal_methods : IDisposable
     [InlineData("local_constraints.csv")]
     public void Meet_the_reference(string file)
     {
-        foreach (Dictionary<string, string> row in Reference.Rows("composite", file).Some())
+        foreach (Dictionary<string, string> row in Reference.Rows("composite", file).Few())
         {
             (string method, string steps) = (row.GetValueOrDefault("method", "dadao").Replace("pg-", ""), row.GetValueOrDefault("round") ?? row["events"]);
             File.WriteAllLines(_bench["events.csv"], File.ReadLines(Repository.Data("trace_linear_n16_s0_cycle", "events.csv")).Take(1 + int.Parse(steps)));

@@ -143,7 +143,7 @@ public sealed class The_network_of_a_first_file : IDisposable
     }
 
     [FullTheory]
-    [InlineData("server:4", null), InlineData("server:4", "async-fedavg"), InlineData("ring:4", null)]
+    [InlineData("server:4", null), LongData("server:4", "async-fedavg"), InlineData("ring:4", null)]
     public void Trains_a_neural_network_where_the_loss_asks_for_one(string network, string? method)
     {
         File.Copy(Repository.PathOf("examples/data/digits.csv"), _bench["rows.csv"]);

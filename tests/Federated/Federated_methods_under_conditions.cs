@@ -35,7 +35,7 @@ public class Federated_methods_under_conditions
         KillAndReturn,
     }
 
-    public static TheoryData<string, Condition, Condition> Cells => [.. AllCells.Some()];
+    public static TheoryData<string, Condition, Condition> Cells => [.. AllCells.Few()];
 
     private static IEnumerable<(string, Condition, Condition)> AllCells =>
         from method in (string[])["async-fedavg", "fedfix"]

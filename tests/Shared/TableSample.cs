@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Gossip.Tests;
 
-/// <summary>Chooses the rows of a long table that a quick run tries.</summary>
+/// <summary>Chooses the rows of a long table that a shorter run tries.</summary>
 internal static class TableSample
 {
     /// <summary>

@@ -35,7 +35,7 @@ public class Gradients : NeedsLibtorch
     [InlineData("mlp")]
     [InlineData("cnn")]
     [InlineData("transformer")]
-    [InlineData("resnet18")]
+    [LongData("resnet18")]
     public void Clipped_in_one_pass_are_those_clipped_row_by_row(string model)
     {
         Network network = new(new() { Model = model, IsSingle = false }, 64, Classes);

@@ -97,12 +97,12 @@ public class Peers_of_a_pool
     [InlineData(1, 0.0133, 1)]
     [InlineData(1, 0.008, 2)]
     [InlineData(1, 0.01, 1)]
-    [InlineData(2, 0.0133, 1)]
+    [LongData(2, 0.0133, 1)]
     [InlineData(2, 0.008, 2)]
-    [InlineData(2, 0.01, 1)]
+    [LongData(2, 0.01, 1)]
     public void Count_only_the_steps_of_the_part_that_holds_after_a_cut(int size, double secondsOfSecond, int holds)
     {
-        for (ulong seed = 0; seed < 4; seed++)
+        for (ulong seed = 0; seed < Effort.Of(2UL, 4UL); seed++)
         {
             SimulatedPeers world = new(seed);
             int end = 8000 * size;

@@ -34,7 +34,7 @@ public class The_start_and_the_end_of_peers
     [Theory]
     [InlineData(2)]
     [InlineData(4)]
-    [InlineData(8)]
+    [LongData(8)]
     public void Share_the_final_mean_and_send_nothing_twice_on_slow_links(int peers)
     {
         SimulatedPeers world = new(1) { Rate = Model / 320 };

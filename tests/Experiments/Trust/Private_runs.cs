@@ -216,7 +216,7 @@ public sealed class Private_runs : IDisposable
     [Theory]
     [InlineData("method=dadao", AuditFault.ClipOfMean)]
     [InlineData("problem.batch=20", AuditFault.SeededNoise)]
-    [InlineData("problem.batch=1;stop.time=50", AuditFault.SeededNoise)]
+    [LongData("problem.batch=1;stop.time=50", AuditFault.SeededNoise)]
     [InlineData(Clients + "method={ name: fedavg, sampling: poisson, sample: 4 }", AuditFault.SeededNoise)]
     [InlineData(Online + "graph=null;method=sea-omd", AuditFault.ClipOfMean)]
     public void Pass_their_audit_unless_they_have_a_fault(string changes, AuditFault fault)

@@ -16,8 +16,8 @@ public class A_cluster_knows_its_links
 
     [Theory]
     [InlineData("dadao", @"6\.\d")]
-    [InlineData("dadao certified", @"2\d")]
-    [InlineData("dadao tuned", "1[01]")]
+    [LongData("dadao certified", @"2\d")]
+    [LongData("dadao tuned", "1[01]")]
     public void Rates_move_away_from_a_link_that_slows_and_return_when_it_heals(string method, string milliseconds)
     {
         using SimulatedCluster run = Measuring(_rows.PlayersOf(method));
@@ -110,11 +110,11 @@ public class A_cluster_knows_its_links
 
     [Theory]
     [InlineData("ring:6", "dadao", 2e-5, 1)]
-    [InlineData("barbell:6", "dadao", 2e-5, 1)]
+    [LongData("barbell:6", "dadao", 2e-5, 1)]
     [InlineData("complete:6", "dadao certified", 0.1, 1)]
-    [InlineData("ring:6", "dadao tuned", 0.5, 1)]
+    [LongData("ring:6", "dadao tuned", 0.5, 1)]
     [InlineData("ring:6", "dadao tuned", 0.2, 5)]
-    [InlineData("ring:6", "ad-psgd", 0.02, 1)]
+    [LongData("ring:6", "ad-psgd", 0.02, 1)]
     [InlineData("complete:6", "ad-psgd", 0.2, 2)]
     public void The_predicted_seconds_are_those_that_the_nodes_take(string graph, string method, double gradient, double slowness)
     {

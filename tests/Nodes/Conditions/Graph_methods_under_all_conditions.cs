@@ -42,7 +42,7 @@ public class Graph_methods_under_all_conditions
                 from graph in (string[])["grid:4x4", "ring:16", "barbell:16", "star:16", "complete:16", "path:8", "torus:4x4"]
                 from method in s_methods
                 select (method, graph)
-            ).Some(),
+            ).Few(),
         ];
 
     public static TheoryData<string, string> Cells
@@ -58,7 +58,7 @@ public class Graph_methods_under_all_conditions
                 "link slows + quick return",
                 "link thins + slow node",
             ];
-            return [.. (from condition in s_conditions.Keys.Concat(pairs) from method in s_methods select (method, condition)).Some()];
+            return [.. (from condition in s_conditions.Keys.Concat(pairs) from method in s_methods select (method, condition)).Few()];
         }
     }
 

@@ -35,7 +35,7 @@ public class Spans_of_gradients(ITestOutputHelper output)
     };
 
     public static TheoryData<DadaoConstantSet, string> Rows =>
-        [.. (from slowdown in s_slowdowns.Keys from constants in Enum.GetValues<DadaoConstantSet>() select (constants, slowdown)).Some()];
+        [.. (from slowdown in s_slowdowns.Keys from constants in Enum.GetValues<DadaoConstantSet>() select (constants, slowdown)).Few()];
 
     [Theory]
     [MemberData(nameof(Rows))]

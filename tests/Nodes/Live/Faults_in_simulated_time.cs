@@ -38,11 +38,11 @@ public class Faults_in_simulated_time
     [InlineData("ring:48")]
     [InlineData("star:16")]
     [InlineData("complete:16")]
-    [InlineData("hypercube:6")]
+    [LongData("hypercube:6")]
     [InlineData("torus:8x8")]
-    [InlineData("torus:11x11")]
+    [LongData("torus:11x11")]
     [InlineData("regular:64,d=3")]
-    [InlineData("exponential:64")]
+    [LongData("exponential:64")]
     public void The_method_is_stable_however_much_its_exchanges_would_overlap(string spec)
     {
         IObjective[] objectives = [.. Swarms.Dadao(spec).Objectives];

@@ -135,7 +135,7 @@ public sealed class Rows_on_a_device : OnTheStandIn
     [Theory]
     [InlineData("float64", null, 1e-17)]
     [InlineData("float32", null, 1e-11)]
-    [InlineData("float64", 2, 1e-17)]
+    [LongData("float64", 2, 1e-17)]
     [InlineData("float32", 4, 1e-11)]
     public void Reach_the_optimum_beside_nodes_on_the_host(string type, int? bits, double error)
     {
