@@ -328,8 +328,8 @@ public sealed class A_pool_of_peers : IDisposable
     private void ShouldHaveResult(string folder, int batches)
     {
         JsonNode summary = JsonNode.Parse(File.ReadAllText($"{folder}/summary.json"))!;
-        // Steps that have begun at the end are finished.
-        summary["gradients"]!.GetValue<double>().ShouldBeInRange(batches, 1.02 * batches);
+        // Steps that have begun at the end are finished, and a short job has as many of them as a long one.
+        summary["gradients"]!.GetValue<double>().ShouldBeInRange(batches, batches + 0.02 * Math.Max(batches, 8000));
         double accuracy = Judged($"{folder}/model.safetensors");
         summary["test_accuracy"]!.GetValue<double>().ShouldBe(accuracy, tolerance: 1e-9);
         accuracy.ShouldBeGreaterThan(0.9);

@@ -21,7 +21,7 @@ internal static class Effort
     /// <summary>The <see cref="TableSample"/> of a long table's rows; all of them in full runs.</summary>
     public static IEnumerable<T> Some<T>(this IEnumerable<T> rows) => IsFull ? rows : TableSample.Of([.. rows]);
 
-    /// <summary>The same for rows that only combine values which other rows have too; all of them in long runs alone.</summary>
+    /// <summary>The <see cref="TableSample"/> of rows that repeat one check; all of them only in long runs.</summary>
     public static IEnumerable<T> Few<T>(this IEnumerable<T> rows) => IsLong ? rows : TableSample.Of([.. rows]);
 
     /// <summary>How long a test waits for what takes so many seconds on a quiet machine, before it calls it a failure: others may have ten times as much to do.</summary>
