@@ -16,7 +16,8 @@ internal sealed class NoticeLogger : UntypedActor, IRequiresMessageQueue<ILogger
             case InitializeLogger:
                 Sender.Tell(new LoggerInitialized());
                 break;
-            case Error error:
+            // The membership tells of a lost process itself, and by its name.
+            case Error error when error.Cause?.GetType().Name != "EndpointDisassociatedException":
                 Supervision.Of(Context.System)?.Log(error);
                 break;
         }
