@@ -70,6 +70,7 @@ internal sealed class RunningProcess(ProcessPlan asked, ProcessFiles files, Proc
             Record = files.Recorder is { } recorder ? recorder.Add : null,
             Log = Observer.IsVerbose ? Observer.Tell : null,
             Traces = Observer.Traces,
+            Run = experiment.Name,
         };
     }
 

@@ -15,6 +15,9 @@ internal sealed record HostOptions
     /// <summary>Name of this process in messages.</summary>
     public required string Name { get; init; }
 
+    /// <inheritdoc cref="ProcessReport.Run"/>
+    public string? Run { get; init; }
+
     /// <summary>Address to listen on.</summary>
     public string Host { get; init; } = "127.0.0.1";
 

@@ -27,7 +27,7 @@ internal sealed class MemberState
     /// <summary>The latest measurement of the common model, by columns; null before the first.</summary>
     public IReadOnlyDictionary<string, double>? Measured { get; set; }
 
-    /// <summary>Completes the report of a process whose peers train in its lobby; null for other processes.</summary>
+    /// <summary>Completes the report of a process whose peers or fit train in its lobby; null for other processes.</summary>
     public Func<ProcessReport, ProcessReport>? Describe { get; set; }
 
     /// <summary>Makes these peers take their final mean now; null for other processes.</summary>

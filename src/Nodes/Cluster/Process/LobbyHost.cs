@@ -50,6 +50,7 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
             Lane = Lane,
             Standing = state.Standing,
             AllNodes = AllNodes,
+            Run = Options.Run,
             Measured = state.Measured,
             Pool = Options.Ownership.Report(),
             IsSpare = IsSpare,

@@ -325,6 +325,7 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
             IsStopping = Orders.IsStopping,
             CheckpointAge = Checkpoints?.Age(CheckpointKeys) ?? double.NaN,
             CheckpointFailures = Checkpoints?.Failures ?? 0,
+            Run = Options.Run,
             Measured = Options.Member?.Measured,
             Pool = Options.Ownership.Report(),
             Trouble = string.Join("; ", Troubles()),

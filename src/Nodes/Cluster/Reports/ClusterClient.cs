@@ -37,6 +37,7 @@ internal sealed class ClusterClient : IAsyncDisposable
         _lane.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) =>
         {
             if (ReportWire.Parse(bytes) is not { } answer) return;
+            if (answer.End is { } end) Ended?.Invoke(end);
             if (answer.IsBusy) _pending.GetValueOrDefault(answer.Query)?.CountSign();
             if (answer.Refusal is { } refusal && _orders.TryGetValue(answer.Query, out TaskCompletionSource<string>? told)) told.TrySetResult(refusal);
         };
@@ -45,6 +46,9 @@ internal sealed class ClusterClient : IAsyncDisposable
             if (SumPacket.Parse(bytes) is { } packet) _pending.GetValueOrDefault(packet.Query)?.Receive(packet);
         });
     }
+
+    /// <summary>Told by each process how the run has ended.</summary>
+    public event Action<RunEnd>? Ended;
 
     /// <summary>Told why a process would not talk to this client.</summary>
     public event Action<string>? Refused;

@@ -30,6 +30,12 @@ internal sealed record ProcessReport(
     /// <summary>Whether it belongs to a training loop of the user. Its <see cref="Standing"/> then says all, and its time is in steps.</summary>
     public bool IsPeer { get; init; }
 
+    /// <summary>The name of its experiment; null for a training loop of the user.</summary>
+    public string? Run { get; init; }
+
+    /// <summary>Its part in a fit; null for other methods.</summary>
+    public FitReport? Fit { get; init; }
+
     /// <summary>Its training loops; null where it has none.</summary>
     public IReadOnlyList<PeerReport>? Peers { get; init; }
 
@@ -141,3 +147,6 @@ internal sealed record ProcessReport(
         return mean;
     }
 }
+
+/// <summary>The nodes with which a process fits, and whether its passes go on.</summary>
+internal sealed record FitReport(IReadOnlyList<int> Nodes, bool IsPassing);

@@ -40,6 +40,9 @@ internal sealed record ReportWire
     /// <summary>Of an answer: the report, without the rows of its nodes.</summary>
     public ProcessReport? Report { get; init; }
 
+    /// <summary>Of a message that answers no question: how the run has ended.</summary>
+    public RunEnd? End { get; init; }
+
     /// <summary>The header that control messages carry.</summary>
     public static EdgeHeader Header { get; } = new(EdgeMessageKind.Control, -1, -1, 0, 0, 0, 0, 0);
 
