@@ -49,11 +49,7 @@ internal static class GraphDrawing
     }
 
     /// <summary>The drawing of <see cref="Svg(RatedGraph, IReadOnlyList{double}?)"/>, to stand in a page that has the style.</summary>
-    internal static Markup ForPage(RatedGraph rated, IReadOnlyList<double>? errors)
-    {
-        GraphSheet sheet = Sheet(rated, errors);
-        return Picture.ForPage(sheet.Plan.Width, sheet.Height, sheet.Description, sheet.Draw());
-    }
+    internal static Markup ForPage(RatedGraph rated, IReadOnlyList<double>? errors) => Sheet(rated, errors).ForPage();
 
     private static GraphSheet Sheet(RatedGraph rated, IReadOnlyList<double>? errors)
     {

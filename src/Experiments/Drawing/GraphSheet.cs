@@ -32,6 +32,10 @@ internal sealed record GraphSheet(Graph Graph, RatedGraph? Rated, IReadOnlyList<
     /// <summary>Height with caption and legend.</summary>
     public double Height => Head + Plan.Height + (Samples.Length > 0 ? LegendHeight : 0) + (Errors is null ? 0 : LegendHeight) + (IsPart ? LegendHeight : 0);
 
+    private string Part =>
+        $"drawn: {Display.Count(Plan.Shown.Length)} of {Display.Count(Graph.Nodes)} nodes, "
+        + $"{Display.Count(Drawn.Length)} of {Display.Count(Graph.Edges.Length)} edges";
+
     /// <summary>What a reader who does not see it should know.</summary>
     public string Description
     {
@@ -63,6 +67,31 @@ internal sealed record GraphSheet(Graph Graph, RatedGraph? Rated, IReadOnlyList<
         svg.Add($"</g>");
         Legend(svg);
         return svg;
+    }
+
+    /// <summary>The graph for a page. Its legend is text of the page, which stays legible when the picture shrinks.</summary>
+    public Markup ForPage()
+    {
+        Markup svg = new();
+        Edges(svg);
+        Nodes(svg);
+        Markup page = Picture.ForPage(Plan.Width, Plan.Height, Description, svg).Add($"<ul class=\"legend\">");
+        if (Samples.Length > 0) page.Add($"<li>exchanges per time:</li>");
+        foreach (double rate in Samples)
+        {
+            page.Add($"<li><svg class=\"figure\" viewBox=\"0 0 24 10\" aria-hidden=\"true\">");
+            page.Add($"<path class=\"rate\" stroke-width=\"{Fine(Scale * rate)}\" d=\"M1 5H23\"/></svg>{Display.Number(rate)}</li>");
+        }
+        if (Errors is not null)
+        {
+            ColorScale shades = new(Errors);
+            page.Add($"<li>error of a node:</li><li>{Display.Number(shades.Least)} ");
+            page.Add($"<svg class=\"figure shades\" viewBox=\"0 0 98 10\" aria-hidden=\"true\">");
+            for (int q = 0; q < Theme.Shades; q++) page.Add($"<rect class=\"node q{q}\" x=\"{14 * q}\" width=\"14\" height=\"10\"/>");
+            page.Add($"</svg> {Display.Number(shades.Most)}</li>");
+        }
+        if (IsPart) page.Add($"<li>{Part}</li>");
+        return page.Add($"</ul>");
     }
 
     private double Middle => Plan.Width / 2;
@@ -140,7 +169,7 @@ internal sealed record GraphSheet(Graph Graph, RatedGraph? Rated, IReadOnlyList<
             y += LegendHeight;
         }
         if (IsPart)
-            svg.Add($"<text text-anchor=\"middle\" x=\"{Middle}\" y=\"{y + 4}\">drawn: {Display.Count(Plan.Shown.Length)} of {Display.Count(Graph.Nodes)} nodes, {Display.Count(Drawn.Length)} of {Display.Count(Graph.Edges.Length)} edges</text>");
+            svg.Add($"<text text-anchor=\"middle\" x=\"{Middle}\" y=\"{y + 4}\">{Part}</text>");
     }
 
     /// <summary>Up to three round rates that show a scale, the largest not above the fastest edge.</summary>

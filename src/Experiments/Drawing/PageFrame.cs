@@ -28,6 +28,19 @@ internal static class PageFrame
         page.Add($"</body>\n</html>");
     }
 
+    /// <summary>The sentence below the title, behind a sign in the colour of its grade.</summary>
+    public static void Outcome(Markup page, Grade grade, string words)
+    {
+        (string style, string sign) = grade switch
+        {
+            Grade.Failed => ("outcome failed", PageStyle.Cross),
+            Grade.Unfinished => ("outcome unfinished", PageStyle.Pause),
+            Grade.Missed => ("outcome missed", PageStyle.Cross),
+            _ => ("outcome", PageStyle.Tick),
+        };
+        page.Add($"<p class=\"{style}\">{Markup.Of(sign)}<span>{(grade == Grade.Missed ? "Target missed: " : "")}{words}</span></p>");
+    }
+
     /// <summary>A table whose rows begin with their names.</summary>
     public static void Table(Markup page, IEnumerable<string> heads, IEnumerable<string[]> rows)
     {
@@ -45,4 +58,13 @@ internal static class PageFrame
 
     /// <summary>A large figure.</summary>
     public static void Tile(Markup page, string label, string value) => page.Add($"<div><dt>{label}</dt><dd>{value}</dd></div>");
+}
+
+/// <summary>How well a run or a sweep has ended.</summary>
+internal enum Grade
+{
+    Good,
+    Missed,
+    Unfinished,
+    Failed,
 }

@@ -17,7 +17,7 @@ internal static class PageStyle
         .outcome{display:flex;gap:12px;align-items:flex-start;margin:20px 0 0;font-size:18px;line-height:1.45;overflow-wrap:anywhere}
         .outcome svg{flex:none;width:24px;height:24px;margin-top:1px;color:var(--green)}
         .outcome.failed svg{color:var(--red)}
-        .outcome.unfinished svg{color:var(--amber)}
+        .outcome.unfinished svg,.outcome.missed svg{color:var(--amber)}
         .tiles{display:flex;flex-wrap:wrap;gap:10px;margin:24px 0 0;padding:0}
         .tiles div,section{background:var(--card);border:1px solid var(--line);border-radius:14px}
         .tiles div{flex:1 1 120px;display:flex;flex-direction:column;padding:14px 12px 14px 16px}
@@ -34,6 +34,8 @@ internal static class PageStyle
         .graph{max-width:760px;margin:0 auto}
         .legend{display:flex;flex-wrap:wrap;gap:4px 18px;margin:0 0 14px;padding:0;list-style:none;font-size:14px;color:var(--soft)}
         .legend .figure{display:inline-block;width:24px;height:10px;margin-right:7px;vertical-align:baseline}
+        .graph .legend{justify-content:center;margin:10px 0 0}
+        .legend .shades{width:98px;margin:0 4px}
         .wide{max-width:820px;margin:0 auto 20px}
         .scroll{overflow-x:auto}
         table{width:100%;border-collapse:collapse;font-variant-numeric:tabular-nums}
@@ -44,7 +46,8 @@ internal static class PageStyle
         .facts .value{font-weight:600;padding-right:10px}
         .numbers th,.numbers td{text-align:right;white-space:nowrap;font-size:14px;padding:6px 0 6px 16px}
         .numbers small{display:block;color:var(--soft)}
-        .numbers thead th{color:var(--soft);font-weight:500}
+        .numbers thead th{color:var(--soft);font-weight:500;vertical-align:bottom}
+        .swept th,.swept td{white-space:normal;overflow-wrap:break-word;padding-left:10px}
         .confusion{width:auto}
         .confusion th,.confusion td{padding:6px 12px}
         .confusion .none{color:var(--soft)}
@@ -70,6 +73,11 @@ internal static class PageStyle
           .facts tr{display:block;padding:9px 0;border-top:1px solid var(--line)}
           .facts tr:first-child{border-top:0}
           .facts th,.facts td{display:block;width:auto;padding:0;border:0}
+          .swept thead{display:none}
+          .swept tbody tr{display:block;padding:8px 0;border-top:1px solid var(--line)}
+          .swept tbody tr>*,.swept tbody tr:first-child>*{display:flex;gap:0 8px;padding:1px 0;border:0}
+          .swept tbody tr>*::before{content:attr(data-head);margin-right:auto;color:var(--soft);font-weight:400;text-align:left}
+          .swept td{flex-wrap:wrap;justify-content:end}
           .plots text{font-size:13.5px}
           .plots .name{font-size:16px}
         }

@@ -48,7 +48,12 @@ internal static class ReportPage
     {
         page.Add($"<header><p class=\"brand\">{Markup.Of(PageStyle.Mark)}Gossip run report</p><h1>{run.Title}</h1>");
         if (run.Subtitle.Length > 0) page.Add($"<p class=\"subtitle\">{run.Subtitle}</p>");
-        page.Add($"<p class=\"outcome{(run.Failed ? " failed" : run.IsUnfinished ? " unfinished" : "")}\">{Markup.Of(run.Failed ? PageStyle.Cross : run.IsUnfinished ? PageStyle.Pause : PageStyle.Tick)}<span>{run.Outcome}</span></p>");
+        Grade grade =
+            run.Failed ? Grade.Failed
+            : run.IsUnfinished ? Grade.Unfinished
+            : run.MissesTarget ? Grade.Missed
+            : Grade.Good;
+        PageFrame.Outcome(page, grade, run.Outcome);
         page.Add($"<dl class=\"tiles\">");
         foreach (ReportEntry tile in figures?.Tiles ?? []) PageFrame.Tile(page, tile.Label, tile.Value);
         if (run.Graph is not null)

@@ -21,6 +21,9 @@ internal sealed record RunReport
     /// <summary>Whether it came to its end with a far larger error than it began with.</summary>
     public bool IsWorse { get; init; }
 
+    /// <summary>Whether it came to its end before its model was as good as asked.</summary>
+    public bool MissesTarget { get; init; }
+
     /// <summary>Whether the run failed.</summary>
     public bool Failed => Reason is StopReason.Diverged or StopReason.LostQuorum || IsWorse || Privacy?.Audit?.Holds == false;
 

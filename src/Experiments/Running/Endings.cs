@@ -1,6 +1,8 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Settings;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Running;
 
@@ -26,6 +28,68 @@ internal static class Endings
             _ => $"stopped {at} with {with}{stop.Missed(last, goal => Summaries.TitleOf(goal, summary))}",
         };
         return run.Missing.Length == 0 ? text : $"{text} ({run.Missing})";
+    }
+
+    /// <summary>The end of a run as all its dashboards show it.</summary>
+    public static RunEnd ForPages(Summary summary, StopSettings stop)
+    {
+        string state = summary.StopReason switch
+        {
+            StopReason.Diverged or StopReason.LostQuorum => RunEnd.Failed,
+            StopReason.Interrupted or StopReason.StoppedByOperator => RunEnd.Stopped,
+            _ => MissesTarget(summary, stop) ? RunEnd.Missed : RunEnd.Done,
+        };
+        string?[] words = [state == RunEnd.Missed ? "the target is not reached" : null, summary.Outcome, summary.Advice];
+        return new(state, string.Join("; ", words.OfType<string>())) { Figures = FiguresOf(summary) };
+    }
+
+    /// <summary>Whether a run has used up its time, a count or its budget, before its model was as good as asked.</summary>
+    public static bool MissesTarget(Summary summary, StopSettings stop)
+    {
+        Dictionary<string, double> figures = FiguresOf(summary);
+        Column[] goals = [.. (stop.Goals ?? []).Keys.Select(Column.Of)];
+        double error = figures.GetValueOrDefault("relative_squared_distance", ValueOf(StopRule.ErrorBound));
+        Column[] targets = [.. goals.Where(goal => goal.Kind is not (MeasureKind.Count or MeasureKind.Budget))];
+        bool isShort = (error > stop.Error || targets.Length > 0) && !targets.Any(IsReached);
+        return summary.StopReason switch
+        {
+            StopReason.Stalled => true,
+            // A fit has its tolerance as a target.
+            StopReason.Time when summary is not { Fit: null, Models: null } => true,
+            StopReason.Time or StopReason.Rounds or StopReason.Budget => isShort,
+            StopReason.Goal => isShort && goals.Any(goal => goal.IsCount && IsReached(goal)),
+            _ => false,
+        };
+
+        double ValueOf(string column) => figures.GetValueOrDefault(column, double.NaN);
+
+        bool IsReached(Column goal) => goal.Reaches(ValueOf(goal.Name), stop.GoalOf(goal)!.Value);
+    }
+
+    private static Dictionary<string, double> FiguresOf(Summary summary)
+    {
+        Dictionary<string, double?> figures = new()
+        {
+            ["time"] = summary.Time,
+            [Columns.Passes] = summary.Fit?.Passes ?? summary.Models?.Values.Sum(fit => fit.Passes),
+            ["gradients"] = summary.Gradients,
+            [summary.Updates is null ? "exchanges" : "updates"] = summary.Updates ?? summary.Communications,
+            ["rounds"] = summary.Rounds,
+            ["bytes"] = summary.BytesSent,
+            ["relative_squared_distance"] = summary.Error,
+            ["optimum_distance"] = summary.Fit?.Distance,
+            ["suboptimality"] = summary.Suboptimality,
+            ["consensus_distance"] = summary.ConsensusDistance,
+            ["loss"] = summary.Loss,
+            ["accuracy"] = summary.Accuracy,
+            ["r2"] = summary.R2,
+            ["test_loss"] = summary.TestLoss,
+            ["test_accuracy"] = summary.TestAccuracy,
+            ["regret"] = summary.Regret,
+        };
+        foreach (string name in summary.Measures?.Keys.ToArray() ?? [])
+            figures[name] = summary.MeasureOf(name);
+        return figures.Where(each => each.Value is not (null or double.NaN)).ToDictionary(each => each.Key, each => each.Value!.Value);
     }
 
     private static string With(Row last)

@@ -83,6 +83,7 @@ internal static class Summaries
         Outcome = summary.Privacy?.Audit?.Verdict() ?? summary.Outcome,
         Reason = summary.StopReason,
         IsWorse = Worse(setup, run) is not null,
+        MissesTarget = Endings.MissesTarget(summary, setup.Experiment.Stop),
         Facts =
         [
             .. setup.Description.Facts(run, summary),

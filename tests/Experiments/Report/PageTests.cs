@@ -16,8 +16,10 @@ public class PageTests
         ids.Distinct().Count().ShouldBe(ids.Length);
         page.Descendants("section").ShouldAllBe(s => ids.Contains(s.Attribute("aria-labelledby")!.Value));
         page.Descendants("th").ShouldAllBe(t => t.Attribute("scope") != null);
-        page.Of("svg", "figure").Count().ShouldBe(3);
-        page.Of("svg", "figure").ShouldAllBe(s => s.Attribute("role")!.Value == "img" && s.Attribute("aria-label")!.Value.Length > 20);
+        // The samples of a legend stand beside their words.
+        XElement[] figures = [.. page.Of("svg", "figure").Where(s => s.Attribute("aria-hidden") is null)];
+        figures.Length.ShouldBe(3);
+        figures.ShouldAllBe(s => s.Attribute("role")!.Value == "img" && s.Attribute("aria-label")!.Value.Length > 20);
         page.Descendants("svg").ShouldAllBe(s => s.Attribute("role") != null || s.Attribute("aria-hidden") != null || s.Parent!.Name == "g" || s.Parent!.Name == "svg");
     }
 

@@ -65,7 +65,7 @@ public partial class SelfContainedTests
         string shown = Hostile.Replace('\0', '\ufffd').Replace('\u001b', '\ufffd').Replace('\ud800', '\ufffd');
         page.Descendants("h1").Single().Value.ShouldBe(shown);
         page.Descendants("code").Single().Value.ShouldBe(shown);
-        page.Descendants("li").Single().Value.ShouldBe(shown);
+        page.Of("section", "warnings").Single().Descendants("li").Single().Value.ShouldBe(shown);
         page.Descendants("title").First().Value.ShouldStartWith(shown);
         XElement fact = page.Of("table", "facts").Single();
         fact.Descendants("th").Single().Value.ShouldBe(shown);

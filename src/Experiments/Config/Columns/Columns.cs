@@ -14,6 +14,9 @@ public sealed class Columns
     /// <summary>The column in which adaptive constants estimate how much of the first excess loss is left.</summary>
     internal const string ExcessLoss = "excess_loss";
 
+    /// <summary>The passes of a fit, which pages show in the place of its time. No file has this column.</summary>
+    internal const string Passes = "passes";
+
     /// <summary>The columns of the work that a cluster has done while some node was away.</summary>
     internal const string GradientsInAbsences = "gradients_in_absences", ExchangesInAbsences = "exchanges_in_absences";
 

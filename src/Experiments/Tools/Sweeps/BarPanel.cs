@@ -28,9 +28,11 @@ internal sealed record BarPanel(string Title, string XName, IReadOnlyList<BarPan
     public Markup Draw()
     {
         Markup svg = new();
-        ValueAxis x = ValueAxis.Covering(Bars.Concat(Beside).SelectMany(b => (double[])[b.Value.Center, b.Value.Low, b.Value.High]).Append(0));
+        double[] values = [.. Bars.Concat(Beside).SelectMany(b => (double[])[b.Value.Center, b.Value.Low, b.Value.High])];
+        bool hasLength = values.Any(value => double.IsFinite(value) && value != 0);
+        ValueAxis x = ValueAxis.Covering(hasLength ? [0, .. values] : [0, 1]);
         svg.Add($"<text class=\"name\" x=\"{Math.Min(Left, Math.Max(0, Width - 8.2 * Title.Length))}\" y=\"28\">{Title}</text>");
-        foreach (double tick in x.Ticks())
+        foreach (double tick in hasLength ? x.Ticks() : [0])
             svg.Add($"<path class=\"grid\" d=\"M{At(tick)} {Top}V{Bottom}\"/><text class=\"tick\" text-anchor=\"middle\" x=\"{At(tick)}\" y=\"{Bottom + 18}\">{ValueAxis.Label(tick)}</text>");
         for (int k = 0; k < Bars.Count; k++)
         {

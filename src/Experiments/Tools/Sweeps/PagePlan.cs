@@ -168,7 +168,8 @@ internal sealed class PagePlan
     public static string Read(Estimate e) => $"{CenterOf(e)} {BandOf(e)}".TrimEnd();
 
     /// <summary>The same as the cell of a table, which is narrower with the band below.</summary>
-    public static void Cell(Markup page, Estimate e, string before = "") => page.Add($"<td>{before}{CenterOf(e)}<small>{BandOf(e)}</small></td>");
+    public static void Cell(Markup page, string head, Estimate e, string before = "") =>
+        page.Add($"<td data-head=\"{head}\">{before}{CenterOf(e)}<small>{BandOf(e)}</small></td>");
 
     /// <summary>An estimate without its band.</summary>
     public static string CenterOf(Estimate e) => double.IsNaN(e.Center) ? "–" : double.IsInfinity(e.Center) ? "not reached" : Display.Number(e.Center);

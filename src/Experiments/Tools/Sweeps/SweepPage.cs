@@ -45,7 +45,12 @@ internal static class SweepPage
         bool failed = report.Rows.All(r => r.Result is null or { Summary.StopReason: StopReason.Diverged });
         string axes = string.Join(" × ", report.Sweep.Axes.Select(a => $"{a.Values.Count} {(a.Values.Count == 1 ? "value" : "values")} of {a.Name}"));
         page.Add($"<header><p class=\"brand\">{Markup.Of(PageStyle.Mark)}Gossip sweep report</p><h1>{summary.Name}</h1><p class=\"subtitle\">{axes}{(axes.Length > 0 ? " × " : "")}{Seeds(summary.Seeds.Count)}</p>");
-        page.Add($"<p class=\"outcome{(failed ? " failed" : "")}\">{Markup.Of(failed ? PageStyle.Cross : PageStyle.Tick)}<span>{summary.Outcome}{(summary.Verdict() is { } verdict ? $". Best: {verdict}" : "")}</span></p><dl class=\"tiles\">");
+        Grade grade =
+            failed ? Grade.Failed
+            : plan.HasTarget && report.Groups.All(group => group.Reached == 0) ? Grade.Missed
+            : Grade.Good;
+        PageFrame.Outcome(page, grade, summary.Verdict() is { } verdict ? $"{summary.Outcome}. Best: {verdict}" : summary.Outcome);
+        page.Add($"<dl class=\"tiles\">");
         PageFrame.Tile(page, "cells", Display.Count(summary.Cells));
         PageFrame.Tile(page, "combinations", Display.Count(report.Groups.Count));
         PageFrame.Tile(page, "seeds each", Display.Count(summary.Seeds.Count));
@@ -120,7 +125,8 @@ internal static class SweepPage
     {
         page.Add($"<section aria-labelledby=\"convergence\"><h2 id=\"convergence\">{(plan.Measure.IsLog ? "Convergence" : $"Course of the {plan.Measure.Title}")}</h2>");
         string band = report.Summary.Seeds.Count == 1 ? "" : $" Lines are {(report.Sweep.IsOfMeans ? plan.Measure.IsLog ? "geometric means" : "means" : "medians")} over the seeds, bands {(report.Sweep.IsOfMeans ? $"{NumberFormat.Number(100 * report.Sweep.Confidence)} % t-intervals" : $"the middle {NumberFormat.Number(100 * Sweep.MiddleShare)} % of the runs")}; a line ends where more than half of its runs have ended.";
-        page.Add($"<p>The {plan.Measure.Title} of each combination.{band}{LeftOut(plan)}</p>");
+        page.Add($"<p>The {plan.Measure.Title} of each combination.{band}{LeftOut(plan)} ");
+        page.Add($"All curves are in <a href=\"{SweepFolder.Curves}\">{SweepFolder.Curves}</a>.</p>");
         Legend(page, panels.Legend());
         page.Add($"<figure class=\"plots\">");
         Draw(page, panels.Curves());
@@ -162,28 +168,28 @@ internal static class SweepPage
 
     private static void Table(Markup page, SweepReport report, PagePlan plan)
     {
-        page.Add($"<details open=\"open\"><summary>As a table</summary><div class=\"scroll\" tabindex=\"0\"><table class=\"numbers\"><thead><tr>");
-        foreach (Axis axis in report.Sweep.Axes) page.Add($"<th scope=\"col\">{axis.Name}</th>");
-        if (plan.HasTarget)
-        {
-            page.Add($"<th scope=\"col\">reached</th>");
-            foreach (Quantity quantity in plan.Quantities) page.Add($"<th scope=\"col\">{quantity.Title}</th>");
-        }
-        page.Add($"<th scope=\"col\">last {plan.Measure.Title}</th>");
+        // The quantity that ranks the combinations comes first.
+        Quantity[] costs = plan.HasTarget ? [.. plan.Quantities.OrderBy(quantity => quantity != plan.Effort)] : [];
+        string last = $"last {plan.Measure.Title}";
         bool hasLoads = report.Groups.Any(group => group.BusiestNode is not null);
-        if (hasLoads) page.Add($"<th scope=\"col\">busiest node</th>");
+        List<string> heads = [.. report.Sweep.Axes.Select(axis => axis.Name)];
+        if (plan.HasTarget) heads.Add("reached");
+        heads.AddRange([.. costs.Select(cost => cost.Title), last]);
+        if (hasLoads) heads.Add("busiest node");
+        page.Add($"<details open=\"open\"><summary>As a table</summary>");
+        page.Add($"<div class=\"scroll\" tabindex=\"0\"><table class=\"numbers swept\"><thead><tr>");
+        foreach (string head in heads) page.Add($"<th scope=\"col\">{head}</th>");
         page.Add($"</tr></thead><tbody>");
         foreach (SweepGroup group in (plan is { ComparesNetworks: true, Ranking: { } ranking } ? ranking.Order : report.Groups).Take(MostTableRows))
         {
+            // On a phone, the cells stand below each other, each beside its head.
             page.Add($"<tr>");
-            foreach (AxisValue value in group.Values) page.Add($"<th scope=\"row\">{value.Label}</th>");
-            if (plan.HasTarget)
-            {
-                page.Add($"<td>{group.Reached} of {group.Rows.Count}</td>");
-                foreach (Quantity quantity in plan.Quantities) PagePlan.Cell(page, group.Needed[quantity.Name]);
-            }
-            PagePlan.Cell(page, group.Final, plan.IsApart(group) ? $"its {group.Measure!.Title}: " : "");
-            if (hasLoads) page.Add($"<td>{Display.Number(group.BusiestNode ?? double.NaN)}</td>");
+            foreach ((AxisValue value, string head) in group.Values.Zip(heads))
+                page.Add($"<th data-head=\"{head}\" scope=\"row\">{value.Label}</th>");
+            if (plan.HasTarget) page.Add($"<td data-head=\"reached\">{group.Reached} of {group.Rows.Count}</td>");
+            foreach (Quantity cost in costs) PagePlan.Cell(page, cost.Title, group.Needed[cost.Name]);
+            PagePlan.Cell(page, last, group.Final, plan.IsApart(group) ? $"its {group.Measure!.Title}: " : "");
+            if (hasLoads) page.Add($"<td data-head=\"busiest node\">{Display.Number(group.BusiestNode ?? double.NaN)}</td>");
             page.Add($"</tr>");
         }
         page.Add($"</tbody></table></div></details>");
@@ -244,7 +250,7 @@ internal static class SweepPage
         string which = plan.Ranking is { Within: [] } ? "best" : "first";
         if (plan.Curves.Count > PagePlan.MostDrawn) parts.Add($"the {which} {PagePlan.MostDrawn} of {plan.Curves.Count} curves");
         if (plan.Pictures.Count > PagePlan.MostPictures) parts.Add($"the {which} {PagePlan.MostPictures} of {plan.Pictures.Count} combinations");
-        return parts.Count == 0 ? "" : $" The plots show {string.Join(" and ", parts)}; all are in curves.csv.";
+        return parts.Count == 0 ? "" : $" The plots show {string.Join(" and ", parts)}.";
     }
 
     private static string Duals(PagePlan plan) => plan.DualMethods.Count == 0 ? ""

@@ -23,7 +23,7 @@ internal static partial class Valuation
         using Setup setup = Setup.AsGiven(experiment = experiment.InOneProcess(), how);
         Problem problem = setup.Data!;
         if ((problem.Nodes < 2 ? "several nodes" : inverse.Lacks(problem)) is { } lacking) throw InputException.At(path, $"a run that {Catalogue.NameOf(inverse)} does not cover", lacking);
-        Summary run = Summary.FromJson(DiskFile.ReadText(folder[RunFolder.Summary]));
+        Summary run = Replay.ReadSummary(folder[RunFolder.Summary]);
         double[] w = Padding.Copy(Safetensors.Read(folder[RunFolder.Parameters], ((INamedParameters)Whole(problem, 0)).Parameters)), g = new double[w.Length];
         if (problem.Value(w) is var loss && !(Math.Abs(loss - (run.Loss ?? loss)) <= 1e-3 * Math.Abs(loss) + 1e-6))
             throw InputException.At(path, $"a loss of {loss:G5} on the present data", $"{run.Loss:G5} as at the end of the run: run it again");
