@@ -1,4 +1,6 @@
 using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Hosting;
@@ -13,6 +15,12 @@ internal sealed record ProcessEnd(HostExit? Failure = null, IProcessWork? Work =
 
     /// <summary>Whether it starts again, in the place of the run that it has found or beyond its result.</summary>
     public Verdict Verdict { get; init; } = Verdict.Keep;
+
+    /// <summary>The end of the whole run, if the process has written its result; else null.</summary>
+    public RunEnd? OfRun =>
+        Work?.Summary is not { } summary ? null
+        : Work.Lack is { } lack ? new(RunEnd.Failed, lack)
+        : Endings.ForPages(summary, Work.Setup.Experiment.Stop);
 }
 
 /// <summary>
@@ -58,7 +66,9 @@ internal sealed class ProcessLoop(RunningProcess process, INodeSource source, IS
         try
         {
             nodes = source.Take();
-            return await Live(nodes);
+            ProcessEnd? end = await Live(nodes);
+            TellVisitors(end);
+            return end;
         }
         catch (Exception cause)
         {
@@ -71,6 +81,15 @@ internal sealed class ProcessLoop(RunningProcess process, INodeSource source, IS
             if (nodes is not null)
                 await departure.Free(nodes);
         }
+    }
+
+    /// <summary>Without a result, only an order to stop ends the whole run.</summary>
+    private void TellVisitors(ProcessEnd? end)
+    {
+        if (end is null || process.Host is not { } host)
+            return;
+        RunEnd? stop = host is ProcessHost { Orders.IsStopping: true } ? new(RunEnd.Stopped, "stopped on request") : null;
+        (end.OfRun ?? stop)?.TellVisitors(host.Wire);
     }
 
     private async Task<ProcessEnd?> Live(Incarnation nodes)
