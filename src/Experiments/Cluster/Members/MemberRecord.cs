@@ -16,11 +16,12 @@ internal sealed class MemberRecord : IDisposable
     private readonly IMemberContext _member;
     private readonly RestartPoint _restart;
     private readonly WholeState? _whole;
-    private RowFile? _file;
+    private readonly MemberProgress _progress;
 
     public MemberRecord(MemberModel model, IEnumerable<string> programMeasures, IMemberContext member)
     {
         (_member, Columns) = (member, new(Names(model).Union(programMeasures)));
+        _progress = new(member, Columns);
         _rows =
             member.Kept is { } kept ? Parse(kept.Read(PoolParts.Progress))
             : member.Continues ? Earlier(member.Folder![RunFolder.Metrics])
@@ -47,16 +48,14 @@ internal sealed class MemberRecord : IDisposable
     public void Add(Row row)
     {
         _member.BeginOutput();
-        if (_member.Folder is { } folder)
-            _file ??= new(folder[RunFolder.Metrics], Columns, _rows);
         // A point that has met a goal comes again if a member is lost before the result is agreed.
         if (!row.Equals(_rows.LastOrDefault()))
             Append(row);
+        _progress.Publish(_rows);
         if (_member.Kept is not { } kept)
             return;
         Row[] rows = [.. _rows];
         kept.Keep(PoolParts.Progress, row.Time, () => JsonSerializer.SerializeToUtf8Bytes(rows.Select(each => each.Cells()), Folds.Json));
-        _member.SharedOutput?.Show(row.Time, () => Columns.Lines(rows));
     }
 
     /// <summary>Keeps the present state, unless an earlier loss has kept one. All further training lacks the rows of some nodes.</summary>
@@ -72,10 +71,11 @@ internal sealed class MemberRecord : IDisposable
     {
         if (_restart.Rows is not { } kept)
             return false;
+        bool hadRows = _rows.Count > 0;
         Count = Math.Min(kept, _rows.Count);
         _rows.RemoveRange(Count, _rows.Count - Count);
-        _file?.Dispose();
-        _file = _file is not null || _member.Continues ? new(_member.Folder![RunFolder.Metrics], Columns, _rows) : null;
+        if (hadRows)
+            _progress.Publish(_rows);
         _restart.Clear();
         _whole?.Discard();
         return true;
@@ -84,7 +84,7 @@ internal sealed class MemberRecord : IDisposable
     /// <summary>Closes the file. Returns all measurements, with those of the agreed result as the last.</summary>
     public Row[] Close(IReadOnlyDictionary<string, double> result)
     {
-        _file?.Dispose();
+        _progress.Dispose();
         Row last = Columns.Row(result.Select(cell => (cell.Key, cell.Value)));
         // Several measurements may have the time of the result.
         int before = _rows.Count(row => row.Time <= last.Time) - (_rows.Exists(row => row.Time == last.Time) ? 1 : 0);
@@ -107,7 +107,7 @@ internal sealed class MemberRecord : IDisposable
             : $"record.measures: members do not record {WordList.Of(names)}, since they share no rows; gossip run and gossip cluster do";
     }
 
-    public void Dispose() => _file?.Dispose();
+    public void Dispose() => _progress.Dispose();
 
     private static IEnumerable<string> Names(MemberModel model)
     {
@@ -131,8 +131,6 @@ internal sealed class MemberRecord : IDisposable
             _rows.Clear();
         _rows.Add(row);
         Count++;
-        _file?.Add(row);
-        _file?.Flush();
     }
 
     private List<Row> Parse(byte[]? kept) =>

@@ -240,9 +240,6 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         else if (reading.Lacking is not null)
             _waiting.Drop();
         _record.Add(reading.Row);
-        // These columns keep the books of the run, and say nothing of its model.
-        string[] books = [Columns.ElapsedSeconds, .. AbsentWork.ColumnsOf(Experiment)];
-        _site.State.Measured = reading.Row.Cells().ExceptBy(books, cell => cell.Key).ToDictionary();
         _site.Show(reading.Row, reading.Measured.Model);
         (_state.MeasuredAt, _state.Measurements, _state.Last) = (Time, _state.Measurements + 1, end is null ? null : reading);
         return end;

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 
@@ -91,7 +92,10 @@ internal sealed class LoopHost : IAsyncDisposable
     /// <param name="buffers">Asks the loop for its buffers that are not floating-point; null where it gives none.</param>
     public async Task Conclude(Task stopped, Func<Task<Blob>>? buffers = null)
     {
-        if (_pool is null || IsOver)
+        if (_host is null)
+            return;
+        new RunEnd(RunEnd.Done, "the loops have ended with their mean").TellVisitors(_host.Wire);
+        if (_pool is null)
             return;
         await _pool.LookForResult(stopped);
         if (_pool.HasResult)

@@ -31,13 +31,14 @@ internal sealed class MemberPeers(PeerSetup setup, IMemberContext member) : IMem
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
         member.BeginOutput();
+        using MemberProgress progress = new(member, setup.Columns);
         await _log.Recall(round);
         if (_log.IsEmpty)
             _log.Begin(await Score(round));
-        PeerPulse pulse = await TakePulse(round);
+        PeerPulse pulse = await TakePulse(round, progress);
         if (!pulse.HasAnyEnded)
             Start(quorum, member.Lane);
-        for (; !pulse.HasAnyEnded || pulse.IsAnyRunning; pulse = await TakePulse(round))
+        for (; !pulse.HasAnyEnded || pulse.IsAnyRunning; pulse = await TakePulse(round, progress))
             await Task.Delay(s_pause, member.Platform, round.Over);
         _seconds ??= _began is { } began ? member.Platform.GetElapsedTime(began).TotalSeconds : null;
         _group?.Dispose();
@@ -74,12 +75,12 @@ internal sealed class MemberPeers(PeerSetup setup, IMemberContext member) : IMem
         );
     }
 
-    private async Task<PeerPulse> TakePulse(SumRound round)
+    private async Task<PeerPulse> TakePulse(SumRound round, MemberProgress progress)
     {
         bool hasEnded = _mean is not null || _group?.HaveEnded() == true;
         PeerPulse pulse = await _log.Take(round, _group?.Loops ?? [], hasEnded, _isStopping);
         _group?.IsFinishing = pulse.IsStopping;
-        member.State.Measured = _log.Last.Cells();
+        progress.Publish(_log.Rows);
         member.Show(_log.Last, []);
         member.Progress(member.State.Standing = _log.Words());
         return pulse;

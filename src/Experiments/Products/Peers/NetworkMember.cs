@@ -165,7 +165,7 @@ internal sealed class NetworkMember : IProcessWork
                 return new(failure);
             }
             if (peers.Ended.IsCompleted)
-                return await Conclude(peers, pool, relay);
+                return await Conclude(peers, pool, relay, host);
             Task saving = pool.Save();
             if (await Task.WhenAny(saving, _process.Delay(s_leaving)) != saving)
                 _process.Notice(
@@ -211,6 +211,7 @@ internal sealed class NetworkMember : IProcessWork
                 continue;
             _process.Health.Trust();
             _log.Reach(Math.Floor(counts.Steps / _setup.Nodes), counts, seconds);
+            host.Measured = _log.Last.Cells();
             Show(host.Progress().Members, counts);
         } while (!ended.IsCompleted);
         if (peers.Ended.IsFaulted)
@@ -226,7 +227,8 @@ internal sealed class NetworkMember : IProcessWork
         _process.Observer.Progress($"{time}{measured}, {members.Count} {(members.Count == 1 ? "peer" : "peers")}");
         _process.Observer.Members(members);
         _process.Observer.Measured?.Invoke(new(_setup, new(_setup.Words, last.Time, last["loss"], counts.Steps / _log.Seconds, null), []));
-        _start.Folders.Output?.Show(last.Time, _log.Lines());
+        Row[] rows = _log.Rows;
+        _start.Folders.Output?.Show(last.Time, () => _setup.Columns.Lines(rows));
     }
 
     private async Task FollowResults(CancellationToken leaving)
@@ -248,7 +250,7 @@ internal sealed class NetworkMember : IProcessWork
     }
 
     /// <summary>Takes the result from the folder or from an older member, or else scores the final mean. Then it stores that.</summary>
-    private async Task<ProcessEnd> Conclude(CardPeers peers, PeerPool pool, ResultRelay relay)
+    private async Task<ProcessEnd> Conclude(CardPeers peers, PeerPool pool, ResultRelay relay, PeerHost host)
     {
         _process.Observer.Progress("writing the results");
         await pool.LookForResult(_process.Stopped);
@@ -265,6 +267,7 @@ internal sealed class NetworkMember : IProcessWork
         // A later machine must find the result before it finds the files, or it would train on.
         await Task.WhenAny(pool.StoreResult(_process.Stopped), _process.Delay(s_hung / 2));
         ProcessEnd end = await Publish();
+        end.OfRun?.TellVisitors(host.Wire);
         await relay.Offer(PeerResult.Parse(_run.Result!), _process.Stopped);
         return end;
     }

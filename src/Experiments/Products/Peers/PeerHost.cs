@@ -47,6 +47,9 @@ internal sealed class PeerHost : ClusterHost
     /// <summary>Whether its first loop has taken a step.</summary>
     public bool HasStepped => _nodes[0].Steps > 0;
 
+    /// <inheritdoc cref="ProcessReport.Measured"/>
+    public IReadOnlyDictionary<string, double>? Measured { get; set; }
+
     internal override int AllNodes { get; }
 
     /// <summary>Starts peers of the models with this digest. A port that is taken is an <see cref="InputException"/>.</summary>
@@ -107,7 +110,12 @@ internal sealed class PeerHost : ClusterHost
 
     internal override Task<ProcessReport> Report(Detail detail)
     {
-        ProcessReport report = new(Name, Environment.ProcessId, 0, 0, "", 0, 0, double.NaN, BytesSent, Others(), []) { Lane = Lane };
+        ProcessReport report = new(Name, Environment.ProcessId, 0, 0, "", 0, 0, double.NaN, BytesSent, Others(), [])
+        {
+            Lane = Lane,
+            Run = Options.Run,
+            Measured = Measured,
+        };
         return Task.FromResult(PeerProgress.Describe(report, [.. _nodes.Select((_, k) => Progress(k))], AllNodes));
     }
 

@@ -17,6 +17,8 @@ internal sealed class PeerLog(PeerSetup setup)
 
     public Row Last => new(setup.Columns, _kept.Rows[^1]);
 
+    public Row[] Rows => [.. _kept.Rows.Select(values => new Row(setup.Columns, values))];
+
     public double Time => _kept.Time;
 
     /// <summary>The seconds of training that it has been told of.</summary>
@@ -66,13 +68,6 @@ internal sealed class PeerLog(PeerSetup setup)
 
     /// <summary>Goes on from what <see cref="ToBytes"/> has given.</summary>
     public void Restore(byte[] bytes) => _kept = Parse(bytes);
-
-    /// <summary>Makes the lines of a table with the rows that it has now.</summary>
-    public Func<IEnumerable<string>> Lines()
-    {
-        IReadOnlyList<double[]> rows = _kept.Rows;
-        return () => setup.Columns.Lines([.. rows.Select(values => new Row(setup.Columns, values))]);
-    }
 
     /// <summary>Why a run with these rows has ended; the score of its final mean is null where the training has diverged.</summary>
     public StopReason Verdict(double[][] rows, PeerScore? score, StopReason planned) =>

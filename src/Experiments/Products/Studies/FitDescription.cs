@@ -81,7 +81,10 @@ internal sealed class FitDescription(FitSetup setup) : RunDescription
         yield return new("rows", Display.Count(fit.Rows));
         if (fit.Events is { } events)
             yield return new("events", Display.Count((long)Math.Round(events)));
-        yield return new("sites", Display.Count(fit.Sites.Count > 0 ? fit.Sites.Count : setup.Nodes - fit.LacksDataOf.Count));
+        // The machines of a pool hold no rows of their own.
+        yield return setup.PoolFacts.Count > 0
+            ? new("nodes", Display.Count(setup.Nodes))
+            : new("sites", Display.Count(fit.Sites.Count > 0 ? fit.Sites.Count : setup.Nodes - fit.LacksDataOf.Count));
         if (fit.Auc is { } auc)
             yield return new("AUC", Display.Number(auc));
         foreach (ReportEntry entry in Summaries.Quality(summary).Where(entry => fit.Auc is null || entry.Label != "accuracy"))

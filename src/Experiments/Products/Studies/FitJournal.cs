@@ -26,9 +26,6 @@ internal sealed record FitJournal
     /// <summary>The progress and the best parameters, while the journal travels.</summary>
     public byte[] Best { get; init; } = [];
 
-    /// <summary>The seconds of the fit so far, while the journal travels.</summary>
-    public double Seconds { get; init; }
-
     public bool HasRoomFor(byte[] total) => Entries.Count > 0 && Entries.Sum(entry => (long)entry.Length) + total.Length <= Room;
 
     /// <summary>Takes the entry of a message; null if the root keeps no journal any more.</summary>

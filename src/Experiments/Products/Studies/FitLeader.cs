@@ -106,23 +106,29 @@ internal sealed class FitLeader
         : Last.Time + 1 > _setup.Experiment.Stop.Time ? StopReason.Time
         : null;
 
-    private void Count(int numbers, bool travelDown) =>
+    /// <summary>Adds a pass to the counts. Earlier passes may have had other members.</summary>
+    private void Count(int numbers, bool travelDown)
+    {
+        int gradients = Request.Wants(Wanted.Gradient) ? 1 : 0;
         Progress = Progress with
         {
             Passes = Progress.Passes + 1,
-            Gradients = Progress.Gradients + (Request.Wants(Wanted.Gradient) ? 1 : 0),
+            Gradients = Progress.Gradients + gradients,
+            NodeGradients = (Progress.NodeGradients ?? (long)Progress.Gradients * _members.Nodes) + gradients * _members.Nodes,
+            Exchanges = (Progress.Exchanges ?? (long)Progress.Passes * _members.Links) + _members.Links,
             Matrices = Progress.Matrices + (Request.Wants(Wanted.Hessian | Wanted.Kronecker | Wanted.Meat) ? 1 : 0),
             Numbers = Progress.Numbers + numbers,
             Bytes = Progress.Bytes + _members.Links * (Request.Bytes + (travelDown ? 2L : 1L) * BytesPerNumber * numbers),
         };
+    }
 
     private double[] Measure(int time)
     {
         RowTotals at = _fit.At ?? new(_setup.Parts.Shape, Wanted.Gradient);
         Row row = _setup.Columns.Row([
             ("time", time),
-            ("gradients", (double)Progress.Gradients * _members.Nodes),
-            ("exchanges", (double)Progress.Passes * _members.Links),
+            ("gradients", Progress.NodeGradients ?? 0),
+            ("exchanges", Progress.Exchanges ?? 0),
             ("bytes", Progress.Bytes),
             ("loss", _fit.Value / at.Weight),
             .. _setup.Measured(_fit, at),

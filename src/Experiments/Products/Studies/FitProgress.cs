@@ -17,6 +17,15 @@ internal sealed record FitProgress
     /// <summary>The payload of all links, both ways.</summary>
     public long Bytes { get; init; }
 
+    /// <summary>The gradients of all nodes; null before the first pass, and in stored fits that did not add them up.</summary>
+    public long? NodeGradients { get; init; }
+
+    /// <summary>The sums that went over a link; null where <see cref="NodeGradients"/> is.</summary>
+    public long? Exchanges { get; init; }
+
+    /// <summary>The seconds of the fit when a member has kept this progress, or has opened a round with it.</summary>
+    public double Seconds { get; init; }
+
     /// <summary>The measurements, as the values of rows.</summary>
     public IReadOnlyList<double[]> Rows { get; init; } = [];
 }

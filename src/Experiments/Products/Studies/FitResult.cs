@@ -31,7 +31,7 @@ internal sealed record FitResult(StopReason Reason, FitProgress Progress, FitFac
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ObjectiveEnd? OfObjective { get; init; }
 
-    /// <summary>The seconds of all passes of the last attempt.</summary>
+    /// <summary>The seconds of all passes.</summary>
     public double Seconds { get; init; }
 
     public byte[] ToBytes() => AgreedResult.Pack(this, MemoryMarshal.AsBytes(X.AsSpan()));

@@ -66,6 +66,8 @@ internal sealed class ModelsSetup : Setup
             RunOutput.Prepare(fit, own, inOwn, isNew: Results.RunFiles.StudyOf(own) != Study);
             models.Add(fit.Conclude(agreed, own, inOwn));
         }
+        // Each model has its passes in its own folder now.
+        Core.DiskFile.Delete(folder[RunFolder.Metrics]);
         Summary summary = ModelsOutput.Write(Experiment, models, folder);
         folder.FlushToDisk();
         return summary;

@@ -47,7 +47,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         {
             field = value;
             if (value?.Read(PoolParts.Progress) is { } bytes && FitMessage.Parse(bytes) is var (earlier, best))
-                (_progress, _best) = (earlier, best.X);
+                (_progress, _best, _earlierSeconds) = (earlier, best.X, earlier.Seconds);
         }
     }
 
@@ -61,6 +61,12 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
 
     /// <summary>Told each pass, with the best parameters so far.</summary>
     public Action<Row, double[]>? Show { get; init; }
+
+    /// <summary>Takes all passes after each one; null publishes none.</summary>
+    public MemberProgress? Published { get; init; }
+
+    /// <inheritdoc cref="IMemberContext.State"/>
+    public MemberState State { get; init; } = new();
 
     /// <summary>In virtual time the root adds the answers of single nodes in their order, as one process does.</summary>
     private bool IsExact => setup.Experiment.Runtime.IsVirtualCluster;
@@ -86,8 +92,26 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         SetupExchange.RequireCover(setup.Experiment, round, quorum);
         begin();
         if (Carryover is null)
-            (_journal, _began) = (new(), null);
+            _journal = new();
         _began ??= wall.GetTimestamp();
+        CatchUp(Kept is null ? 0 : Ownership.Seconds ?? 0);
+        Describe(isPassing: quorum.Awaited.Count == 0);
+        try
+        {
+            return await TakePasses(round, quorum);
+        }
+        finally
+        {
+            // Where no sum waits, the time until the next round may be that of another model.
+            if (Carryover is null)
+                (_earlierSeconds, _began) = (Seconds, null);
+            Describe(isPassing: false);
+            Published?.Dispose();
+        }
+    }
+
+    private async Task<byte[]> TakePasses(SumRound round, Quorum quorum)
+    {
         await (Carryover?.Recall(round, quorum, this) ?? Task.CompletedTask);
         Givers givers = quorum.GiversIn(round, wall);
         MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
@@ -95,6 +119,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         FirstTable? described = hasAllRows || setup.Parts.OwnFirstTable is not { } mine ? null : await Together(round, givers, mine);
         FitLeader? leader = null;
         FitMessage heard = FitMessage.Parse(await round.Fold(Own().ToBytes(), Further, Begin));
+        CatchUp(heard.Progress.Seconds);
         SumRequest request = Hear(heard, answered: null);
         if (heard.GoesOn)
         {
@@ -116,7 +141,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         Task<byte[]> Pass(FitMessage asked)
         {
             Kept?.Keep(PoolParts.Progress, _progress.Passes, Own().ToBytes, isModel: true);
-            Ownership.Advance(round, _progress.Passes, unit: 0);
+            Ownership.Advance(round, _progress.Passes, unit: 0, Kept is null ? null : Seconds);
             if (Carryover is not null)
                 _journal.Ask(asked.Request.ToBytes());
             Func<byte[], byte[], byte[]> add = asked.IsWide ? FixedPointForm.Wide.Sum : Add;
@@ -130,7 +155,10 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
             if (kept is not null && (quorum.IsComplete || Carryover is not null))
             {
                 leader = new(setup, MembersOf(quorum), Leading = kept);
-                return new FitMessage(kept.Progress, new(leader.X, Wanted.None)) { GoesOn = true }.ToBytes();
+                return new FitMessage(kept.Progress with { Seconds = earlier.Seconds }, new(leader.X, Wanted.None))
+                {
+                    GoesOn = true,
+                }.ToBytes();
             }
             leader = LeaderFrom(furthest, quorum);
             return new FitMessage(earlier, leader.Request) { Entry = Carryover is null ? null : furthest }.ToBytes();
@@ -155,18 +183,25 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         }
     }
 
-    public FitJournal Save() => _journal with { Best = Own().ToBytes(), Seconds = Seconds };
+    public FitJournal Save() => _journal with { Best = Own().ToBytes() };
 
     public void Load(FitJournal state)
     {
         (_progress, SumRequest best) = FitMessage.Parse(state.Best);
         (_journal, _best, Leading) = (state, best.X, null);
-        (_earlierSeconds, _began) = (state.Seconds, wall.GetTimestamp());
+        (_earlierSeconds, _began) = (_progress.Seconds, wall.GetTimestamp());
     }
 
     public void Discard() => (_journal, Leading) = (new(), null);
 
     public void Dispose() => _isDisposed = true;
+
+    /// <summary>Takes the seconds of the fit from somebody who has seen more of it.</summary>
+    private void CatchUp(double seconds) => _earlierSeconds += Math.Max(0, seconds - Seconds);
+
+    /// <summary>Tells visitors of the nodes, which have no reports of their own.</summary>
+    private void Describe(bool isPassing) =>
+        State.Describe = report => report with { Fit = new(setup.Parts.Own, isPassing), Seconds = Seconds };
 
     /// <summary>Adds to an open sum until it has all parts. Those of absent members come in a later round.</summary>
     private async Task<byte[]> Whole(SumRound round, Func<Task<byte[]?>> add)
@@ -225,13 +260,18 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         }
     }
 
-    private static byte[] Further(byte[] a, byte[] b) => FitMessage.Parse(b).Progress.Passes > FitMessage.Parse(a).Progress.Passes ? b : a;
+    private static byte[] Further(byte[] a, byte[] b)
+    {
+        FitProgress first = FitMessage.Parse(a).Progress;
+        FitProgress second = FitMessage.Parse(b).Progress;
+        return (second.Passes, second.Seconds).CompareTo((first.Passes, first.Seconds)) > 0 ? b : a;
+    }
 
     private static double[] Numbers(byte[] bytes) => [.. MemoryMarshal.Cast<byte, double>(bytes)];
 
     private static byte[] Bytes(double[] numbers) => [.. MemoryMarshal.AsBytes(numbers.AsSpan())];
 
-    private FitMessage Own() => new(_progress, new(_best, Wanted.None));
+    private FitMessage Own() => new(_progress with { Seconds = Seconds }, new(_best, Wanted.None));
 
     private FitMembers MembersOf(Quorum quorum) =>
         IsExact ? setup.Members : FitMembers.Of(setup.Parts, quorum) with { IsMasked = IsMasked };
@@ -247,6 +287,8 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
         if (_progress.Rows is [.., var values] && new Row(setup.Columns, values) is var row)
         {
             progress($"pass {_progress.Passes}: loss {NumberFormat.Number(row["loss"])}{setup.Remaining(row)}");
+            Row[] passes = [.. _progress.Rows.Select(each => new Row(setup.Columns, each))];
+            Published?.Publish(passes, KeyValuePair.Create(Columns.Passes, (double)_progress.Passes));
             Show?.Invoke(row, _best);
         }
         return message.Request;

@@ -66,6 +66,8 @@ internal abstract class SumSetup(Experiment experiment, string columns, IReadOnl
         {
             LeastInBin = LeastInBin,
             Show = site.Show,
+            Published = new(site, Columns),
+            State = site.State,
             Carryover = site.Carryover,
             Ownership = site.Ownership,
             Kept = site.Kept,
