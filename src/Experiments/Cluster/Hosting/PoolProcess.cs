@@ -48,6 +48,7 @@ internal sealed class PoolProcess
             Machine = InputFile.IsInPod ? Environment.MachineName : plan.Options.Name ?? PoolOptions.MachineOf(plan.Address),
         };
         Membership = new(Nodes, run.State, claim, process.Platform, TellNews);
+        Membership.IsPaused = () => process.Host is IOrderKeeper { Orders.IsPaused: true };
         Membership.Work.Meter.Processors = ProcessorsOf(plan.Experiment);
         process.Options = process.PlannedOptions().For(Nodes, Nodes, 0) with { Ownership = Membership };
         Keeping = new(folders, keeper, run, Membership, process.Options) { Ends = !plan.Options.IsEndless };

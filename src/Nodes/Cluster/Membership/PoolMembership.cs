@@ -45,6 +45,12 @@ internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Pl
     /// <summary>When the run's seconds were 0, on the platform's clock; null before the run has advanced.</summary>
     private double? _origin;
 
+    /// <summary>When it has last followed the cluster.</summary>
+    private double _followedAt;
+
+    /// <summary>Whether somebody has paused the run.</summary>
+    public Func<bool> IsPaused { get; set; } = () => false;
+
     public Claim Claim { get; private set; } = claim;
 
     public Deal Deal { get; private set; } = Deal.None;
@@ -189,6 +195,7 @@ internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Pl
             if (_cluster != cluster)
                 (_cluster, _dealer, _told, _record, Deal, Claim) = (cluster, null, default, new(), Deal.None, Claim with { Change = null });
             _register = register;
+            SkipPause();
             Member? oldest = register.Reached.FirstOrDefault(MemberRoles.IsOfPool);
             if (cluster.SelfMember.Status != MemberStatus.Up || oldest is null)
                 return;
@@ -240,6 +247,15 @@ internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Pl
                 : [];
 
         static IEnumerable<long> IdsIn(Deal deal) => deal.Assignments.Where(each => !each.Value.Nodes.IsEmpty).Select(each => each.Key);
+    }
+
+    /// <summary>The seconds of a pause are no cost of a change.</summary>
+    private void SkipPause()
+    {
+        double now = platform.GetElapsedTime(0).TotalSeconds;
+        if (IsPaused() && _advanced is var (deal, time, at))
+            _advanced = (deal, time, Math.Min(now, at + now - _followedAt));
+        _followedAt = now;
     }
 
     private Claim WithWork() => Claim with { Running = Work.Running(), Usual = Work.Usual() };
