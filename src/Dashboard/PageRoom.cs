@@ -27,6 +27,7 @@ internal sealed class PageRoom(DashboardState board) : IEndpointModule
         routes.MapGet("/app.js", () => Results.Text(PageFiles.Script, "text/javascript; charset=utf-8"));
         routes.MapGet("/app.css", () => Results.Text(PageFiles.Style, "text/css; charset=utf-8"));
         routes.MapGet("/favicon.svg", () => Results.Text(PageFiles.Icon, "image/svg+xml"));
+        routes.MapGet("/report.html", Report);
         routes.MapGet("/api/state", () =>
         {
             Cursor start = default;
@@ -35,6 +36,13 @@ internal sealed class PageRoom(DashboardState board) : IEndpointModule
         IHostApplicationLifetime life = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>();
         routes.MapGet("/api/events", (CancellationToken gone) => TypedResults.ServerSentEvents(Events(life.ApplicationStopping, gone)));
         routes.MapPost("/api/orders/{word}", Tell);
+    }
+
+    /// <summary>A report has its styles inside. It comes from a folder, so it may run no script and is no part of this site.</summary>
+    private IResult Report(HttpResponse response)
+    {
+        response.Headers.ContentSecurityPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox";
+        return File.Exists(board.Report) ? Results.File(board.Report, "text/html; charset=utf-8") : Results.NotFound();
     }
 
     private async Task<IResult> Tell(string word, HttpRequest request)

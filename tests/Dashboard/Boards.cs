@@ -64,7 +64,7 @@ public class Boards
     public void A_cluster_is_shown_with_its_distances_to_the_mean_its_edges_and_who_is_gone()
     {
         DashboardState board = new();
-        ClusterFeed feed = new(board, "demo", notes: true);
+        ClusterFeed feed = new(board, "demo", isOutside: true);
         // node 0 at 1, node 1 at 3, node 2 at 5: the mean is 3, squared distances are 4, 0 and 4
         feed.Take(new([Report("a", time: 0, Node(0, 1, new EdgeReport(1, 2, 0, 0.001, 0)), Node(1, 3, new EdgeReport(2, 1, 0, 0.001, 0))), Report("b", time: 0, Node(2, 5))]));
         // edge 0-1 is to exchange 200 times in 100 units and does 20 times, edge 1-2 100 times and does

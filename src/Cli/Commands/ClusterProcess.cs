@@ -172,10 +172,12 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
             .GetAwaiter()
             .GetResult();
         _poolSource?.DisposeAsync().AsTask().GetAwaiter().GetResult();
-        if (end.Work?.Summary is { } summary)
-            _board.End(summary);
+        if (end.OfRun is { } ofRun)
+            _board.End(ofRun);
         else if (end.Failure is { Code: not (ExitCode.Done or ExitCode.Interrupted) } failure)
             _board.End("failed", failure.Line);
+        else if (signals.First.IsCompleted)
+            _board.End("left", "the process of this page has left; other processes may go on with the run");
         else
             _board.End("stopped", "the process of this page has ended");
         return end;

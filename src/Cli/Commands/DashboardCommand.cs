@@ -85,6 +85,6 @@ internal static class DashboardCommand
         }
         ClusterClient client = PageClient.Of("dashboard", security.Secret, security.Certificate);
         client.Refused += line => board.Note("", line);
-        return new(client, addresses, new(board, "gossip", $"seen from {string.Join(", ", addresses)}", notes: true));
+        return new(client, addresses, new(board, "gossip", $"seen from {string.Join(", ", addresses)}", isOutside: true));
     }
 }

@@ -62,7 +62,7 @@ internal static class Execution
         RunResult result;
         try
         {
-            result = Follow(board, () => view.Show(experiment.Name, "reading", told => Runner.Run(experiment, new()
+            result = Follow(board, experiment, () => view.Show(experiment.Name, "reading", told => Runner.Run(experiment, new()
             {
                 Folder = folder,
                 Resume = resume,
@@ -113,12 +113,12 @@ internal static class Execution
     }
 
     /// <summary>Runs, and says on the page how that has ended.</summary>
-    private static RunResult Follow(DashboardState? board, Func<RunResult> run)
+    private static RunResult Follow(DashboardState? board, Experiment experiment, Func<RunResult> run)
     {
         try
         {
             RunResult result = run();
-            board?.End(result.Summary);
+            board?.End(Endings.ForPages(result.Summary, experiment.Stop));
             return result;
         }
         catch (OperationCanceledException)

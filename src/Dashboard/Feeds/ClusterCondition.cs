@@ -33,7 +33,6 @@ internal sealed class ClusterCondition
         _part = parts.MaxBy(part => (part.Sum(r => r.Nodes.Length), part.Max(r => r.Away.Count))) ?? [];
         Excluded = [.. reports.SelectMany(r => r.Excluded)];
         Present = [.. reports.Where(r => r.Epoch != 0 || !HasEpoch).SelectMany(r => r.Nodes).Select(node => node.Node)];
-        Present.UnionWith(reports.SelectMany(PoolReport.FittingNodes));
         int[] absent = [.. _part.SelectMany(r => r.Away.Keys.Concat(r.Lacking ?? []))];
         Present.ExceptWith(absent);
         int[] others = [.. all.Except(Present).Except(Excluded).Order()];
@@ -71,8 +70,6 @@ internal sealed class ClusterCondition
             return ("paused", "all clocks are paused on request");
         if (Pool is { Members.Count: > 0 } && _reports.Max(r => r.AllNodes) - Pool.Members.Sum(m => m.Nodes.Count) is > 0 and var lack)
             return ("waiting", $"the pool needs a machine with room for {lack} more {(lack == 1 ? "node" : "nodes")}");
-        if (Missing.Length == 0 && _reports.SelectMany(PoolReport.FittingNodes).Any())
-            return (Running, "");
         if (Pool is not null && hasBegun && (Missing.Length > 0 || !HasEpoch))
             return ("waiting", "the pool is moving nodes");
         if (paused.Length > 0)

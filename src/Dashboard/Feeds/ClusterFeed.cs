@@ -19,10 +19,10 @@ namespace Gossip.Dashboard.Feeds;
 /// distance to the mean of all that were heard; where nobody knows the graph, it is put together from what nodes say of their edges. What has been seen once and is silent is shown as gone.
 /// </summary>
 /// <param name="board">The board.</param>
-/// <param name="title">The experiment's name.</param>
+/// <param name="title">The experiment's name, until a process tells it.</param>
 /// <param name="subtitle">What runs, in a line.</param>
-/// <param name="notes">Whether to tell of processes that come and go, where nobody else does.</param>
-internal sealed class ClusterFeed(DashboardState board, string title, string subtitle = "", bool notes = false)
+/// <param name="isOutside">Whether the page outlasts the run. It then tells who comes and goes, and follows the next run.</param>
+internal sealed class ClusterFeed(DashboardState board, string title, string subtitle = "", bool isOutside = false)
 {
     /// <summary>What is known where nobody measures.</summary>
     private static readonly string[] Unmeasured = ["time", "consensus_distance", "rounds", "updates"];
@@ -33,10 +33,15 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
     private readonly SortedDictionary<int, (NodeReport Report, string Process)> _nodes = [];
     private readonly SortedDictionary<string, ProcessReport> _processes = new(StringComparer.Ordinal);
     private readonly HashSet<string> _there = [];
-    private readonly PeerTable _peers = new();
+    private PeerTable _peers = new();
     private HashSet<int> _members = [];
     private Graph? _graph;
     private bool _hasBegun;
+    private bool _hasEnded;
+    private bool _isFit;
+
+    /// <summary>What the members have last measured together. Those that have just taken other nodes know nothing of it.</summary>
+    private Row? _agreed;
 
     /// <summary>The last measurement; null while nobody has measured.</summary>
     private Row? _point;
@@ -49,17 +54,34 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
     internal Func<IEnumerable<Tile>> OwnTiles { get; init; } = () => [];
 
     /// <summary>Counts the seconds of the run.</summary>
-    internal Timeline Timeline { get; init; } = new(TimeProvider.System);
+    internal Timeline Timeline { get; set; } = new(TimeProvider.System);
 
     /// <summary>Whether anybody sees the board.</summary>
     internal bool IsWatched => board.IsWatched;
+
+    /// <summary>Shows the end that a process has told of. The silence that follows is no loss.</summary>
+    public void End(RunEnd end)
+    {
+        lock (_gate)
+        {
+            if (_hasEnded) return;
+            _hasEnded = true;
+            board.End(end, isLast: false);
+            board.Note("", end.Words);
+        }
+    }
 
     /// <summary>Shows what was seen. For several threads.</summary>
     public void Take(ClusterSnapshot sight)
     {
         lock (_gate)
         {
-            IReadOnlyList<ProcessReport> reports = sight.Reports;
+            IReadOnlyList<ProcessReport> reports = [.. sight.Reports.Select(WithFittingNodes)];
+            sight = sight with { Reports = reports };
+            if (isOutside && _processes.Count > 0 && reports.Count > 0 && !reports.Any(IsKnown)) Forget();
+            if (_hasEnded) return;
+            title = reports.Select(r => r.Run).FirstOrDefault(name => name is not null) ?? title;
+            _isFit |= reports.Any(r => r.Fit is not null);
             board.Tell = sight.Tell;
             _graph ??= sight.Graph;
             if (reports.Any(r => r.Pool?.HasResult == true))
@@ -67,13 +89,15 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
                 board.Restate("stopping", "the members fetch and write the result");
                 return;
             }
-            if (!_hasBegun || _point is null && sight.Point is not null)
+            // Each of several models counts its passes from 0.
+            if (!_hasBegun || _point is null && sight.Point is not null || _isFit && sight.Point?.Time < _recorded)
             {
                 board.Begin(sight.Point?.Columns.Names ?? Unmeasured);
                 _recorded = double.NegativeInfinity;
             }
             _hasBegun = true;
             _point = sight.Point ?? _point;
+            _agreed = MemberRecord.RowOf(MemberRecord.Latest(reports)) ?? _agreed;
             Remember(reports);
             ClusterCondition condition = new(reports, Numbers());
             _members = condition.Present;
@@ -86,14 +110,15 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
             RunStatus status = Status(reports, condition);
             if (_nodes.Count == 0)
             {
-                board.Show(_peers.HasPeers ? _peers.Complete(status, sight) : status with { Tiles = [.. OwnTiles()] });
+                Tile[] measured = _point is null ? [] : [.. Charts.TilesOf(_point.Cells(), _point.Columns.Names)];
+                board.Show(_peers.HasPeers ? _peers.Complete(status, measured) : status with { Tiles = [.. OwnTiles(), .. measured] });
                 return;
             }
             Draw();
             Shading shading = new(Numbers(), Errors(sight, distances));
             board.Show(status with
             {
-                TakesOrders = reports.Count > 0,
+                TakesOrders = reports.Count > 0 && !_isFit,
                 TakesRates = reports.Count > 0 && _edges.Count > 0,
                 Rates = reports.Select(r => r.Rates).FirstOrDefault(r => r.Length > 0) ?? "",
                 Tiles = Tiles(reports, consensus),
@@ -106,6 +131,32 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         }
     }
 
+    /// <summary>The nodes of a fit have no clocks and no reports. To the page, they are those of one epoch.</summary>
+    private static ProcessReport WithFittingNodes(ProcessReport report) =>
+        report.Fit is not { } fit ? report : report with
+        {
+            Epoch = 1,
+            Paused = fit.IsPassing ? "" : "paused: the members wait for each other",
+            Nodes = [.. fit.Nodes.Select(node => new NodeReport(node, 0, 0, 0, 0, 0, [], []))],
+        };
+
+    private bool IsKnown(ProcessReport report) => _processes.GetValueOrDefault(report.Name)?.ProcessId == report.ProcessId;
+
+    /// <summary>Only new processes answer, so nothing that was seen is of their run.</summary>
+    private void Forget()
+    {
+        board.Clear();
+        _paces.Clear();
+        _edges.Clear();
+        _nodes.Clear();
+        _processes.Clear();
+        _there.Clear();
+        _peers = new();
+        Timeline = Timeline.Anew();
+        _point = _agreed = null;
+        _hasBegun = _hasEnded = _isFit = false;
+    }
+
     private void Remember(IReadOnlyList<ProcessReport> reports)
     {
         _peers.Remember(reports);
@@ -113,7 +164,7 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         foreach (ProcessReport report in reports.OrderBy(r => r.Pool?.Seconds))
         {
             _processes[report.Name] = report;
-            if (_there.Add(report.Name) && notes) board.Note(report.Name, $"process {report.ProcessId} answers");
+            if (_there.Add(report.Name) && isOutside) board.Note(report.Name, $"process {report.ProcessId} answers");
             foreach (NodeReport node in report.Nodes)
             {
                 _nodes[node.Node] = (node, report.Name);
@@ -130,7 +181,7 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         foreach (string name in _there.Except(reports.Select(r => r.Name)).ToArray())
         {
             _there.Remove(name);
-            if (notes) board.Note(name, "no longer answers");
+            if (isOutside) board.Note(name, "no longer answers");
         }
     }
 
@@ -229,33 +280,25 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
 
     private List<Tile> Tiles(IReadOnlyList<ProcessReport> reports, double consensus)
     {
-        List<Tile> tiles = [.. OwnTiles()];
-        ServerReport? server = Server(reports);
-        if (_point is { } point)
-        {
-            if (double.IsFinite(point["relative_squared_distance"])) tiles.Add(new("error", Display.Number(point["relative_squared_distance"]), "to the participants' optimum, relative to the start"));
-            foreach (string name in (string[])["loss", "test_accuracy", "regret", .. Column.Asked.Select(column => column.Name)])
-                if (double.IsFinite(point[name])) tiles.Add(Charts.TileOf(name, point[name], point.Columns.Names));
-        }
-        if (double.IsFinite(consensus)) tiles.Add(new("consensus distance", Display.Number(consensus), "the nodes' mean squared distance to their mean"));
-        if (server is not null) tiles.Add(new("rounds", Display.Count(server.Rounds), $"of {Display.Count(server.Updates)} updates"));
+        Dictionary<string, double> figures = _point?.Cells() ?? [];
+        figures["consensus_distance"] = consensus;
+        if (Server(reports) is { } server) (figures["rounds"], figures["updates"]) = (server.Rounds, server.Updates);
         // The clocks of members go on during an absence, so only their measurements have the run's own time and counts.
-        Row? agreed = MemberRecord.RowOf(MemberRecord.Latest(reports));
-        double time = agreed?.Time ?? reports.Select(r => r.Time).DefaultIfEmpty(double.NaN).Max();
-        tiles.Add(new("time", Display.Number(time), "1 is one expected gradient per node"));
+        figures["time"] = _isFit ? double.NaN : _agreed?.Time ?? reports.Select(r => r.Time).DefaultIfEmpty(double.NaN).Max();
+        AddTotal("gradients", reports.Sum(r => r.Nodes.Sum(n => n.Gradients)));
+        if (_edges.Count > 0) AddTotal("exchanges", reports.Sum(r => r.Nodes.Sum(n => n.Exchanges)) / 2);
+        List<Tile> tiles = [.. OwnTiles(), .. Charts.TilesOf(figures, _point?.Columns.Names ?? [])];
         int all = Numbers().Count(), there = Numbers().Count(_members.Contains);
         tiles.Add(new("nodes", there == all ? $"{all}" : $"{there} of {all}", $"in {Counted(reports.Count, "process", "processes")}"));
-        if (reports.Count == 0) return tiles;
+        if (reports.Count == 0 || _isFit) return tiles;
         double[] margins = [.. reports.Select(r => r.Margin).Where(margin => !double.IsNaN(margin))];
         string pace = margins.All(margin => margin == 1) ? "as measured" : $"{Display.Number(margins.Min())} times the recommended unit";
         tiles.Add(new("unit of time", $"{Display.Number(reports.Max(r => r.Unit) * 1e3)} ms", pace));
-        tiles.Add(Total("gradients", reports.Sum(r => r.Nodes.Sum(n => n.Gradients))));
-        if (_edges.Count > 0) tiles.Add(Total("exchanges", reports.Sum(r => r.Nodes.Sum(n => n.Exchanges)) / 2));
         return tiles;
 
         // The counts of the nodes fall when some are away or start again.
-        Tile Total(string name, long ofNodes) =>
-            new(name, Display.Count(agreed?[name] >= 0 ? agreed.Count(name) : Math.Max(ofNodes, _point?.Count(name) ?? 0)));
+        void AddTotal(string name, long ofNodes) =>
+            figures[name] = _agreed?[name] >= 0 ? _agreed[name] : Math.Max(ofNodes, _point?.Count(name) ?? 0);
     }
 
     private static string Counted(int count, string one, string many) => $"{count} {(count == 1 ? one : many)}";
@@ -267,10 +310,13 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         (NodeReport report, string process) = known;
         bool isServer = _processes.TryGetValue(process, out ProcessReport? owner) && owner.Server is not null && node == owner.Nodes[^1].Node;
         return new(node, isServer ? "server" : $"{node}", process, isThere, isThere ? shading.Of(node) : "gone", shading.Words(node),
-            Display.Count(report.Gradients), Display.Count(report.Exchanges), Display.Number(report.Time), report.GradientSeconds > 0 ? $"{Display.Number(report.GradientSeconds * 1e3)} ms" : "")
+            Count(report.Gradients - report.EarlierGradients), Count(report.Exchanges),
+            Display.Number(report.Time), report.GradientSeconds > 0 ? $"{Display.Number(report.GradientSeconds * 1e3)} ms" : "")
         {
             Busy = isThere && report.Busy is { } busy ? FormattableString.Invariant($"{100 * busy:0} %") : "",
         };
+
+        string Count(long count) => _isFit ? "" : Display.Count(count);
     }
 
     private IReadOnlyList<EdgeLine> Edges()
@@ -307,8 +353,9 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         bool isThere = _there.Contains(report.Name);
         // In a pool, others take the nodes of a process that has gone.
         string nodes = NodeList.Text(report.Nodes.Select(n => n.Node).Where(node => _nodes[node].Process == report.Name));
-        return new(report.Name, report.ProcessId.ToString(CultureInfo.InvariantCulture), isThere, nodes,
+        ProcessLine line = new(report.Name, report.ProcessId.ToString(CultureInfo.InvariantCulture), isThere, nodes,
             report.Epoch == 0 ? "none" : report.Epoch.ToString("x16", CultureInfo.InvariantCulture)[..8], Display.Number(report.Time), $"{Display.Number(report.Unit * 1e3)} ms",
             report.Margin == 1 ? "" : Display.Number(report.Margin), Display.Count(report.BytesSent), isThere ? report.Paused : "does not answer");
+        return _isFit ? line with { Epoch = "", Time = "", Unit = "", Margin = "" } : line;
     }
 }

@@ -31,6 +31,7 @@ internal sealed class ClusterSource : IAsyncDisposable
     public ClusterSource(ClusterClient client, IEnumerable<PeerAddress> lanes, ClusterFeed feed, Graph? graph = null, OutsideMeter? meter = null)
     {
         _client = client;
+        client.Ended += feed.End;
         _watch = new(client) { Every = Every, Detail = meter is null ? Detail.Counts : Detail.Estimates };
         foreach (PeerAddress lane in lanes) _watch.Follow(lane);
         Graph = graph;

@@ -8,11 +8,17 @@ namespace Gossip.Dashboard.Feeds;
 /// <summary>A CSV file that somebody writes row by row: every look reads what has been added, whole lines only.</summary>
 internal sealed class GrowingTable(string path)
 {
+    private const int TailLength = 1024;
+
     private readonly List<double[]> _news = [];
     private string[] _columns = [], _last = [];
     private long _at;
 
-    public string Path => path;
+    /// <summary>The last bytes that were read. A file that has others there is another table.</summary>
+    private byte[] _tail = [];
+
+    /// <summary>The file. Another one may take its place, and continue it.</summary>
+    public string Path { get; set; } = path;
 
     /// <summary>The present names of its columns; none before the first line is there.</summary>
     public IReadOnlyList<string> Columns => _columns;
@@ -28,16 +34,20 @@ internal sealed class GrowingTable(string path)
     {
         _news.Clear();
         IsNew = false;
-        if (!File.Exists(path)) return this;
-        using FileStream file = DiskFile.OpenRead(path);
-        if (file.Length < _at) Forget();
+        using Stream file = File.Exists(Path) ? DiskFile.OpenRead(Path) : Stream.Null;
+        if (!Continues(file)) Forget();
         file.Position = _at;
         byte[] bytes = new byte[file.Length - _at];
         int read = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false), end = bytes.AsSpan(0, read).LastIndexOf((byte)'\n') + 1;
         _at += end;
+        if (end > 0) _tail = bytes[Math.Max(0, end - TailLength)..end];
         foreach (string line in Encoding.UTF8.GetString(bytes, 0, end).Split('\n', StringSplitOptions.RemoveEmptyEntries)) Take(line.Split(','));
         return this;
     }
+
+    /// <summary>The numbers of the last row, by their columns.</summary>
+    public Dictionary<string, double> Cells() =>
+        _columns.Distinct().Where(name => Last(name) is not null).ToDictionary(name => name, name => Last(name)!.Value);
 
     /// <summary>The last row's number in a column; null where there is none.</summary>
     public double? Last(string column) => Text(column) is { } text && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value : null;
@@ -57,5 +67,12 @@ internal sealed class GrowingTable(string path)
         _news.Add([.. cells.Select(cell => double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value : double.NaN)]);
     }
 
-    private void Forget() => (_at, _columns, _last) = (0, [], []);
+    private bool Continues(Stream file)
+    {
+        byte[] found = new byte[_tail.Length];
+        file.Position = _at - _tail.Length;
+        return file.ReadAtLeast(found, found.Length, throwOnEndOfStream: false) == found.Length && found.SequenceEqual(_tail);
+    }
+
+    private void Forget() => (_at, _tail, _columns, _last, IsNew) = (0, [], [], [], true);
 }

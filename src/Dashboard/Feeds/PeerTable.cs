@@ -1,5 +1,4 @@
 using Gossip.Dashboard.Views;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Nodes.Live;
 
@@ -22,7 +21,7 @@ internal sealed class PeerTable
     }
 
     /// <summary>The status of a cluster, with the peers in the place of nodes and processes.</summary>
-    public RunStatus Complete(RunStatus status, ClusterSnapshot sight) =>
+    public RunStatus Complete(RunStatus status, IEnumerable<Tile> measured) =>
         status with
         {
             State =
@@ -30,11 +29,11 @@ internal sealed class PeerTable
                 : _there.Any(peer => peer.Steps > 0) ? "running"
                 : "waiting",
             Words = _there.Length == 0 ? status.Words : "",
-            Tiles = [.. Tiles(sight)],
+            Tiles = [.. Tiles(), .. measured],
             Peers = [.. _peers.Values.Select(Line)],
         };
 
-    private IEnumerable<Tile> Tiles(ClusterSnapshot sight)
+    private IEnumerable<Tile> Tiles()
     {
         yield return new("peers", _there.Length == _peers.Count ? $"{_there.Length}" : $"{_there.Length} of {_peers.Count}");
         if (_there.Length == 0)
@@ -43,8 +42,6 @@ internal sealed class PeerTable
         if (_there.Average(peer => peer.Every) is { } every)
             yield return new("achieved H", Display.Number(every), "steps for each exchange of the whole model");
         yield return new("bytes sent", Display.Count(_peers.Values.Sum(peer => peer.BytesSent)));
-        if (sight.Point?["training_loss"] is { } loss && double.IsFinite(loss))
-            yield return new("training loss", Display.Number(loss), "of the last batches");
     }
 
     private PeerLine Line(PeerReport peer)

@@ -26,6 +26,9 @@ internal sealed class Timeline
         _away = new(() => Seconds);
     }
 
+    /// <summary>The timeline of another run.</summary>
+    public Timeline Anew() => new(_clock);
+
     public bool HasBegun => _told is not null;
 
     /// <summary>The seconds of the run at the last look. They never fall.</summary>
@@ -39,8 +42,8 @@ internal sealed class Timeline
         // A launcher and a pool count the seconds of pauses too. The clocks of other processes only tell where to begin.
         if ((sight.Seconds ?? condition.Pool?.Seconds) is { } counted && !(counted <= _told?.Seconds))
             _told = (counted, _clock.GetTimestamp());
-        else if (_told is null && condition.HasEpoch)
-            _told = (sight.Reports.Max(report => report.Seconds), _clock.GetTimestamp());
+        else if (_told is null && (condition.HasEpoch || sight.Point is not null))
+            _told = (sight.Reports.Select(report => report.Seconds).DefaultIfEmpty().Max(), _clock.GetTimestamp());
         // A job that has started again goes on from the seconds of its last measurement.
         if (_told is not null && sight.Point?[Columns.ElapsedSeconds] is { } measured && measured > Now())
             _told = (measured, _clock.GetTimestamp());

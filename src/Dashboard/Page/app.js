@@ -64,6 +64,7 @@ function take(update) {
     world.charts = update.charts ?? [];
     world.points = update.points;
     by('log').replaceChildren();
+    by('no-log').hidden = false;
     sketch();
   } else world.points.push(...update.points);
   for (const notice of update.notices) note(notice);
@@ -79,6 +80,7 @@ function show() {
   setText(by('state'), p.state);
   by('state').className = `badge ${p.state}`;
   setText(by('words'), p.words + (p.rates ? `${p.words ? '; ' : ''}requested rates: ${p.rates}` : ''));
+  by('report').hidden = !p.hasReport;
   by('orders').hidden = !p.takesOrders;
   by('rates').hidden = !p.takesRates;
   by('pause').disabled = p.state === 'paused' || p.state === 'stopping';
@@ -103,6 +105,7 @@ function show() {
     fill(e, 1, [n.state, n.process, n.error, n.gradients, n.exchanges, n.gradientTime, n.busy]);
   });
   hideEmpty(by('nodes-table'));
+  by('counts').hidden = !p.nodes.some(n => n.gradients);
   by('peers-section').hidden = p.peers.length === 0;
   keep(by('peers'), p.peers, q => q.name, () => row(['th', 'td', 'n', 'n', 'n', 'n']), (e, q) => {
     e.className = q.isThere ? '' : 'gone';
@@ -310,7 +313,7 @@ function withoutDips(dots) {
 /** Where stages begin. Adaptive constants estimate the excess loss once for each stage, and 1 means that a node has no estimate. */
 function stagesOver(x) {
   const excess = world.columns.indexOf('excess_loss');
-  const known = excess < 0 ? [] : world.points.filter(p => p[excess] !== null);
+  const known = excess < 0 || world.columns.includes('passes') ? [] : world.points.filter(p => p[excess] !== null);
   return known.filter((p, k) => k > 0 && p[excess] < 1 && p[excess] !== known[k - 1][excess]).map(p => p[x]);
 }
 
@@ -469,7 +472,7 @@ const events = new EventSource('/api/events');
 events.addEventListener('open', () => { by('offline').hidden = true; });
 events.addEventListener('error', () => {
   by('offline').hidden = world.present?.isLast === true;
-  if (!['running', 'waiting', 'paused'].includes(world.present?.state)) return;
+  if (!['running', 'waiting', 'paused', 'stopping'].includes(world.present?.state)) return;
   Object.assign(world.present, { state: 'lost', words: 'this page’s server does not answer', takesOrders: false, takesRates: false });
   show();
 });

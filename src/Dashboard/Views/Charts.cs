@@ -35,11 +35,22 @@ internal static class Charts
         new("Loss", "round", "rounds", false, [new("loss", "loss", "error"), new("recent_loss", "recent loss", "suboptimality")]),
     ];
 
+    private static readonly Chart s_ofFits = new("Convergence", "time", "pass", true,
+        [new("optimum_distance", "standard errors to the optimum", "error"), new(Columns.ExcessLoss, "relative excess loss", "error")]);
+
+    /// <summary>The columns with tiles, before and behind those that somebody has asked for.</summary>
+    private static readonly string[] s_scores =
+        [Columns.Passes, "relative_squared_distance", "optimum_distance", "loss", "training_loss", "accuracy", "test_accuracy", "regret"];
+
+    private static readonly string[] s_counts = ["consensus_distance", "rounds", "round", "time", "gradients", "exchanges"];
+
     /// <summary>Those that some of the columns are for.</summary>
     public static IReadOnlyList<Chart> Of(IReadOnlyCollection<string> columns)
     {
         Chart[] usual = columns.Contains("round") ? OfLearners : [.. OfRuns];
-        if (usual != OfLearners && !columns.Contains("relative_squared_distance"))
+        if (columns.Contains(Columns.Passes))
+            usual = [s_ofFits, .. usual.Skip(1).Select(chart => chart with { AcrossName = s_ofFits.AcrossName })];
+        else if (usual != OfLearners && !columns.Contains("relative_squared_distance"))
             usual[0] = usual[0] with { Series = [s_gradient, .. usual[0].Series] };
         // what somebody asked to be measured
         IEnumerable<Chart> asked = Column.Asked.ExceptBy(usual[0].Series.Select(series => series.Column), column => column.Name)
@@ -57,13 +68,37 @@ internal static class Charts
             IsOfTraining(series.Column, columns) ? series with { Name = TitleOf(series.Column, columns) } : series;
     }
 
-    public static Tile TileOf(string column, double value, IReadOnlyCollection<string> columns) =>
-        new(Column.Of(column).Title, Display.Number(value)) { Label = TitleOf(column, columns) };
+    /// <summary>The tiles of a measurement or of a result, in a run with some columns.</summary>
+    public static IEnumerable<Tile> TilesOf(IReadOnlyDictionary<string, double> figures, IReadOnlyCollection<string> columns)
+    {
+        string[] all = [.. columns.Union(figures.Keys)];
+        IEnumerable<string> names = s_scores.Union(Column.Asked.Select(column => column.Name).Intersect(columns)).Union(s_counts);
+        return
+            from name in names
+            where double.IsFinite(figures.GetValueOrDefault(name, double.NaN))
+            where name != "time" || !all.Intersect([Columns.Passes, "round"]).Any()
+            where name != "round" || !figures.ContainsKey("rounds")
+            let column = Column.Of(name)
+            let value = column.IsCount ? Display.Count((long)figures[name]) : Display.Number(figures[name])
+            let label = name == "training_loss" ? "batch loss" : TitleOf(name, all)
+            select new Tile(column.Title, value, NoteOn(name)) { Label = label };
+
+        string NoteOn(string name) => name switch
+        {
+            "relative_squared_distance" => "to the participants' optimum, relative to the start",
+            "optimum_distance" => "in standard errors",
+            "training_loss" => "the mean of the last batches",
+            "consensus_distance" => "the nodes' mean squared distance to their mean",
+            "rounds" when figures.TryGetValue("updates", out double updates) => $"of {Display.Count((long)updates)} updates",
+            "time" => "1 is one expected gradient per node",
+            _ => "",
+        };
+    }
 
     /// <summary>The name of a column for people. A score says which rows it is of.</summary>
     public static string TitleOf(string column, IReadOnlyCollection<string> columns) =>
         !IsOfTraining(column, columns) ? Column.Of(column).Title
-        : column == "accuracy" ? "node-weighted training accuracy"
+        : column == "accuracy" && !columns.Contains(Columns.Passes) ? "node-weighted training accuracy"
         : $"training {Column.Of(column).Title}";
 
     private static bool IsOfTraining(string column, IReadOnlyCollection<string> columns) =>

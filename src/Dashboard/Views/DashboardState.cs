@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
 
@@ -28,31 +29,58 @@ internal sealed class DashboardState
     /// <summary>Gives what is shown an order, false where nobody takes it in time; null where nobody can.</summary>
     public Func<OperatorCommand, CancellationToken, Task<bool>>? Tell { get; set; }
 
+    /// <summary>The file of the report that the page links to; null for none.</summary>
+    internal string? Report => _present.Report;
+
     /// <summary>Where a run stands now.</summary>
     public void Show(RunStatus present) => Change(() => _present = _present.IsLast ? _present : present);
 
     /// <summary>Changes the state alone, and takes no more orders.</summary>
     internal void Restate(string state, string words) => Show(_present with { State = state, Words = words, TakesOrders = false });
 
-    /// <summary>Says how the run has ended, before its page closes.</summary>
-    internal void End(string state, string words) =>
-        Change(() => _present = _present with
+    /// <summary>Says how the run has ended. The figures of its result take the place of the last ones that were seen.</summary>
+    /// <param name="end">The end.</param>
+    /// <param name="isLast">Whether the page closes now.</param>
+    internal void End(RunEnd end, bool isLast = true) => Change(() =>
+    {
+        IReadOnlyDictionary<string, double> figures = end.Figures ?? new Dictionary<string, double>();
+        AddResult(figures);
+        Tile[] tiles = [.. Charts.TilesOf(figures, _columns)];
+        // The result of a pool has all nodes, even if the last look has found them moving.
+        if (_present.Pool is not null && end.State is RunEnd.Done or RunEnd.Missed)
+            _present = _present.WithAllNodes();
+        _present = _present with
         {
-            State = state,
-            Words = words,
+            State = end.State,
+            Words = end.Words,
             TakesOrders = false,
             TakesRates = false,
-            IsLast = true,
+            IsLast = isLast,
+            Tiles = [.. tiles.UnionBy(_present.Tiles, tile => tile.Name)],
             Nodes = [.. _present.Nodes.Select(node => node.IsThere ? node with { State = "" } : node)],
-        });
+            Peers = [.. _present.Peers.Select(peer => peer.IsThere ? peer with { State = "has ended" } : peer)],
+            Processes = [.. _present.Processes.Select(process => process.IsThere ? process with { Words = "" } : process)],
+        };
+    });
 
-    /// <inheritdoc cref="End(string, string)"/>
-    internal void End(Experiments.Running.Summary summary) => End(RunStatus.StateAfter(summary), summary.Outcome);
+    /// <summary>Says that the process of the page ends without a result.</summary>
+    internal void End(string state, string words) => End(new(state, words));
 
-    /// <summary>Something was told, now.</summary>
-    public void Note(string who, string line) => Change(() =>
+    /// <summary>Forgets the graph, the curves and the events, since another run is shown from now on.</summary>
+    internal void Clear() => Change(() =>
     {
-        _notices.Add(new(DateTime.Now.ToString("HH:mm:ss", System.Globalization.CultureInfo.InvariantCulture), who, line));
+        _sketch = null;
+        _forgotten += _notices.Count;
+        _notices.Clear();
+        Begin([]);
+    });
+
+    /// <summary>Something was told, now or at an earlier time.</summary>
+    public void Note(string who, string line, DateTime? at = null) => Change(() =>
+    {
+        DateTime time = at ?? DateTime.Now;
+        string format = time.Date == DateTime.Today ? "HH:mm:ss" : "yyyy-MM-dd HH:mm:ss";
+        _notices.Add(new(time.ToString(format, System.Globalization.CultureInfo.InvariantCulture), who, line));
         if (_notices.Count <= MostNotices) return;
         _notices.RemoveAt(0);
         _forgotten++;
@@ -152,6 +180,14 @@ internal sealed class DashboardState
 
     /// <summary>The nodes that are drawn; none before there is a graph.</summary>
     internal IReadOnlySet<int> Shown => _sketch?.Shown ?? [];
+
+    /// <summary>Lets the curves end at the result, if that has come after the last look.</summary>
+    private void AddResult(IReadOnlyDictionary<string, double> figures)
+    {
+        bool isLater = _columns is ["time", ..] && figures.GetValueOrDefault("time", double.NaN) > _latest?[0];
+        if (isLater && _present.Seconds is { } seconds)
+            Add([[.. _columns.Select(name => name == Charts.Seconds ? seconds : figures.GetValueOrDefault(name, double.NaN))]]);
+    }
 
     private List<double[]> WithLatest() => _latest is null || (_points.Count > 0 && _points[^1] == _latest) ? [.. _points] : [.. _points, _latest];
 

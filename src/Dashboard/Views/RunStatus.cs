@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Gossip.Experiments.Running;
 
 namespace Gossip.Dashboard.Views;
 
@@ -15,7 +14,7 @@ internal sealed record RunStatus
     /// <summary>What runs, in a line.</summary>
     public string Subtitle { get; init; } = "";
 
-    /// <summary>running, paused, waiting, stopping, stopped, done, failed or lost.</summary>
+    /// <summary>running, paused, waiting, stopping, left, lost, or a state of <see cref="Gossip.Nodes.Cluster.Reports.RunEnd"/>.</summary>
     public required string State { get; init; }
 
     /// <summary>The same for people.</summary>
@@ -29,6 +28,12 @@ internal sealed record RunStatus
 
     /// <summary>The rates in force, in a word, where they are not the experiment's own.</summary>
     public string Rates { get; init; } = "";
+
+    /// <summary>Whether the page links to a report.</summary>
+    public bool HasReport => Report is not null;
+
+    /// <summary>The file of that report.</summary>
+    internal string? Report { get; init; }
 
     /// <summary>The figures above everything.</summary>
     public IReadOnlyList<Tile> Tiles { get; init; } = [];
@@ -49,14 +54,6 @@ internal sealed record RunStatus
     [JsonInclude]
     internal bool IsLast { get; set; }
 
-    /// <summary>The state of a run that has ended.</summary>
-    internal static string StateAfter(Summary summary) => summary.StopReason switch
-    {
-        StopReason.Diverged or StopReason.LostQuorum => "failed",
-        StopReason.Interrupted or StopReason.StoppedByOperator => "stopped",
-        _ => "done",
-    };
-
     /// <summary>The seconds of a cluster's run so far.</summary>
     [JsonInclude]
     internal double? Seconds { get; set; }
@@ -74,4 +71,13 @@ internal sealed record RunStatus
 
     /// <summary>The processes.</summary>
     public IReadOnlyList<ProcessLine> Processes { get; init; } = [];
+
+    /// <summary>The same without a sign of absent nodes.</summary>
+    internal RunStatus WithAllNodes() =>
+        this with
+        {
+            Tiles = [.. Tiles.Select(tile => tile.Name == "nodes" ? new(tile.Name, $"{Nodes.Count}") : tile)],
+            Nodes = [.. Nodes.Select(node => node.IsThere ? node : node with { IsThere = true, Shade = "plain" })],
+            Edges = [.. Edges.Select(edge => edge.State == "gone" ? edge with { State = "planned" } : edge)],
+        };
 }

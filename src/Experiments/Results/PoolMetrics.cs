@@ -3,30 +3,37 @@ using System.Globalization;
 namespace Gossip.Experiments.Results;
 
 /// <summary>
-/// The hidden files with the measurements of an unfinished pool. No file may grow in a shared folder, so each is a whole table under a
+/// A hidden file with the measurements of an unfinished pool. No file may grow in a shared folder, so each is a whole table under a
 /// new name, until the result brings <c>metrics.csv</c>.
 /// </summary>
-internal static class PoolMetrics
+/// <param name="Name">The file's name.</param>
+/// <param name="Time">The time of its last row.</param>
+/// <param name="Number">Orders the tables of one time.</param>
+/// <param name="IsPaused">Whether somebody had paused the run.</param>
+internal sealed record PoolMetrics(string Name, double Time, long Number, bool IsPaused)
 {
     private const string Ending = ".gossip-metrics";
+    private const string Paused = "paused";
 
-    public static string NameOf(double time, string writer) => FormattableString.Invariant($".{time:F3}-{writer}{Ending}");
+    public static string NameOf(double time, string writer, long number, bool isPaused) =>
+        FormattableString.Invariant($".{time:F3}-{writer}-{number}{(isPaused ? $"-{Paused}" : "")}{Ending}");
 
-    /// <summary>Those among some names, each with the time of its last row. The furthest comes first.</summary>
-    public static (string Name, double Time)[] Among(IEnumerable<string> names) =>
+    /// <summary>Those among some names. The furthest comes first.</summary>
+    public static PoolMetrics[] Among(IEnumerable<string> names) =>
         [
             .. from name in names
             where name.EndsWith(Ending, StringComparison.Ordinal)
-            let time = double.TryParse(name.Split('-')[0].AsSpan(1), CultureInfo.InvariantCulture, out double read) ? read : double.NaN
+            let parts = name[..^Ending.Length].TrimStart('.').Split('-')
+            let time = double.TryParse(parts[0], CultureInfo.InvariantCulture, out double read) ? read : double.NaN
+            let number = long.TryParse(parts.ElementAtOrDefault(2), CultureInfo.InvariantCulture, out long read) ? read : 0
             where time >= 0
-            orderby time descending
-            select (name, time),
+            orderby time descending, number descending
+            select new PoolMetrics(name, time, number, parts[^1] == Paused),
         ];
 
-    /// <summary>The file with the measurements of any run in a folder, which need not exist yet.</summary>
-    public static string LatestIn(Running.RunFolder folder) =>
-        !File.Exists(folder[Running.RunFolder.Metrics])
-        && Among(Directory.GetFiles(folder.Path).Select(Path.GetFileName)!) is [var last, ..]
-            ? folder[last.Name]
-            : folder[Running.RunFolder.Metrics];
+    /// <summary>The furthest table in a folder without <c>metrics.csv</c>; null for none.</summary>
+    public static PoolMetrics? LatestIn(Running.RunFolder folder) =>
+        File.Exists(folder[Running.RunFolder.Metrics])
+            ? null
+            : Among(Directory.GetFiles(folder.Path).Select(Path.GetFileName)!).FirstOrDefault();
 }

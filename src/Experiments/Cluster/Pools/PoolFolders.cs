@@ -109,8 +109,16 @@ internal sealed class PoolFolders
         // It is the generation that was compared, so that all who come to the same verdict begin the same generation.
         _owner!.Join(_generation + (anew ? 1 : 0));
         _generation = _owner.Generation;
+        bool wasStopped = false;
         if (!anew)
             ReadEach(Kept!.List(), Take);
+        if (wasStopped && run.Result is null)
+        {
+            // The stopped result stays behind in its generation. The next one has the state before any deed names it.
+            BytesSaved += _snapshots!.Write(run, _generation + 1);
+            _owner.Join(++_generation);
+            _notice($"note: this run was stopped at time {NumberFormat.Number(run.Time)}, and goes on from there");
+        }
         HasTakenUp = true;
         _saved = (run.State.Version, run.Built);
 
@@ -119,7 +127,9 @@ internal sealed class PoolFolders
             if (run.Inputs.Conflict(snapshot.Identity) is not null)
                 return false;
             bool hasSameEnd = run.Inputs.ConflictWithResult(snapshot.Identity) is null && !run.Inputs.GoesBeyond(snapshot.Identity);
-            run.Merge(snapshot, takesResult: ends && hasSameEnd);
+            bool isStop = ends && PoolRun.WasStopped(snapshot);
+            run.Merge(snapshot, takesResult: ends && hasSameEnd && !isStop);
+            wasStopped |= isStop;
             HasTrained |= hasSameEnd && run.Time > 0;
             return true;
         }
@@ -139,7 +149,8 @@ internal sealed class PoolFolders
             throw inputs.Refusal(difference, folder.Path);
         // Once a pool uses the folder, half of a file may be its own.
         RunOutput.Check(inputs.Experiment, new(folder.Path), isNew: owner.First is null, atSite: true);
-        owner.Join(generation + (difference is not null || (anew && mark is not null) ? 1 : 0));
+        bool replacesResult = mark is not null && (anew || Output.HoldsStoppedResult(mark));
+        owner.Join(generation + (difference is not null || replacesResult ? 1 : 0));
         _hasTakenUpResults = true;
     }
 
@@ -187,7 +198,7 @@ internal sealed class PoolFolders
 
     /// <summary>Looks at the folder of the results, and brings it up to date.</summary>
     /// <exception cref="InputException">The folder belongs to other inputs.</exception>
-    public void FollowResults(PoolRun run, bool isLast) => Output!.Follow(run, HoldResults(run), isLast);
+    public void FollowResults(PoolRun run, bool isLast, bool isPaused = false) => Output!.Follow(run, HoldResults(run), isLast, isPaused);
 
     /// <inheritdoc cref="PoolOutput.Publish"/>
     public Summary Publish(PoolRun run, Setup setup)

@@ -175,7 +175,7 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
     {
         if (folders.Output is not { } output)
             return;
-        await keeper.Try(output.Folder, () => folders.FollowResults(run, isLast));
+        await keeper.Try(output.Folder, () => folders.FollowResults(run, isLast, membership.IsPaused()));
         keeper.Trust(output.Folder);
     }
 }

@@ -25,6 +25,9 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
     /// <summary>The furthest file of measurements at the last look.</summary>
     private string? _seen;
 
+    /// <summary>The number of its own last table, which a mount may list late.</summary>
+    private long _number;
+
     /// <summary>The files of the result on the own disk; null before they are made.</summary>
     private (SharedFolder Folder, Summary Summary)? _made;
 
@@ -45,7 +48,8 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
     /// <param name="run">The run.</param>
     /// <param name="files">The names of the folder's files.</param>
     /// <param name="isLast">Whether the member is leaving.</param>
-    public void Follow(PoolRun run, string[] files, bool isLast)
+    /// <param name="isPaused">Whether somebody has paused the run.</param>
+    public void Follow(PoolRun run, string[] files, bool isLast, bool isPaused)
     {
         if (!Begun.IsCompleted || run.Result is not null)
             return;
@@ -56,23 +60,23 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
                 Put(RunFolder.Experiment, new MemoryStream(Encoding.UTF8.GetBytes(RunFiles.Stamp(StudyOf(run)) + _experiment.Task.Result)));
             _hasBegun = true;
         }
-        (string Name, double Time)[] tables = PoolMetrics.Among(files);
-        string? furthest = tables is [var first, ..] ? first.Name : null;
+        PoolMetrics[] tables = PoolMetrics.Among(files);
+        PoolMetrics? furthest = tables.FirstOrDefault();
         // One member that writes them is enough.
-        bool isKeptUp = furthest != _seen && furthest?.Contains(writer, StringComparison.Ordinal) == false && !isLast;
-        _seen = furthest;
-        if (
-            _measured is not { } table
-            || isKeptUp
-            || files.Contains(ResultMark.Name)
-            || tables.Any(each => each.Time >= Math.Round(table.Time, 3))
-        )
+        bool isKeptUp = furthest?.Name != _seen && furthest?.Name.Contains(writer, StringComparison.Ordinal) == false && !isLast;
+        _seen = furthest?.Name;
+        if (_measured is not { } table || isKeptUp || files.Contains(ResultMark.Name) || furthest?.Time > Math.Round(table.Time, 3))
             return;
+        // A table without a new row shows that the pool is still there.
         byte[] text = Encoding.UTF8.GetBytes(string.Concat(table.Lines().Select(line => $"{line}\n")));
-        folder.Create(PoolMetrics.NameOf(table.Time, writer), to => to.Write(text));
-        foreach ((string old, _) in tables.Skip(2))
-            folder.Delete(old);
+        _number = Math.Max(_number, furthest?.Number ?? 0) + 1;
+        folder.Create(PoolMetrics.NameOf(table.Time, writer, _number, isPaused), to => to.Write(text));
+        foreach (PoolMetrics old in tables.Skip(2))
+            folder.Delete(old.Name);
     }
+
+    /// <summary>Whether the result of a mark is that of a run which somebody has stopped.</summary>
+    public bool HoldsStoppedResult(ResultMark mark) => mark.IsWholeIn(folder) && ReadSummary().StopReason == StopReason.StoppedByOperator;
 
     /// <summary>Stores the result, unless the folder has it, and returns the summary that counts.</summary>
     /// <param name="run">The run.</param>
@@ -134,6 +138,11 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
             if (run.Inputs.GoesBeyond(theirs))
                 return null;
         }
+        return ReadSummary();
+    }
+
+    private Summary ReadSummary()
+    {
         using StreamReader text = new(folder.Open(RunFolder.Summary) ?? throw new FileNotFoundException("the summary is gone"));
         return Summary.FromJson(text.ReadToEnd());
     }
@@ -188,8 +197,8 @@ internal sealed class PoolOutput(SharedFolder folder, FolderOwner owner, string 
 
     private void DeleteMetrics()
     {
-        foreach ((string table, _) in PoolMetrics.Among(folder.List()))
-            folder.Delete(table);
+        foreach (PoolMetrics table in PoolMetrics.Among(folder.List()))
+            folder.Delete(table.Name);
     }
 
     /// <summary>The file is made anew under its old name, so that two writers never mix their bytes.</summary>

@@ -44,6 +44,17 @@ internal sealed class PoolRun(PoolInputs inputs, PoolState state)
     /// <summary>The decisions so far; null for none.</summary>
     public AgreementState? Agreement => state.Read(Decisions) is { } bytes ? Parse(bytes) : null;
 
+    /// <summary>Whether a snapshot has the result of a run that somebody has stopped, and that is thus unfinished.</summary>
+    public static bool WasStopped(Snapshot snapshot)
+    {
+        if (!HasResult(snapshot))
+            return false;
+        PoolState.Part decisions = snapshot.Parts.First(each => each.Part.Name == Decisions).Part;
+        byte[]? result = Parse(decisions.Content.Value.ToArray()).Log.On(Decision.Result)?.Value;
+        // The results of several models and of a user's own loop begin otherwise, and no order stops these.
+        return result is [(byte)'{', ..] && AgreedResult.Unpack<Ending>(result, out _).Reason == StopReason.StoppedByOperator;
+    }
+
     public static bool HasResult(Snapshot snapshot) =>
         snapshot.Parts.Any(each => each.Part is { Name: Decisions, Progress: double.PositiveInfinity });
 
@@ -128,4 +139,7 @@ internal sealed class PoolRun(PoolInputs inputs, PoolState state)
         DecisionLog log = DecisionLog.Parse(bytes[sizeof(long)..]);
         return new(BitConverter.ToInt64(bytes), log, IsOver: log.On(Decision.Result) is not null);
     }
+
+    /// <summary>What the results of all methods have in common.</summary>
+    private sealed record Ending(StopReason Reason);
 }
