@@ -58,8 +58,11 @@ public sealed class A_pool_of_processes : IDisposable
         Answer("pool", "export", "--results", "pool", "--out", "copy")
             .ShouldBe(Answer("job", "export", "--results", "job", "--out", "copy"));
         Answer("pool", "score", "pool", "shards/node-00.csv").ShouldBe(Answer("job", "score", "job", "shards/node-00.csv"));
+        // A page takes a folder for alive in the first seconds after its last file.
+        foreach (string file in Directory.GetFiles(_lab["job"]).Concat(Directory.GetFiles(_lab["pool"])))
+            File.SetLastWriteTimeUtc(file, DateTime.UtcNow.AddMinutes(-1));
         (JsonNode job, JsonNode pool) = (await Page("job"), await Page("pool"));
-        $"{pool["present"]!["state"]}".ShouldBe($"{job["present"]!["state"]}");
+        ($"{job["present"]!["state"]}", $"{pool["present"]!["state"]}").ShouldBe(("lost", "lost"));
         pool["points"]!.AsArray().Count.ShouldBeGreaterThan(1);
 
         (int, string) Answer(string folder, params string[] command)
