@@ -18,16 +18,24 @@ internal static class Browser
         Assert.SkipUnless(Directory.Exists(Path.Combine(Folder, "node_modules", "playwright-core")), "playwright-core is not installed (npm ci in tests/EndToEnd/browser)");
     }
 
-    /// <summary>Runs a script on an address, and gives the JSON that it prints.</summary>
-    public static JsonElement Run(string script, string address)
+    /// <summary>Starts a script. It gets the browser's program, these arguments, and any folder for screenshots.</summary>
+    public static Process Start(string script, params string[] arguments)
     {
-        ProcessStartInfo start = new("node", [Path.Combine(Folder, script), Program!, address, .. Environment.GetEnvironmentVariable("GOSSIP_PICTURES") is { } pictures ? [pictures] : (string[])[]])
+        string[] pictures = Environment.GetEnvironmentVariable("GOSSIP_PICTURES") is { } folder ? [folder] : [];
+        ProcessStartInfo start = new("node", [Path.Combine(Folder, script), Program!, .. arguments, .. pictures])
         {
             WorkingDirectory = Folder,
+            RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        using Process process = Process.Start(start)!;
+        return Process.Start(start)!;
+    }
+
+    /// <summary>Runs a script on an address, and gives the JSON that it prints.</summary>
+    public static JsonElement Run(string script, string address)
+    {
+        using Process process = Start(script, address);
         Task<string> output = process.StandardOutput.ReadToEndAsync(), error = process.StandardError.ReadToEndAsync();
         if (!process.WaitForExit(Effort.Patience(60)))
         {
