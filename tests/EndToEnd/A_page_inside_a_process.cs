@@ -55,7 +55,7 @@ public sealed class A_page_inside_a_process : IDisposable
         (await beside.PostAsync("/api/orders/stop", null, Ended)).StatusCode.ShouldBe(HttpStatusCode.OK);
         one.WaitForExit(Effort.Patience(60)).ShouldBeTrue();
         one.ExitCode.ShouldBe(0);
-        await Until(beside, state => State(state) == "lost");
+        await Until(beside, state => State(state) == "stopped");
     }
 
     /// <summary>The launcher has all data: what it writes to metrics.csv is a metric as well, measures that were asked for included.</summary>
