@@ -40,15 +40,12 @@ public sealed class Network : IModel
         Description = string.Create(CultureInfo.InvariantCulture,
             $"{content}, samples {string.Join('x', Shape)}, {classes} classes, hidden {string.Join(',', options.Hidden)}, {(options.MixesPrecision ? "bfloat16" : IsSingle ? "float32" : "float64")}, seed {options.Seed}");
         (_hostPass, _devicePass, _trials) = (PassSize.For(features, options.Batch, isOnHost: true), PassSize.For(features, options.Batch, isOnHost: false), new(this, options, features));
-        if (options.Processes is { } processes && !_placement.IsCpu) (Remote, _placement) = (new(processes, options, features, classes), Placement.Parse("cpu", ""));
         // on the CPU, since only the nodes tell which devices this process uses
         ThreadModule first = MakeOn(torch.CPU);
         LosesByRow = Check(first, asInSteps: false) is [2];
         (Parameters, Constants, Dimension) = (first.Parameters, first.Constants(), first.Dimension);
         Start = options.Model is null ? first.Get() : FirstParameters.Of(Parameters, IsConvex, options.Seed);
         Return(first);
-        if (options.IsPrepared) Return(Borrow(_placement.Of(0), Start));
-        if (options.IsPrepared || Remote is not null) return;
         _placement = _placement.DealtTo(options.Own, options.Kept);
         IReadOnlyList<string> found = _placement.IsCpu ? [] : _trials.Prepare(_placement.Of(options.FirstNode));
         _placement = _placement.Faster(options.Auto ?? new(), options.FirstNode, () => _trials.Time(_placement.Of(options.FirstNode)));
@@ -122,13 +119,10 @@ public sealed class Network : IModel
     }
 
     /// <summary>Checks the device that it has opened with the first rows that it is given, which are on the host.</summary>
-    internal void CheckFirstDevice(NetworkTrials.OwnRows rows)
+    private void CheckFirstDevice(NetworkTrials.OwnRows rows)
     {
         if (Interlocked.Exchange(ref _isUnchecked, false)) Note(_trials.Examine(_placement.Of(_options.FirstNode), rows));
     }
-
-    /// <summary>The processes that compute in the place of this one; null where it computes itself.</summary>
-    internal RemoteNetwork? Remote { get; }
 
     /// <summary>An objective on any device.</summary>
     internal TorchRows RowsOn(torch.Device device, Table rows, double l2) => _options.ReturnsLoss ? new TorchLoss(this, rows, l2, device) : new TorchObjective(this, rows, l2, device);

@@ -68,12 +68,6 @@ public sealed record NetworkOptions
     /// <summary>What <c>auto</c> stands for in the run; null lets this network choose.</summary>
     internal Objectives.Programs.AutoChoice? Auto { get; init; }
 
-    /// <summary>The processes that compute on the devices in the place of this one; null where it computes itself.</summary>
-    internal Objectives.Programs.IDeviceProcesses? Processes { get; init; }
-
-    /// <summary>Whether this process has set up and checked its device for an equal network.</summary>
-    internal bool IsPrepared { get; init; }
-
     /// <summary>The root seed, for the first parameters of built-in architectures.</summary>
     public ulong Seed { get; init; } = 1;
 

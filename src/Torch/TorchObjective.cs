@@ -76,16 +76,6 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
     /// <inheritdoc/>
     internal override torch.Tensor Sum(torch.Tensor scores, torch.Tensor labels) => torch.nn.functional.cross_entropy(scores, labels, reduction: torch.nn.Reduction.Sum);
 
-    /// <summary>The gradient of the loss of some rows of the host in these rows.</summary>
-    internal torch.Tensor InputGradient(ReadOnlySpan<double> x, torch.Tensor rows, torch.Tensor labels)
-    {
-        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
-        ThreadModule replica = Borrow(x);
-        torch.Tensor slope = DeviceFaults.Guarded(Device, () => InputGradient(replica, rows.to(Device), labels.to(Device)).cpu());
-        Network.Return(replica);
-        return slope;
-    }
-
     /// <inheritdoc/>
     private protected override torch.Tensor Outputs(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => replica.Scores(rows);
 
@@ -100,7 +90,7 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
             torch.Tensor shift = torch.empty(rows.shape, torch.ScalarType.Float64);
             delta.CopyTo(MemoryMarshal.Cast<byte, double>(shift.bytes));
             torch.Tensor moved = rows.Plus(shift.to(rows.dtype).to(rows.device));
-            torch.Tensor slope = Ask(NetworkWork.InputGradient, replica, moved, labels) ?? InputGradient(replica, moved, labels);
+            torch.Tensor slope = InputGradient(replica, moved, labels);
             MemoryMarshal.Cast<byte, double>(slope.cpu().to(torch.ScalarType.Float64).contiguous().bytes).CopyTo(gradient);
         });
         return rows.Plus(found.to(rows.dtype).to(rows.device));

@@ -51,7 +51,7 @@ internal abstract partial class TorchRows
     public int Rows { get; private set; }
 
     /// <summary>A GPU takes a whole batch for each copy of the model, and divides it into passes itself.</summary>
-    public int RowsAtOnce => Device.type == DeviceType.CPU && Network.Remote is null ? RowsOfPass : int.MaxValue;
+    public int RowsAtOnce => Device.type == DeviceType.CPU ? RowsOfPass : int.MaxValue;
 
     /// <inheritdoc/>
     public double L2 { get; }
@@ -88,9 +88,6 @@ internal abstract partial class TorchRows
 
     /// <summary>Whether its gradients mix no precision, whatever the network does.</summary>
     internal bool HasFullPrecision { get; set; }
-
-    /// <summary>The rows that travel together with one copy of the model to another process.</summary>
-    private int RowsOfRequest => DeviceMemory.Stretches(Rows, Features.numel() / Rows + Network.Classes).First().Count;
 
     private torch.Tensor Features => _held.Value.Rows;
 
@@ -156,11 +153,7 @@ internal abstract partial class TorchRows
         try
         {
             torch.Tensor along = To(torch.tensor(v[..Dimension].ToArray()).to(Network.Type));
-            Accumulate(replica, null, (rows, targets) =>
-            {
-                if (Ask(NetworkWork.HessianProduct, replica, rows, targets, along) is not { } product) replica.BackTwice(LossOf(replica, rows, targets), along);
-                else replica.Parts.Gradient.Add(rows.shape[0], product.numel() > 0 ? product : throw new NotSupportedException());
-            });
+            Accumulate(replica, null, (rows, targets) => replica.BackTwice(LossOf(replica, rows, targets), along));
             replica.AddGradient(scale / Rows, result);
             Conversion.Add(scale * L2, v[..Dimension], result);
             return true;
@@ -187,7 +180,11 @@ internal abstract partial class TorchRows
         try
         {
             for (; !rows.IsEmpty; rows = rows[Math.Min(Together, rows.Length)..])
-                if (rows[..Math.Min(Together, rows.Length)] is var some && (IsMoved || Network.Remote is null && (Network.Architecture is null || Network.MixesPrecision) || !TryAddClipped(x, some, clip, sum))) new RowByRow(this).AddClipped(x, some, clip, sum);
+            {
+                ReadOnlySpan<int> some = rows[..Math.Min(Together, rows.Length)];
+                bool needsEachRow = IsMoved || Network.Architecture is null || Network.MixesPrecision;
+                if (needsEachRow || !TryAddClipped(x, some, clip, sum)) new RowByRow(this).AddClipped(x, some, clip, sum);
+            }
         }
         catch (ExternalException error) when (DeviceFaults.Of(error, Device) is { } fault)
         {
@@ -247,14 +244,6 @@ internal abstract partial class TorchRows
     /// <summary>Σφ of what the module has returned for some rows.</summary>
     internal abstract torch.Tensor Sum(torch.Tensor outputs, torch.Tensor targets);
 
-    /// <summary>What the module returns for all rows, on the host.</summary>
-    internal torch.Tensor AllOutputs(ReadOnlySpan<double> x)
-    {
-        List<torch.Tensor> parts = [];
-        Look(x, (outputs, _) => parts.Add(outputs.MoveToOuterDisposeScope()));
-        return parts is [var only] ? only : torch.cat(parts);
-    }
-
     /// <summary>Shows what a module returns for all rows, pass by pass and on the host, beside their targets. Rows of another device visit the module's.</summary>
     internal void Look(ThreadModule replica, Action<torch.Tensor, torch.Tensor> look, bool moves = false, PassSize? pass = null)
     {
@@ -265,13 +254,13 @@ internal abstract partial class TorchRows
         {
             using DeviceMemory.Turn turn = DeviceMemory.TurnOn(replica.Device);
             using DisposeScope scope = torch.NewDisposeScope();
-            int count = Math.Min(RowsOf(pass), Rows - first);
+            int count = Math.Min(pass.Rows, Rows - first);
             torch.Tensor targets = Targets.narrow(0, first, count), outputs;
             try
             {
                 (torch.Tensor rows, torch.Tensor there) = (Features.narrow(0, first, count).to(replica.Device), targets.to(replica.Device));
                 if (moves) rows = Move(replica, rows, there);
-                outputs = Ask(NetworkWork.Outputs, replica, rows, there) ?? Outputs(replica, rows, there).cpu();
+                outputs = Outputs(replica, rows, there).cpu();
             }
             catch (ExternalException error) when (pass.Shrinks(error, count))
             {
@@ -280,8 +269,6 @@ internal abstract partial class TorchRows
             look(outputs, targets.cpu());
             first += count;
         }
-
-        int RowsOf(PassSize size) => Network.Remote is null || moves || size.Rows == 1 ? size.Rows : Math.Max(size.Rows, RowsOfRequest);
     }
 
     /// <summary>What the module returns for some rows: scores, or losses.</summary>
@@ -289,9 +276,6 @@ internal abstract partial class TorchRows
 
     /// <summary>a + δ, for a loss of moved rows.</summary>
     private protected virtual torch.Tensor Move(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => rows;
-
-    /// <summary>Has a process with a GPU do some work with a module's parameters; null where this process computes itself.</summary>
-    private protected torch.Tensor? Ask(NetworkWork work, ThreadModule replica, params torch.Tensor[] given) => Network.Remote?.Ask(work, Node, [replica.Parts.X, .. given]);
 
     /// <summary>The same with the parameters x.</summary>
     private protected void Look(ReadOnlySpan<double> x, Action<torch.Tensor, torch.Tensor> look, bool moves = false, PassSize? pass = null)
@@ -339,12 +323,6 @@ internal abstract partial class TorchRows
         using var use = Keep();
         torch.Tensor index = Index(rows), losses, lengths;
         (torch.Tensor some, torch.Tensor targets) = (To(Features.index_select(0, index)), To(Targets.index_select(0, index)));
-        if (Ask(NetworkWork.ClippedGradient, replica, some, targets, torch.tensor([clip], torch.ScalarType.Float64)) is { } clipped)
-        {
-            Conversion.Add(1, clipped.Download(), sum);
-            Network.Return(replica);
-            return true;
-        }
         using (RowNorms norms = replica.Listen())
             lengths = norms.Of(losses = torch.nn.functional.cross_entropy(replica.Scores(some), targets, reduction: torch.nn.Reduction.None));
         bool isFinite = lengths.isfinite().all().item<bool>();
@@ -382,8 +360,7 @@ internal abstract partial class TorchRows
         long all = index?.shape[0] ?? Rows;
         Accumulate(replica, index, (rows, targets) =>
         {
-            if (Ask(NetworkWork.Gradient, replica, rows, targets) is { } gradient) replica.Parts.Gradient.Add(asMean ? 1.0 / all : 1, gradient);
-            else if (asMean) LossOf(replica, rows, targets).Times(1.0 / all).backward();
+            if (asMean) LossOf(replica, rows, targets).Times(1.0 / all).backward();
             else LossOf(replica, rows, targets).backward();
         });
     }

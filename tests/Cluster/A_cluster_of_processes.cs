@@ -84,25 +84,17 @@ public sealed class A_cluster_of_processes : IDisposable
         Lab.Distance(_lab.Estimates("out").Values, Lab.All).ShouldBeLessThan(1e-6, run.Said);
     }
 
-    [LongFact]
-    public void Goes_on_with_half_of_the_nodes()
+    [FullFact]
+    public void Fails_when_half_of_the_nodes_are_lost_and_goes_on_without_them_once_they_are_excluded()
     {
         Running run = _lab.Start("cluster", "lab.yaml", "--processes", "2", "--out", "out");
         _lab.WaitForTime("out", 4, run);
         Running.Signal(run.Child("p0"), Running.Kill);
         run.Code().ShouldBe(1, run.Said);
-        Lab.Distance(_lab.Estimates("out").Values, [4, 5, 6, 7]).ShouldBeLessThan(1e-6, run.Said);
-    }
-
-    [LongFact]
-    public void Fails_when_most_nodes_are_lost()
-    {
-        Running run = _lab.Start("cluster", "lab.yaml", "--processes", "3", "--out", "out");
-        _lab.WaitForTime("out", 4, run);
-        Running.Signal(run.Child("p0"), Running.Kill);
-        Running.Signal(run.Child("p1"), Running.Kill);
-        run.Code().ShouldBe(1, run.Said);
-        run.Tells("^error: lab lost too many nodes .2 of 8 are left");
+        run.Tells("^error: lab lost too many nodes .4 of 8 are left");
+        Running resumed = _lab.Start("run", "--resume", "out", "--set", "cluster.exclude=0-3");
+        resumed.Code().ShouldBe(0, resumed.Said);
+        Lab.Distance(_lab.Estimates("out").Values, [4, 5, 6, 7]).ShouldBeLessThan(1e-6, resumed.Said);
     }
 
     [LongFact]

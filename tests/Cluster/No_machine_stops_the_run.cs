@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Nodes.Cluster.Reports;
@@ -187,54 +188,31 @@ public sealed class No_machine_stops_the_run
 
     [Theory, InlineData("kill"), InlineData("freeze"), InlineData("hang")]
     public Task Launched_processes_train_on_and_have_all_their_time_with_all_nodes(string accident) => World.Each(5, async world =>
-        {
-            const double End = 300.7;
-            Fleet fleet = new(world, Paced.Replace("1e6", "300.7"), processes: 4, κ: 10, isLaunched: true);
-            await fleet.Trains();
-            Launcher launcher = await Launcher.Of(world, End);
-            await launcher.Follow(seconds: 8 * world.Random.NextDouble());
-            (int victim, double since) = (world.Random.Next(4), world.Now);
-
-            // The absence is longer than the whole run.
-            Strike(world, fleet, victim, accident, seconds: 25);
-            await launcher.Follow(seconds: 24);
-
-            fleet.LongestStall(since).ShouldBeLessThan(5);
-            launcher.Counters.Time.ShouldBeLessThan(End);
-            await launcher.Follow(seconds: 40);
-            launcher.Times.ShouldBe([End, End, End, End]);
-            launcher.Counters.Gradients.ShouldBeGreaterThan(fleet.GradientTimes.Count - 100);
-            (launcher.Counters.Gradients - launcher.Counters.InAbsences.Gradients).ShouldBeInRange(1000, 1400);
-            fleet.Error.ShouldBeLessThan(1e-12);
-        });
-
-    [Fact]
-    public async Task A_launcher_counts_no_work_of_an_absence_in_the_snapshots_before_it()
     {
-        using World world = new();
-        Fleet fleet = new(world, Paced, processes: 4, κ: 10, isLaunched: true);
+        Fleet fleet = new(world, Paced.Replace("error: 1e-8, time: 1e6", "time: 300.7"), processes: 4, κ: 10, isLaunched: true);
         await fleet.Trains();
-        Launcher launcher = await Launcher.Of(world, end: 1e6);
-        await launcher.Follow(seconds: 1);
-        long before = launcher.Counters.Gradients;
-
-        Strike(world, fleet, victim: 2, "hang", seconds: 6);
-        await launcher.Follow(seconds: 9);
-
-        RunCounters[] counts = await launcher.AtSnapshots();
-        launcher.Counters.InAbsences.Gradients.ShouldBeGreaterThan(50);
-        counts.Where(then => then.Gradients <= before).Select(then => then.InAbsences).Distinct().ShouldBe([default]);
-        counts[^1].InAbsences.ShouldBe(launcher.Counters.InAbsences);
-    }
+        await world.Run(8 * world.Random.NextDouble());
+        (int victim, double since) = (world.Random.Next(4), world.Now);
+        // The absence is longer than the whole run.
+        Strike(world, fleet, victim, accident, seconds: 25);
+        await world.Run(24);
+        fleet.LongestStall(since).ShouldBeLessThan(5);
+        ResultOf(fleet).ShouldBeNull();
+        await world.Until(() => ResultOf(fleet) is not null, seconds: 100);
+        MemberResult result = ResultOf(fleet)!;
+        result.Last["time"].ShouldBe(300.7);
+        result.LackingNodes.ShouldBeEmpty();
+        fleet.Error.ShouldBeLessThan(1e-12);
+    });
 
     [Theory, InlineData("{ name: dadao, constants: tuned }", true), InlineData("{ name: ad-psgd, step-size: 0.01 }", false)]
     public async Task Launched_processes_train_or_wait_as_a_job_does_until_they_hear_that_a_node_is_lost(string method, bool trainsOn)
     {
         using World world = new();
-        string keys = $"graph: ring:4\nmethod: {method}\nstop: {{ time: 1e6 }}\ncluster: {{ min-time-scale: 0.02 }}";
+        string keys = $"graph: ring:4\nmethod: {method}\nstop: {{ time: 1e6, error: 1e-300 }}\ncluster: {{ min-time-scale: 0.02 }}";
         Fleet fleet = new(world, keys, processes: 4, κ: 2, isLaunched: true);
         await fleet.Trains();
-        Launcher launcher = await Launcher.Of(world, end: 1e6);
+        Launcher launcher = await Launcher.Of(world);
         int[] others = [0, 1, 2];
 
         fleet.All[3].Kill();
@@ -254,7 +232,7 @@ public sealed class No_machine_stops_the_run
         Fleet fleet = new(world, Keys, processes: 4, isLaunched: true, problem: "timeout: 20");
         Experiment experiment = Experiment.Parse("problem: { loss: process, command: given, timeout: 20 }\n" + Keys, "fleet.yaml");
         await fleet.Trains();
-        Launcher launcher = await Launcher.Of(world, end: 1e6);
+        Launcher launcher = await Launcher.Of(world);
 
         fleet.Hang(node: 2, seconds: 1e6);
 
@@ -403,62 +381,33 @@ public sealed class No_machine_stops_the_run
     private static void Strike(World world, Fleet fleet, int victim, string accident, double seconds) =>
         new Accident(Enum.Parse<Mishap>(accident, ignoreCase: true), victim, seconds).Strike(world, fleet);
 
-    /// <summary>Asks four processes, keeps the run's time and tells them of it, as <c>gossip cluster</c> does.</summary>
-    private sealed class Launcher(World world, ClusterClient client, double end)
+    private static MemberResult? ResultOf(Fleet fleet) =>
+        fleet.All.SelectMany(process => Directory.GetFiles(process["."], MemberRequest.ResultFile, SearchOption.AllDirectories))
+            .Select(file => MemberResult.Parse(File.ReadAllBytes(file)))
+            .FirstOrDefault();
+
+    /// <summary>Asks four processes, and tells them of the lost nodes, as <c>gossip cluster</c> does.</summary>
+    private sealed class Launcher(World world, ClusterClient client)
     {
-        private readonly RunClock _clock = new(end);
         private ProcessReport[] _reports = [];
 
-        public RunCounters Counters { get; } = new();
+        public int[] Lost { set => client.Lost = value; }
 
-        public int[] Lost { get; set; } = [];
-
-        /// <summary>The run's time at each node that answered last.</summary>
-        public double[] Times { get; private set; } = [];
-
-        public static async Task<Launcher> Of(World world, double end) =>
-            new(
-                world,
-                (await world.Await(ClusterDiscovery.Find(world.Command("p0"), TimeSpan.FromSeconds(30), default)))!.Value.Client,
-                end
-            );
+        public static async Task<Launcher> Of(World world) =>
+            new(world, (await world.Await(ClusterDiscovery.Find(world.Command("p0"), TimeSpan.FromSeconds(30), default)))!.Value.Client);
 
         public int[] NeverReturning(Experiment experiment) =>
             AbsenceRules.NeverReturning(experiment, _reports, client.Platform.GetUtcNow());
-
-        /// <summary>The counts at each snapshot that all processes have, in order.</summary>
-        public async Task<RunCounters[]> AtSnapshots()
-        {
-            client.LastSnapshot = 0;
-            ProcessReport[] answers = await Ask();
-            Counters.Take(answers);
-            IEnumerable<Snapshot[]> byTime = answers
-                .SelectMany(answer => answer.Snapshots!)
-                .GroupBy(each => each.Time, (_, all) => all.ToArray());
-            return [.. byTime.Where(all => all.Length == answers.Length).Select(Counters.At)];
-        }
 
         public async Task Follow(double seconds)
         {
             for (double until = world.Now + seconds; world.Now < until; await world.Run(0.2))
             {
-                ProcessReport[] answers = await Ask();
-                if (_clock.Last == ClockReading.None)
-                    _clock.Continue(0, new(0, 0));
-                _clock.Take(ClockReading.Of(answers));
-                _reports = [.. answers.Select(_clock.InRunTime)];
-                Counters.Take(_reports, movesTime: _reports.All(report => report is { Away.Count: 0, IsStarting: false }));
-                client.News = new(_clock.Uncounted, Lost);
-                Times = [.. _reports.SelectMany(report => report.Nodes).Select(node => node.Time)];
+                IEnumerable<Task<ProcessReport?>> asked = Enumerable
+                    .Range(0, 4)
+                    .Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
+                _reports = [.. (await world.Await(Task.WhenAll(asked))).OfType<ProcessReport>()];
             }
-        }
-
-        private async Task<ProcessReport[]> Ask()
-        {
-            IEnumerable<Task<ProcessReport?>> asked = Enumerable
-                .Range(0, 4)
-                .Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
-            return [.. (await world.Await(Task.WhenAll(asked))).OfType<ProcessReport>()];
         }
     }
 }

@@ -83,7 +83,7 @@ public sealed class Onlookers_fetch_no_large_model : IAsyncDisposable
 
     private void Answer(int dimension)
     {
-        _ = new ReportHandler(_process, detail => Task.FromResult(Report(detail)), () => Task.CompletedTask, _ => { });
+        _ = new ReportHandler(_process, detail => Task.FromResult(Report(detail)), _ => { });
 
         ProcessReport Report(Detail detail)
         {

@@ -85,7 +85,6 @@ public sealed class The_table_of_absences
         return policy.Mode switch
         {
             AbsenceMode.TrainOn => $"train on, {policy.WaitForReturn} s",
-            AbsenceMode.StandStill => $"wait {policy.WaitForReturn} s",
             AbsenceMode.Majority when pauses => $"wait {policy.WaitForReturn} s",
             _ => "go on",
         };

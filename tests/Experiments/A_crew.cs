@@ -14,7 +14,7 @@ public class A_crew
         if (OperatingSystem.IsWindows()) Assert.Skip("there is no sh");
         await using ProcessSupervisor supervisor = new(new() { Command = ["sh", "-c", Short] }, "run.yaml", null, null, new Dictionary<string, string>(), [[0], [1]]);
         await supervisor.Start(TestContext.Current.CancellationToken);
-        while (supervisor.Alive > 0) await Task.Delay(10, TestContext.Current.CancellationToken);
+        while (supervisor.Expected.Any()) await Task.Delay(10, TestContext.Current.CancellationToken);
         supervisor.Look();
         (supervisor.Left, supervisor.Deaths).ShouldBe((1, 1));
     }

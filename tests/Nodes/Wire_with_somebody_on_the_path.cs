@@ -42,7 +42,8 @@ public class Wire_with_somebody_on_the_path
             a.Transport.TrySend(b.Address, Inbox.Header(sequence: k), [k]).ShouldBeTrue();
             records[k] = await (k == 1 ? record : Record(from));
         }
-        byte[] order = new ReportWire { Ask = "leave" }.ToBytes(), frame = new byte[Encoder.WholeSize(ReportWire.Header.Size(order.Length), order.Length)];
+        byte[] order = new ReportWire { Ask = "order", Order = OperatorCommand.Stop }.ToBytes();
+        byte[] frame = new byte[Encoder.WholeSize(ReportWire.Header.Size(order.Length), order.Length)];
         Encoder.Control(frame, ReportWire.Header, order);
         uint next = 1;
         Frame.Stamp(frame, ref next);

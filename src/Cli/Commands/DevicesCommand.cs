@@ -1,14 +1,14 @@
 using System.CommandLine;
-using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Cluster.Launch;
 
 namespace Gossip.Cli.Commands;
 
-/// <summary><c>gossip devices</c>: the helper of <c>gossip cluster</c> that owns the GPUs before and after the nodes do.</summary>
+/// <summary><c>gossip devices</c>: makes trials on the GPUs for <c>gossip cluster</c>, before the members start.</summary>
 internal static class DevicesCommand
 {
     public static Command Create()
     {
-        Command command = new(DeviceServer.Command, "Compute on the GPUs for the launcher that has started this process.")
+        Command command = new(TrialProcess.Command, "Make trials on the GPUs for the launcher that has started this process.")
         {
             Hidden = true,
         };
@@ -18,9 +18,9 @@ internal static class DevicesCommand
 
     private static int Run(ParseResult parsed)
     {
-        // The launcher hears Ctrl-C too, and still has its last model measured.
+        // The launcher hears Ctrl-C too, and then ends this process.
         using Signals signals = new();
-        DeviceServer.Help(Console.Error.WriteLine);
+        TrialProcess.Answer(Console.In, Console.Out, Console.Error.WriteLine);
         return ExitCode.Done;
     }
 }

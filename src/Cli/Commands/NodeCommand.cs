@@ -2,6 +2,8 @@ using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Hosting;
+using Gossip.Experiments.Cluster.Launch;
+using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Live;
@@ -50,7 +52,8 @@ internal static class NodeCommand
         if (events is not null) OutputFile.Of(parsed, NodeOptions.Events.Place(parsed), events, Experiments.Results.FileMark.Events);
         if (isVirtual && folder is not null) throw InputException.At(Out.Name, "a folder", "none: in virtual time, 'gossip cluster' writes the results");
         bool hasPage = SiteSettings.Of(parsed) is not null;
-        if (parsed.GetValue(Measure) && (!hasPage || isVirtual)) throw InputException.At("--measure", hasPage ? "a run in virtual time" : "no page", hasPage ? "a run in real time" : "--http as well");
+        bool withParent = parsed.GetValue(WithParent), measuresPage = parsed.GetValue(Measure) && !withParent;
+        if (measuresPage && (!hasPage || isVirtual)) throw InputException.At("--measure", hasPage ? "a run in virtual time" : "no page", hasPage ? "a run in real time" : "--http as well");
         using GossipNode node = new(experiment, NodeOptions.Of(parsed, NodeOptions.Name, NodeOptions.Host, NodeOptions.Port) with
         {
             Name = NodeOptions.Name.Of(parsed) ?? (layout is null ? null : NodeOptions.ReplicaName(parsed, layout)),
@@ -66,11 +69,16 @@ internal static class NodeCommand
             Checkpoint = NodeOptions.Checkpoint.Of(parsed) ?? UsualCheckpoints(experiment, folder),
             Events = events,
             IsInsecure = parsed.GetValue(NodeOptions.Insecure),
-            WithParent = parsed.GetValue(WithParent),
+            WithParent = withParent,
+            ReadsAllRows = withParent && parsed.GetValue(Measure),
             // in virtual time rates must be the very bits of whoever drives the run, who left its plan beside the file
             Plans = isVirtual ? new(Path.GetDirectoryName(Path.GetFullPath(file))!) : null,
         });
-        return new ClusterProcess(parsed, node) { MeasuresError = parsed.GetValue(Measure) }.Run();
+        bool hasClocks = experiment is { Profile.EndsByItself: false, Serves: false };
+        Action<MemberSight>? tellParent = withParent && hasClocks ? TellParent : null;
+        return new ClusterProcess(parsed, node) { MeasuresError = measuresPage, Measured = tellParent }.Run();
+
+        static void TellParent(MemberSight sight) => Console.Out.WriteLine(LaunchedRecord.LineOf(sight.Row!));
     }
 
     /// <summary>A service saves even where nobody has named a folder. The processes of one machine can share this one.</summary>

@@ -39,10 +39,7 @@ internal static class DeviceChoice
     /// <param name="experiment">The experiment.</param>
     /// <param name="own">The nodes of a cluster's process; null for all.</param>
     public static ILinearDevices? OfLinear(Experiment experiment, IReadOnlyList<int>? own) =>
-        experiment.Problem.Device is null or Cpu ? null
-        : !experiment.OnlyMeasures ? Open(experiment, own)
-        : experiment.Processes is { } processes && Support.PlaceRules.ScoresInProcesses(experiment) ? new LaunchedRows.Devices(processes)
-        : null;
+        experiment.Problem.Device is null or Cpu || experiment.OnlyMeasures ? null : Open(experiment, own);
 
     /// <summary>The table of a stream with its devices, and their notes.</summary>
     public static TableReader? For(Experiment experiment, TableReader? table, IReadOnlyList<int>? own)

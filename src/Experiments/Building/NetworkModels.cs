@@ -48,7 +48,7 @@ internal static class NetworkModels
     private static NetworkOptions Options(Experiment experiment)
     {
         NetworkSettings settings = experiment.Problem.Network!;
-        bool isOnCpu = experiment is { OnlyMeasures: true, Processes: null };
+        bool isOnCpu = experiment.OnlyMeasures;
         return new()
         {
             Model = settings.Model,
@@ -63,7 +63,6 @@ internal static class NetworkModels
             Batch = DeviceChoice.BatchOf(experiment),
             Auto = experiment.Auto,
             Kept = experiment.Kept,
-            Processes = experiment.Processes,
             IsSingle = settings.Type == "float32",
             AllowsTf32 = settings.MixedPrecision == "tf32" && !isOnCpu,
             MixesPrecision = settings.MixedPrecision == "bfloat16" && !(isOnCpu && settings.Device != DeviceChoice.Cpu),

@@ -111,7 +111,6 @@ internal static partial class ProgramProblems
             Devices = [.. (devices ?? Enumerable.Repeat("cpu", nodes)).Take(Math.Min(threads, nodes))],
             SpareCopies = all is null ? spare : 0,
             Shares = all?.Count ?? 1,
-            Remote = !isOnline && experiment is { OnlyMeasures: true, Processes: { } processes } && all?.FirstOrDefault(device => device != DeviceChoice.Cpu) is { } gpu ? new(processes, gpu) : null,
             Patience = TimeSpan.FromSeconds(settings.Timeout),
             Log = setup.Log,
             Place = place,

@@ -154,11 +154,11 @@ public sealed record Experiment
     /// <summary>How the run is audited; null for not at all.</summary>
     internal AuditOptions? Audit { get; init; }
 
-    /// <summary>Whether other processes run the nodes. This one then opens no device: it asks <see cref="Processes"/>, or computes on the CPU.</summary>
+    /// <summary>Whether other processes run the nodes. This one then opens no device, and computes on the CPU.</summary>
     internal bool OnlyMeasures { get; init; }
 
-    /// <summary>The processes that compute on GPUs for the launcher of a cluster; null elsewhere.</summary>
-    internal Objectives.Programs.IDeviceProcesses? Processes { get; init; }
+    /// <summary>Has another process find the value of a key by trials on the GPUs, and returns its answer; null where none does.</summary>
+    internal Func<Experiment, string, string[]>? Trials { get; init; }
 
     /// <summary>What <c>problem.device: auto</c> stands for in this run; null before it is set up.</summary>
     internal Objectives.Programs.AutoChoice? Auto { get; init; }
@@ -257,7 +257,7 @@ public sealed record Experiment
     internal Experiment With(string key, object value) =>
         Of(Source.With([Source.Default(key, value)]), Source.Name) with
         {
-            Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Processes = Processes,
+            Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Trials = Trials,
             Auto = Auto, Kept = Kept, DeviceNotes = DeviceNotes, Given = Given,
         };
 

@@ -14,6 +14,9 @@ internal static class NodeCheckpoints
     /// <summary>The ending of a <see cref="RestartPoint"/>.</summary>
     public const string Restart = ".gossip-restart";
 
+    /// <summary>The ending of the folder that a member of <c>gossip cluster</c> has while the command runs.</summary>
+    public const string OfMember = ".gossip-member";
+
     /// <summary>The name under which <c>gossip cluster</c> stores the identity of all its processes.</summary>
     public const string Launcher = "gossip-cluster";
 

@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Running;
 /// <summary>Replaces <c>problem.device: auto</c> by the device that it stands for, so that the stored experiment repeats the run.</summary>
 internal static class AutoDevice
 {
-    private const string Key = "problem.device";
+    public const string Key = "problem.device";
 
     /// <summary>Readies the choice, which is made while the problem is built.</summary>
     public static Experiment Before(Experiment experiment, SetupOptions? options)
@@ -15,7 +15,7 @@ internal static class AutoDevice
             return experiment;
         if (options?.Folder is { } folder)
             return AsStored(experiment, folder[RunFolder.Experiment]);
-        return experiment.Processes is not null && DeviceChoice.WhyNoGpu(experiment) is { } why
+        return experiment.Trials is not null && DeviceChoice.WhyNoGpu(experiment) is { } why
             ? Named(experiment, DeviceChoice.Cpu, why)
             : experiment with
             {
@@ -26,9 +26,9 @@ internal static class AutoDevice
     /// <summary>A launcher opens no device. It has the choice made for all its processes, once the experiment leaves nothing else open.</summary>
     public static Experiment ForProcesses(Experiment experiment)
     {
-        if (experiment is not { Processes: { } processes, Auto.PrefersGpus: false } || DeviceChoice.Of(experiment) != AutoChoice.Word)
+        if (experiment is not { Trials: not null, Auto.PrefersGpus: false } || DeviceChoice.Of(experiment) != AutoChoice.Word)
             return experiment;
-        (string device, string note) = RemoteTuning.Choose(processes, experiment);
+        (string device, string note) = DeviceTrials.Choose(experiment);
         return Named(experiment, device, note);
     }
 

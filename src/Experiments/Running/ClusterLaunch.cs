@@ -21,9 +21,6 @@ public sealed record ClusterLaunch
     /// <summary>Whether the processes log the steps of their protocol.</summary>
     internal bool IsVerbose { get; init; }
 
-    /// <summary>Who computes on the GPUs for the launcher; null where the run has none.</summary>
-    internal Objectives.Programs.IDeviceProcesses? Devices { get; init; }
-
     /// <summary>Shown the cluster several times a second; null shows it to nobody.</summary>
     internal Action<ClusterSnapshot>? Seen { get; init; }
 }

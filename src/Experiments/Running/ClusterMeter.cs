@@ -1,45 +1,49 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
-using Gossip.Topology;
+using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Processes;
 
-/// <summary>Measures one kind of run on a cluster from what its processes say.</summary>
+/// <summary>
+/// Reads the reports of a cluster's processes with the rows of all nodes at hand. It gives what no sum does, such as the distance to the
+/// optimum and the regret, and it writes the final state.
+/// </summary>
 internal abstract class ClusterMeter : IWitness, IDisposable
 {
-    /// <summary>The start of the run.</summary>
-    public abstract Row Start { get; }
+    /// <summary>The column with the distance to the optimum of all nodes, also of those that are given up.</summary>
+    public const string ErrorOfAll = "relative_squared_distance_of_all";
 
-    /// <summary>|xᵢ − x*|² of every node as it was last heard of; null where no optimum is known.</summary>
-    public virtual IReadOnlyList<double>? NodeErrors => null;
+    protected const string Error = "relative_squared_distance";
 
-    /// <summary>The graph when everybody is there; null of a run with a server.</summary>
-    public virtual Graph? Graph => null;
+    /// <summary>The start of the run, which is measured at first use.</summary>
+    public Row Start => field ??= MeasureStart();
+
+    /// <summary>|xᵢ − x*|² of every node, for a page; null where the optimum or an estimate is not known.</summary>
+    public virtual IReadOnlyList<double>? NodeErrors(Turnout? turnout) => null;
+
+    /// <summary>The scores of the final model, where the members have summed them; null computes them here.</summary>
+    public ModelMetrics? Summed { get; set; }
 
     /// <inheritdoc/>
     public abstract string Digest { get; }
 
-    /// <summary>What a reader of real time, of deaths and of absences should know, as sentences that end.</summary>
-    public abstract (string RealTime, string Deaths, string Absence) Cautions { get; }
+    /// <summary>The value of <see cref="ErrorOfAll"/> at the last measurement.</summary>
+    public double LastErrorOfAll { get; protected set; } = double.NaN;
 
-    /// <summary>What else the reader should know, a sentence each.</summary>
-    public virtual IEnumerable<string> Doubts => [];
+    /// <summary>Measures the estimates in the reports of some nodes, at the time and the counts of a row; null where they have none.</summary>
+    public Row? Measure(Turnout turnout, Row counts)
+    {
+        // Errors are relative to the start.
+        _ = Start;
+        return MeasureNow(turnout, counts);
+    }
 
-    /// <summary>Whether <see cref="End"/> has brought a trained model.</summary>
-    public virtual bool HasModel => true;
+    /// <summary>Takes reports with all rows as the final state. Returns them with the estimates alone; null where they have no model.</summary>
+    public abstract Turnout? End(Turnout turnout);
 
-    /// <summary>Measures; null while nothing has begun.</summary>
-    public abstract Measurement? Measure(IReadOnlyList<ProcessReport> reports, RunCounters counters);
-
-    /// <summary>How many releases a node has asked of its privacy account, as far as has been heard.</summary>
-    public abstract double Releases(int node, RunCounters counters);
-
-    /// <summary>Whether it ends here for a reason of its own kind.</summary>
-    public virtual StopReason? Judge(Measurement reading) => null;
-
-    /// <summary>Takes in all rows of the end, and the last measurement where these say more.</summary>
-    public abstract Measurement? End(IReadOnlyList<ProcessReport> reports, RunCounters counters);
+    /// <summary>How many releases a node has asked of its privacy account, after so many gradients.</summary>
+    public virtual double Releases(int node, long gradients) => gradients;
 
     /// <summary>Puts together what processes have recorded.</summary>
     public virtual void Merge(TextWriter text, IEnumerable<string> recordings) => EventFile.Merge(text, recordings);
@@ -52,4 +56,8 @@ internal abstract class ClusterMeter : IWitness, IDisposable
 
     /// <inheritdoc/>
     public virtual void Dispose() => GC.SuppressFinalize(this);
+
+    protected abstract Row MeasureStart();
+
+    protected abstract Row? MeasureNow(Turnout turnout, Row counts);
 }

@@ -50,6 +50,9 @@ internal interface IMemberContext
     /// <summary>Whether the member wants a result; else it runs beyond <c>stop</c>.</summary>
     bool Ends { get; }
 
+    /// <summary>Whether <c>gossip cluster</c> has started the member. The columns of its measurements are then those of its file.</summary>
+    bool WithParent { get; }
+
     /// <summary>Carries open sums through changes of the members; null where such a change discards them.</summary>
     Carryover? Carryover { get; }
 

@@ -203,9 +203,6 @@ internal abstract class Setup : IDisposable
     /// <summary>How long a trial of a step size runs.</summary>
     internal virtual double TrialTime => StepSearch.Gradients;
 
-    /// <summary>How many gradients some nodes should have taken by a time; 0 where that is not known.</summary>
-    internal virtual double ExpectedGradients(double time, IEnumerable<int> nodes) => 0;
-
     /// <summary>Parameters as a linear model of a table's columns; null for other models.</summary>
     internal virtual TrainedModel? LinearModel(ReadOnlySpan<double> x) =>
         Data?.Scored is { OfRows: { } loss, Features: { } features } ? TrainedModel.Of(loss, features, x[..Dimension]) : null;

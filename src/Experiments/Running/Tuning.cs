@@ -44,8 +44,8 @@ internal static class Tuning
     public static (double Step, int Trials, Problem? Problem) Search(Experiment experiment, string key, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
         using Setup any = make(experiment.With(key, 1).InOneProcess(), options);
-        (double? γ, int trials) = experiment.Processes is { } processes && DeviceChoice.Of(experiment) != DeviceChoice.Cpu
-            ? RemoteTuning.Search(processes, experiment, key)
+        (double? γ, int trials) = experiment.Trials is not null && DeviceChoice.Of(experiment) != DeviceChoice.Cpu
+            ? DeviceTrials.Search(experiment, key)
             : Try(experiment, key, any, options, make);
         string until = NumberFormat.Number(Math.Min(experiment.Stop.Time ?? double.PositiveInfinity, any.TrialTime));
         return (γ ?? throw InputException.At(experiment.Source.PlaceOf(key), $"no size that lowers the loss until time {until}", "a step size, or a longer stop.time"), trials, any.Data);

@@ -63,17 +63,17 @@ public static class Runner
         RunExports.Check(experiment);
         bool isCluster = experiment.Runtime.Kind == RuntimeSettings.Cluster;
         if (isCluster) Building.DeviceChoice.RequireOfLinear(experiment);
-        using DeviceProcesses? devices = isCluster && options.Cluster is { } launch && DeviceProcesses.AreWanted(experiment) ? new(launch, options.Planning) : null;
-        experiment = experiment with { OnlyMeasures = isCluster, Processes = devices };
-        if (devices is not null) options = options with { Cluster = options.Cluster! with { Devices = devices } };
+        experiment = experiment with { OnlyMeasures = isCluster };
+        if (isCluster && options.Cluster is not null)
+            experiment = experiment with { Trials = (open, key) => TrialProcess.Ask(open, key, options) };
         if (options.Compares && experiment.Privacy is not null) options = options with { Parsed = new() };
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");
         using EarlierResult earlier = new(options.Folder, options.Replace, options.Notice);
         options = options with { Earlier = earlier };
-        bool hasMembers = (isCluster && experiment.Profile.IsFit) || (experiment.Runtime.IsReal && experiment.Profile.IsOfPeers);
-        RunResult? result = hasMembers ? MemberCluster.Run(experiment, options)
-            : experiment.Runtime.IsReal ? ClusterRunner.Run(experiment, options, mustContinue)
+        bool hasMembers = experiment.Runtime.IsReal || (isCluster && experiment.Profile.IsFit);
+        RunResult? result = hasMembers
+            ? MemberCluster.Run(experiment, options, mustContinue)
             : RunInVirtualTime(experiment, options, services);
         if (result is null) return null;
         RunExports.Write(experiment.Record, new(options.Folder));

@@ -131,19 +131,9 @@ internal sealed class ObjectiveProgram : IDisposable, IFreesRows
     /// <summary>Whether all copies can still answer.</summary>
     internal bool IsRunning => _copies.All(copy => copy.IsRunning);
 
-    /// <summary>Whether copies in other processes answer <see cref="Ask"/>.</summary>
-    internal bool IsRemote => _options.Remote is not null;
-
     /// <summary>The value and the text of an answer at x; NaN where x is no point. A gradient goes into y.</summary>
     internal (double Value, string Text) Ask(Request request, string text, ReadOnlySpan<double> x, Span<double> y = default)
     {
-        if (_options.Remote is { } remote)
-        {
-            double[] vector = x.ToArray();
-            (double, string) answer = remote.Ask(_options, request, text, vector);
-            if (request.Operation == Operation.Gradient) vector.CopyTo(y);
-            return answer;
-        }
         using ProgramLoan loan = Borrow();
         if (!loan.Copy.Vectors.TryPut(x)) return (double.NaN, "");
         double value = loan.Copy.Ask(request, text);
@@ -198,19 +188,17 @@ internal sealed class ObjectiveProgram : IDisposable, IFreesRows
         bool waits = computed >= 0 && GradientSeconds > ShortestWait && _copies[0].ProcessorSeconds - computed < GradientSeconds / 4;
         if (waits) AddSpareCopies(node);
         if (!isRepeatable) return false;
-        foreach (ProgramCopy copy in _copies.Skip(IsRemote ? _copies.Count : 1))
+        foreach (ProgramCopy copy in _copies.Skip(1))
             if (!Gradient(copy).AsSpan().SequenceEqual(first)) throw copy.Failure(" answers another gradient in each copy; draw its random numbers from a fixed seed, such as gossip.seed");
         return true;
 
         double[] Gradient(ProgramCopy copy)
         {
             long began = Stopwatch.GetTimestamp();
-            double[]? remote = IsRemote ? new double[Start.Length] : null;
-            if (remote is not null) Ask(new(Operation.Gradient, node), "", Start, remote);
-            else if (copy.Vectors.TryPut(Start)) copy.Ask(new(Operation.Gradient, node));
+            if (copy.Vectors.TryPut(Start)) copy.Ask(new(Operation.Gradient, node));
             // a copy's first gradient may include compiling or loading
             if (copy == _copies[0]) GradientSeconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
-            return remote ?? copy.Vectors.Answer();
+            return copy.Vectors.Answer();
         }
     }
 

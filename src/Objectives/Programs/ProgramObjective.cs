@@ -74,11 +74,8 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
         return loan.Copy.Vectors.TryPut(x) ? loan.Copy.Ask(new(Operation.Loss, node, draw)) : double.NaN;
     }
 
-    public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
-    {
-        if (program.IsRemote) program.Ask(new(Operation.Gradient, node, draw), "", x, gradient);
-        else Answer(new(Operation.Gradient, node, draw), x, gradient);
-    }
+    public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient) =>
+        Answer(new(Operation.Gradient, node, draw), x, gradient);
 
     public void AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
     {

@@ -50,7 +50,4 @@ internal sealed record ProgramOptions
 
     /// <summary>Whether the saved model may have nothing of the rows beside x, which the program learns from OBJECTIVE_PRIVATE.</summary>
     internal bool IsPrivate { get; init; }
-
-    /// <summary>The copies on GPUs that measure, save and differentiate for this process, whose own copy only describes the model; null for none.</summary>
-    internal RemoteProgram? Remote { get; init; }
 }

@@ -115,7 +115,7 @@ public class Long_reports
             StallLimit = TimeSpan.FromMinutes(5),
         };
         await using Transport lane = TcpTransport.Start(options, HandshakeFrame.ThisVersion);
-        _ = new ReportHandler(lane, _ => Task.FromResult(sent), () => Task.CompletedTask, _ => { });
+        _ = new ReportHandler(lane, _ => Task.FromResult(sent), _ => { });
 
         Task<ProcessReport?> asked = Ask(lane);
         using TcpClient asker = await link.AcceptTcpClientAsync(stop);
@@ -143,7 +143,7 @@ public class Long_reports
     internal static async Task<ProcessReport?> Carry(ProcessReport sent)
     {
         await using Transport lane = StartLane();
-        _ = new ReportHandler(lane, _ => Task.FromResult(sent), () => Task.CompletedTask, _ => { });
+        _ = new ReportHandler(lane, _ => Task.FromResult(sent), _ => { });
         return await Ask(lane);
     }
 

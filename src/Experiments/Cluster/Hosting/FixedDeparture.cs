@@ -23,7 +23,10 @@ internal sealed class FixedDeparture(RunningProcess process) : IDeparture
         NodeAssignment? next = process.Exit?.Next;
         process.Health.Wait(next is null ? "it is leaving" : "it is switching to other nodes");
         await nodes.Role.Stop().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (nodes.Ended.IsCompleted)
+        // A parent fetches the final state of the nodes, and then ends the process.
+        if (nodes.Ended.IsCompletedSuccessfully && process.Plan.Options.WithParent)
+            await process.Stopped;
+        else if (nodes.Ended.IsCompleted)
             await process.Within(Linger, process.Stopped);
         bool withAll = process.Observer.Parent.IsCompletedSuccessfully || nodes.Ended.IsCompletedSuccessfully;
         long numbers = (long)nodes.Setup!.OwnNodes.Count * nodes.Setup.Dimension;

@@ -1,5 +1,6 @@
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Results;
 using Gossip.Nodes.Cluster.Process;
 
 namespace Gossip.Experiments.Cluster.Hosting;
@@ -43,7 +44,7 @@ internal sealed class FixedNodes(RunningProcess process, Verdict earlier) : INod
         Verdict verdict = Interlocked.Exchange(ref earlier, Verdict.Keep);
         return new(process, plan, process.Options, request => request with { Out = plan.Options.Folder ?? OfParent(), Verdict = verdict });
 
-        string? OfParent() => plan.Options.WithParent ? Path.Combine(process.Files.Checkpoints!.Folder, plan.Name) : null;
+        string? OfParent() => plan.Options.WithParent ? process.Files.Checkpoints?.OwnFile(NodeCheckpoints.OfMember) : null;
     }
 
     public Task FetchCheckpoints(Incarnation nodes)

@@ -200,8 +200,11 @@ public sealed record GossipNodeOptions
     /// <summary>Whether the process runs beyond the experiment's <c>stop</c>, until somebody stops it.</summary>
     internal bool IsEndless { get; init; }
 
-    /// <summary>Whether the process belongs to <c>gossip cluster</c>, which measures and ends the run.</summary>
+    /// <summary>Whether the process belongs to <c>gossip cluster</c>, which shows the run and writes its results.</summary>
     internal bool WithParent { get; init; }
+
+    /// <inheritdoc cref="Cluster.Members.MemberRequest.ReadsAllRows"/>
+    internal bool ReadsAllRows { get; init; }
 
     /// <summary>The file for the nodes' events; null records none.</summary>
     internal string? Events { get; init; }

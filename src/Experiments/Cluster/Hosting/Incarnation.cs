@@ -150,6 +150,7 @@ internal sealed class Incarnation : IDisposable
         {
             Ends = (!_plan.Options.IsEndless || _plan.Options.WithParent) && Role.Trains,
             WithParent = _plan.Options.WithParent,
+            ReadsAllRows = _plan.Options.ReadsAllRows,
             Checkpoints = _process.Files.Checkpoints,
             Hashes = _process.Hashes,
             Ledger = _process.Files.Ledger,

@@ -57,7 +57,9 @@ internal sealed class ProcessFiles : IDisposable
 
     /// <summary>The checkpoints of a process; null where it keeps none, and in a pool.</summary>
     public static MemberCheckpoints? CheckpointsOf(ProcessPlan plan) =>
-        plan.CheckpointFolder is { } folder && !plan.Options.AnyNodes ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation) : null;
+        plan.CheckpointFolder is { } folder && !plan.Options.AnyNodes
+            ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation) { HasParent = plan.Options.WithParent }
+            : null;
 
     public void Dispose()
     {

@@ -58,9 +58,6 @@ internal sealed record ProcessPlan(
         : Options.IsEndless ? ClusterKind.Endless
         : ClusterKind.Job;
 
-    private Running.MeasurementSchedule Agenda =>
-        new(Experiment.Record.Every, Experiment.Record.At, Experiment.Stop.Time ?? double.PositiveInfinity);
-
     /// <summary>The plan of a process that was given its nodes.</summary>
     /// <exception cref="InputException">An option is wrong, or does not suit the experiment.</exception>
     public static ProcessPlan Of(Experiment experiment, GossipNodeOptions options)
@@ -174,11 +171,8 @@ internal sealed record ProcessPlan(
                 !HasServer && Experiment.Cluster.MinTimeScale == Settings.ClusterSettings.UsualMinTimeScale
                     ? 0
                     : Experiment.Cluster.MinTimeScale,
-            // Spent privacy is known only for the present.
-            SnapshotAfter = Options.WithParent && Experiment.Privacy is null ? Agenda.SparseAfter : null,
             IsUnattended = Options is { IsEndless: true, WithParent: false },
             DivergenceAdvice = Families.Graphs.GraphDescription.CureOfDivergence(Experiment, problem: null),
-            EndsAt = (Options.WithParent ? Experiment.Stop.Time : null) ?? double.PositiveInfinity,
             Wall = Options.TimeProvider,
         };
 

@@ -103,8 +103,6 @@ internal sealed class RunningProcess(ProcessPlan asked, ProcessFiles files, Proc
         if (_isIntroduced)
             return;
         _isIntroduced = true;
-        if (Plan.Options.WithParent)
-            DeviceServer.Offer(nodes.Setup!);
         // A parent has printed all notes, but it opens no device.
         foreach (string note in nodes.Setup!.Warnings.Where(note => Plan.Experiment.DeviceNotes?.Contains(note) ?? true))
             Observer.Tell($"note: {note}");
@@ -139,6 +137,9 @@ internal sealed class RunningProcess(ProcessPlan asked, ProcessFiles files, Proc
     private void Notice(NoticeKind kind, string line)
     {
         // A site and a pool say by name who is there. The nodes' words on members and pauses would only repeat that.
+        // A parent says itself when its members pause.
+        if (kind == NoticeKind.Pause && Plan.Options.WithParent && !Observer.IsVerbose)
+            return;
         if (kind == NoticeKind.General || (Plan.Invitation is null && (!Options.Ownership.TellsOfMembers || Observer.IsVerbose)))
             Observer.Tell(line);
         Observer.Note(line);

@@ -13,8 +13,8 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// <summary>The role of a process that trains: its family builds the nodes, and a host of their kind runs them.</summary>
 internal sealed class TrainingRole(ProcessPlan plan, ProcessFiles files) : IProcessRole
 {
-    /// <summary>Where the process takes no sums, <c>gossip cluster</c> measures it from outside.</summary>
-    public bool IsMember => plan.Experiment.Profile.EndsByItself || !(plan.Options.WithParent || plan.IsVirtual);
+    /// <summary>In virtual time, <c>gossip cluster</c> drives the nodes itself.</summary>
+    public bool IsMember => plan.Experiment.Profile.EndsByItself || !plan.IsVirtual;
 
     public bool Trains => true;
 

@@ -42,9 +42,13 @@ internal sealed class ClusterFile : IDisposable
         bool IsLater(string line) => double.TryParse(line.Split(',')[0], CultureInfo.InvariantCulture, out double time) && time > last;
     }
 
-    public void Add(double time, double error, ulong epoch, ClusterState s, double seconds, RunCounters counters)
+    public void Add(double time, double error, ulong epoch, ClusterState s, double seconds, long bytes, long resends)
     {
-        FormattableString[] cells = [$"{time}", $"{seconds:F3}", $"{s.Processes}", $"{s.Nodes}", $"{epoch:x16}", $"{s.Unit}", $"{s.Margin}", $"{error}", $"{s.ErrorOfAll}", $"{counters.BytesSent}", $"{counters.Resends}"];
+        FormattableString[] cells =
+        [
+            $"{time}", $"{seconds:F3}", $"{s.Processes}", $"{s.Nodes}", $"{epoch:x16}", $"{s.Unit}", $"{s.Margin}",
+            $"{error}", $"{s.ErrorOfAll}", $"{bytes}", $"{resends}",
+        ];
         _text.WriteLine(string.Join(',', cells.Select(FormattableString.Invariant)));
         _text.Flush();
     }

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
@@ -7,40 +8,49 @@ using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Experiments.Cluster.Launch;
 
 /// <summary>
-/// Runs a fit or peers on processes of this machine. The processes train as the sites of a study do, and the first that has the agreed
-/// result hands it over in a file.
+/// Runs an experiment on processes of this machine. They train, measure and end the run as the members of a job do, and each hands the
+/// agreed result over in a file.
 /// </summary>
 internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSecurity security, RunOptions options)
 {
     private static readonly TimeSpan s_fresh = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_askEvery = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>How long a gradient may outlast its timeout and the wait for its node.</summary>
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(90);
 
     private readonly Experiment _experiment = setup.Experiment;
-    private readonly int _processes = ClusterRunner.Processes(setup.Experiment, setup.Nodes);
     private readonly RunFolder _folder = new(options.Folder);
+    private readonly LaunchedFolders _folders = new(setup, options);
     private readonly AbsencePolicy _policy = AbsenceRules.PolicyOf(setup.Experiment, ClusterKind.Launched);
+    private IReadOnlyList<int>[] _shares = ProcessSupervisor.Shares(setup.Experiment, setup.Nodes);
+
+    /// <summary>Null for fits and peers, whose result has all that is written.</summary>
+    private LaunchedTraining? _training;
 
     /// <summary>Peers train for long, show their progress and obey orders. A fit takes a few passes.</summary>
     private bool IsOfPeers => _experiment.Profile.IsOfPeers;
 
-    private string Handover => Path.Combine(_folder[RunFolder.Checkpoints], IsOfPeers ? "peers" : "fit");
-
-    private TimeSpan Glance => TimeSpan.FromMilliseconds(IsOfPeers ? 250 : 50);
-
-    public static RunResult Run(Experiment experiment, RunOptions options)
+    /// <summary>Null, before any result or checkpoint has changed, where it must continue a stored run but would train anew.</summary>
+    public static RunResult? Run(Experiment experiment, RunOptions options, bool mustContinue)
     {
         ClusterLaunch launch = options.Cluster
             ?? throw new ArgumentException("an experiment on a cluster needs to know how processes are started");
-        RefuseToContinue(experiment, launch, options);
+        if (experiment.Profile.EndsByItself)
+            RefuseToContinue(experiment, launch, options);
         ClusterSecurity security = ClusterSecurity.OrRandom(experiment, launch.Security);
-        SetupOptions building = new() { Told = options.Planning, Stop = options.Stop };
+        SetupOptions building = new() { Parsed = options.Parsed, Told = options.Planning, Log = launch.Told, Stop = options.Stop };
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, building), options.Stop);
-        return new MemberCluster(setup, launch, security, options).Run();
+        MemberCluster cluster = new(setup, launch, security, options);
+        return experiment.Profile.EndsByItself ? cluster.RunToResult() : cluster.RunWithClocks(mustContinue);
     }
 
     private static void RefuseToContinue(Experiment experiment, ClusterLaunch launch, RunOptions options)
@@ -54,51 +64,85 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
             throw InputException.At(options.Folder, "a run of peers in real time", $"a new run, with start.from: {RunFolder.Parameters}");
     }
 
-    private RunResult Run()
+    private RunResult RunToResult()
     {
-        if (_experiment.Exchange.Secure == true && _processes < 3)
+        if (_experiment.Exchange.Secure == true && _shares.Length < 3)
             throw _experiment.Refusal("exchange.secure", "false, or --processes 3 or more: each of two could subtract its own share");
-        RunOutput.Prepare(setup, _folder, options, isNew: true);
-        LongVectors.Release(setup.Dimension);
-        RemoveHandover();
-        Directory.CreateDirectory(Handover);
+        _shares = [.. _shares.Select(all => all.Except(_policy.Excluded).ToArray()).Where(nodes => nodes.Length > 0)];
+        _folders.Prepare(Verdict.Keep, _shares.Length);
         try
         {
-            (Outcome outcome, PartialResult? partial) = Train().GetAwaiter().GetResult();
+            (Outcome outcome, ClusterEnd end) = Train().GetAwaiter().GetResult();
             if (options.Stop.IsCancellationRequested && outcome.Reason == StopReason.StoppedByOperator)
                 outcome = outcome with { Reason = StopReason.Interrupted };
             const string Again = "start the same command again";
+            PartialResult? partial = PartialResult.Of(setup, end.Result!, DecisionLog.Empty, _policy);
             Summary summary = RunOutput.ConcludeAgreed(setup, outcome, _folder, options);
             return new(summary, outcome.Points) { Lack = partial?.Line(Again, Again, _policy) };
         }
         finally
         {
-            RemoveHandover();
-            NodeCheckpoints.Remove(_folder[RunFolder.Checkpoints]);
+            _folders.Close(hasEnded: true);
         }
     }
 
-    private async Task<(Outcome, PartialResult?)> Train()
+    private RunResult? RunWithClocks(bool mustContinue)
     {
-        Dictionary<string, string> variables = ClusterRunner.Variables(security, launch);
-        IEnumerable<int[]> included = ClusterRunner.Shares(setup.Nodes, _processes).Select(all => all.Except(_policy.Excluded).ToArray());
-        IReadOnlyList<int>[] shares = [.. included.Where(nodes => nodes.Length > 0)];
-        await using ProcessSupervisor supervisor = new(launch, _folder[RunFolder.Experiment], Handover, null, variables, shares);
-        options.Planning?.Invoke($"starting {shares.Length} processes");
-        await supervisor.Start(options.Stop).ConfigureAwait(false);
-        options.Planning?.Invoke($"training on {shares.Length} processes");
-        if (IsOfPeers && !security.IsRandom)
-            launch.Told($"for gossip status and stop, use --seeds {string.Join(',', supervisor.Addresses)}");
-        byte[] result = await Follow(supervisor).ConfigureAwait(false);
-        Outcome outcome = setup.OutcomeOf(result);
-        await supervisor.Leave().ConfigureAwait(false);
-        supervisor.CountLateFailures();
-        PartialResult? partial = PartialResult.Of(setup, result, DecisionLog.Empty, _policy);
-        return (_experiment.Runtime.IsVirtualCluster ? outcome : outcome with { Cluster = Facts(supervisor) }, partial);
+        using LaunchedTraining training = _training = Interruptible.Run(() => new LaunchedTraining(setup, _folders, _policy, options), options.Stop);
+        if (_folders.Judge(mustContinue) is not { } verdict)
+            return null;
+        training.Begin(_folders.Prepare(verdict, _shares.Length));
+        return training.Write(Train().GetAwaiter().GetResult().Outcome);
     }
 
-    /// <summary>Waits for the result.</summary>
-    private async Task<byte[]> Follow(ProcessSupervisor supervisor)
+    private async Task<(Outcome Outcome, ClusterEnd End)> Train()
+    {
+        LongVectors.Release(setup.Dimension);
+        await using ProcessSupervisor supervisor = NewSupervisor();
+        await Start(supervisor).ConfigureAwait(false);
+        (Outcome outcome, ClusterEnd end) = await Attend(supervisor).ConfigureAwait(false);
+        await supervisor.Leave().ConfigureAwait(false);
+        supervisor.CountLateFailures();
+        ClusterFacts facts = _training?.Complete(Facts(supervisor)) ?? Facts(supervisor);
+        string[] warnings = [.. outcome.Warnings, .. supervisor.FirstEnd is null ? [] : (string[])[Fate(facts)]];
+        return (_experiment.Runtime.IsVirtualCluster ? outcome : outcome with { Cluster = facts, Warnings = warnings }, end);
+    }
+
+    private ProcessSupervisor NewSupervisor()
+    {
+        Dictionary<string, string> variables = ProcessSupervisor.Variables(security, launch);
+        return new(launch, _folder[RunFolder.Experiment], _folders.Checkpoints, _folders.Recordings, variables, _shares)
+        {
+            SavingTime = ClusterClient.TimeFor((long)_shares.Max(share => share.Count) * setup.Dimension),
+            Options = _training is { NeedsAllRows: true } ? ["--measure"] : [],
+            Printed = line => _training?.Hear(line),
+        };
+    }
+
+    private async Task Start(ProcessSupervisor supervisor)
+    {
+        options.Planning?.Invoke($"starting {_shares.Length} processes");
+        try
+        {
+            await supervisor.Start(options.Stop).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (!options.Resume && _training is not null)
+        {
+            await supervisor.Leave(TimeSpan.Zero).ConfigureAwait(false);
+            _training.Dispose();
+            _folders.Undo();
+            throw;
+        }
+        _folders.Store(RunPhase.Training);
+        if (_training is null)
+            options.Planning?.Invoke($"training on {_shares.Length} processes");
+        string commands = IsOfPeers ? "status and stop" : "status, export and stop";
+        if (!_experiment.Profile.IsFit && !security.IsRandom)
+            launch.Told($"for gossip {commands}, use --seeds {string.Join(',', supervisor.Addresses)}");
+    }
+
+    /// <summary>Follows the members to their end, and fetches the final state of nodes with clocks.</summary>
+    private async Task<(Outcome, ClusterEnd)> Attend(ProcessSupervisor supervisor)
     {
         string name = $"gossip cluster {Environment.ProcessId}";
         await using ClusterClient client = new(
@@ -109,24 +153,57 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
                 Certificate = security.Certificate,
             }
         );
-        await using ClusterPoller poller = new(client) { Every = Glance };
+        await using ClusterPoller poller = new(client)
+        {
+            Every = s_askEvery,
+            Detail = Detail.Counts,
+            FirstSlack = ClusterClient.TimeFor(setup.Dimension),
+        };
+        client.Refused += launch.Told;
+        ClusterEnd end = await Follow(supervisor, client, poller).ConfigureAwait(false);
+        if (_training is null)
+            return (setup.OutcomeOf(end.Result ?? throw new RunFailedException(end.Why)), end);
+        Task<IReadOnlyList<ProcessReport>> rows = poller.Rows();
+        await Waits.Explain(rows, client.Platform, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s"))
+            .ConfigureAwait(false);
+        Outcome outcome = _training.Conclude(end, await rows.ConfigureAwait(false), Lost(supervisor));
+        bool hasModel = outcome.Reason is not (StopReason.Diverged or StopReason.LostQuorum or StopReason.StoppedByOperator);
+        if (_folders.AreKept && end.Result is not null && hasModel)
+        {
+            IReadOnlyList<ProcessReport> all = await client.AskAll(supervisor.Lanes, allRows: false, s_fresh).ConfigureAwait(false);
+            if (!await client.ShareMean(all, 3 * s_fresh).ConfigureAwait(false))
+                launch.Told(RealTimeNotes.WithoutMean);
+        }
+        return (outcome, end);
+    }
+
+    private async Task<ClusterEnd> Follow(ProcessSupervisor supervisor, ClusterClient client, ClusterPoller poller)
+    {
         while (true)
         {
-            if (Directory.EnumerateFiles(Handover, MemberRequest.ResultFile, SearchOption.AllDirectories).FirstOrDefault() is { } result)
-                return DiskFile.ReadBytes(result);
+            foreach (PeerAddress lane in supervisor.Lanes)
+                poller.Follow(lane);
+            if (_folders.Result is { } result)
+                return new(result);
             supervisor.Look();
-            RequireEnough(supervisor);
+            int[] lost = client.Lost = Lost(supervisor);
+            ProcessReport[] reports = [.. poller.Latest(s_fresh).Where(report => !supervisor.HasBuried(report.ProcessId))];
+            if (launch.Seen is not null)
+                poller.Detail = SmallRun.DetailAfter(reports);
+            _training?.Watch(new(reports) { Tell = poller.Tell }, lost);
+            if (WhyNoResult(supervisor, lost, reports, client.Platform.GetUtcNow()) is { } why)
+                return supervisor.Mistake is { } mistake ? throw new InputException(mistake) : new(Why: why);
             if (IsOfPeers)
-                await Watch(supervisor, poller).ConfigureAwait(false);
-            await Task.Delay(Glance, client.Platform, IsOfPeers ? default : options.Stop).ConfigureAwait(false);
+                await Watch(poller).ConfigureAwait(false);
+            else if (options.Stop.IsCancellationRequested)
+                return _training is null ? throw new OperationCanceledException(options.Stop) : new();
+            await Task.Delay(IsOfPeers ? s_askEvery : s_glance, client.Platform, CancellationToken.None).ConfigureAwait(false);
         }
     }
 
     /// <summary>Shows the peers. An interruption makes them take their final mean at once.</summary>
-    private async Task Watch(ProcessSupervisor supervisor, ClusterPoller poller)
+    private async Task Watch(ClusterPoller poller)
     {
-        foreach (PeerAddress lane in supervisor.Lanes)
-            poller.Follow(lane);
         IReadOnlyList<ProcessReport> reports = poller.Latest(s_fresh);
         Measures.Row? measured = MemberRecord.RowOf(MemberRecord.Latest(reports));
         launch.Seen?.Invoke(new(reports) { Point = measured, Tell = poller.Tell });
@@ -139,23 +216,41 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
         await poller.Tell(OperatorCommand.Stop, CancellationToken.None).ConfigureAwait(false);
     }
 
-    private void RequireEnough(ProcessSupervisor supervisor)
+    /// <summary>The nodes whose processes have ended, and will not be started again.</summary>
+    private int[] Lost(ProcessSupervisor supervisor) => [.. _shares.SelectMany(nodes => nodes).Except(supervisor.Expected)];
+
+    /// <summary>Why the members would wait in vain; null while they can get a result.</summary>
+    private string? WhyNoResult(ProcessSupervisor supervisor, int[] lost, ProcessReport[] reports, DateTimeOffset now)
     {
         int left = supervisor.Expected.Count();
-        string? why =
-            left == setup.Nodes ? null
-            : _experiment.Runtime.IsVirtualCluster ? "a run in virtual time cannot continue without them"
-            : _experiment.Exchange.Secure == true ? "exchange.secure needs all nodes; --restart brings them back"
-            : 2 * left <= setup.Nodes ? "a result needs more than half of the nodes; --restart brings them back"
+        bool areTooFew = lost.Length > 0 && 2 * left <= setup.Nodes;
+        if (_training is null)
+        {
+            string? why =
+                lost is [] ? null
+                : _experiment.Runtime.IsVirtualCluster ? "a run in virtual time cannot continue without them"
+                : _experiment.Exchange.Secure == true ? "exchange.secure needs all nodes; --restart brings them back"
+                : areTooFew ? "a result needs more than half of the nodes; --restart brings them back"
+                : null;
+            return why is null ? null : $"{supervisor.FirstEnd}; {why}";
+        }
+        // The other processes run the same code as one that an exception has ended, so their result cannot be trusted.
+        return supervisor.Fault is { } fault ? $"failed ({fault})"
+            : left == 0 ? "all processes have ended"
+            : areTooFew ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs more than half of them)"
+            : AbsenceRules.NeverReturning(_experiment, reports, now - s_patience) is [_, ..] hung
+                ? $"waited in vain for a gradient of {NodeList.Named(hung)} (see problem.timeout)"
             : null;
-        if (why is not null)
-            throw new RunFailedException($"{supervisor.FirstEnd}; {why}");
     }
+
+    private static string Fate(ClusterFacts facts) =>
+        $"{facts.Deaths} {(facts.Deaths == 1 ? "process" : "processes")} died, {facts.Left} left "
+        + $"and {facts.Restarts} {(facts.Restarts == 1 ? "was" : "were")} restarted";
 
     private ClusterFacts Facts(ProcessSupervisor supervisor) =>
         new()
         {
-            Processes = _processes,
+            Processes = _shares.Length,
             ProcessesAlive = supervisor.Survivors.Count,
             NodesAlive = supervisor.Survivors.Sum(nodes => nodes.Count),
             Deaths = supervisor.Deaths,
@@ -166,10 +261,4 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
             Margin = double.NaN,
             Resends = 0,
         };
-
-    private void RemoveHandover()
-    {
-        if (Directory.Exists(Handover))
-            Directory.Delete(Handover, recursive: true);
-    }
 }

@@ -19,7 +19,13 @@ internal sealed class NodeProcess : IDisposable
     private readonly TaskCompletionSource<NodeReady> _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _spokeAt = Stopwatch.GetTimestamp();
 
-    public NodeProcess(string name, IReadOnlyList<string> command, IReadOnlyDictionary<string, string> environment, Action<string> told)
+    /// <summary>Starts it. <paramref name="told"/> hears its lines for people, and <paramref name="printed"/> those for programs.</summary>
+    public NodeProcess(
+        string name,
+        IReadOnlyList<string> command,
+        IReadOnlyDictionary<string, string> environment,
+        Action<string> told,
+        Action<string> printed)
     {
         Name = name;
         ProcessStartInfo start = new(command[0], command.Skip(1)) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
@@ -34,7 +40,8 @@ internal sealed class NodeProcess : IDisposable
         {
             if (line.Data is not { } text) return;
             if (text.StartsWith(FaultWord, StringComparison.Ordinal)) Fault = text[FaultWord.Length..];
-            else if (NodeReady.Parse(text) is { } ready) _ready.TrySetResult(ready);
+            else if (text.StartsWith('{') && NodeReady.Parse(text) is { } ready) _ready.TrySetResult(ready);
+            else printed(text);
         };
         _process.ErrorDataReceived += (_, line) =>
         {
@@ -77,6 +84,9 @@ internal sealed class NodeProcess : IDisposable
     public bool WasKilled { get; private set; }
 
     public bool IsAlive => !Ended.IsCompleted;
+
+    /// <summary>Writes a line to its standard input.</summary>
+    public void Send(string line) => _process.StandardInput.WriteLine(line);
 
     /// <summary>Asks it to leave in good order.</summary>
     public void Leave()

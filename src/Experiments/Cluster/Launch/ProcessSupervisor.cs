@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Running;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Experiments.Processes;
@@ -10,9 +11,8 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     private const int MostShortLives = 5;
     private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(180), LeavePatience = TimeSpan.FromSeconds(12);
     private readonly HashSet<int> _dead = [];
-    private KeyValuePair<string, string>[] _ofDevices = [];
     private volatile bool _isLeaving;
-    private readonly SupervisedProcess[] _supervised = [.. shares.Select((nodes, k) => new SupervisedProcess($"p{k}", nodes))];
+    private readonly SupervisedProcess[] _supervised = [.. shares.Select((nodes, k) => new SupervisedProcess(NameOf(k), nodes))];
 
     /// <summary>Processes that died.</summary>
     public int Deaths { get; private set; }
@@ -32,14 +32,17 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     /// <summary>How much longer than usual a process may take to end, because its checkpoints are large.</summary>
     public TimeSpan SavingTime { get; init; }
 
-    /// <summary>Processes that live.</summary>
-    public int Alive => _supervised.Count(s => s.Process is { IsAlive: true });
+    /// <summary>Further options of all processes.</summary>
+    public IReadOnlyList<string> Options { get; init; } = [];
+
+    /// <summary>Hears the lines that the processes print for programs, on any thread.</summary>
+    public Action<string> Printed { get; init; } = _ => { };
+
+    /// <summary>The mistake in the input that has ended a process; null for none.</summary>
+    public string? Mistake => _supervised.Select(s => s.Process).FirstOrDefault(p => p is { IsAlive: false, Ended.Result: 2 })?.Error;
 
     /// <summary>The nodes of each process that has not been counted as dead or left.</summary>
     public IReadOnlyList<IReadOnlyList<int>> Survivors => [.. _supervised.Where(s => !s.IsMourned).Select(s => s.Nodes)];
-
-    /// <summary>Whether somebody lives or will again.</summary>
-    public bool HasHope => _supervised.Any(s => s.Process is { IsAlive: true } || WillReturn(s));
 
     /// <summary>The nodes of those that live or will again.</summary>
     public IEnumerable<int> Expected => _supervised.Where(s => s.Process is { IsAlive: true } || WillReturn(s)).SelectMany(s => s.Nodes);
@@ -50,6 +53,37 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     /// <summary>Where others find the cluster while any of its processes lives.</summary>
     public IEnumerable<PeerAddress> Addresses => _supervised.Select(s => s.Address);
 
+    public static string NameOf(int process) => $"p{process}";
+
+    /// <summary>The nodes of each process, in runs of equal length or one more.</summary>
+    /// <exception cref="InputException">There are more processes than nodes.</exception>
+    public static IReadOnlyList<int>[] Shares(Experiment experiment, int nodes)
+    {
+        int processes = experiment.Runtime.ProcessesFor(nodes);
+        string place = experiment.Source.PlaceOf("runtime.processes");
+        if (processes > nodes) throw InputException.At(place, $"{processes} processes for {nodes} nodes", "at least one node for each");
+        return [.. Enumerable.Range(0, processes).Select(p => new Nodes.Live.NodeAssignment(p, processes, 0).Share(nodes))];
+    }
+
+    /// <summary>What children learn through their environment, where nobody else can read it.</summary>
+    public static Dictionary<string, string> Variables(ClusterSecurity security, ClusterLaunch launch)
+    {
+        Dictionary<string, string> variables = [];
+        Put("GOSSIP_SECRET", security.Secret is { } secret ? SecretKey.Ready(secret) : null);
+        Put("GOSSIP_CERTIFICATE", Full(launch.Security.Certificate));
+        Put("GOSSIP_CERTIFICATE_KEY", Full(launch.Security.CertificateKey));
+        Put("GOSSIP_CERTIFICATE_PASSWORD", launch.Security.Password);
+        Put("GOSSIP_AUTHORITY", Full(launch.Security.Authority));
+        return variables;
+
+        void Put(string key, string? value)
+        {
+            if (value is not null) variables[key] = value;
+        }
+
+        static string? Full(string? path) => path is null ? null : Path.GetFullPath(path);
+    }
+
     /// <summary>Whether a process of this supervisor had that number and is dead.</summary>
     public bool HasBuried(int process) => _dead.Contains(process);
 
@@ -57,7 +91,6 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     /// <exception cref="InputException">One of them could not start.</exception>
     public async Task Start(CancellationToken stop)
     {
-        _ofDevices = launch.Devices is { } devices ? [devices.HandOver()] : [];
         foreach (SupervisedProcess supervised in _supervised) Begin(supervised);
         foreach (SupervisedProcess supervised in _supervised) await Await(supervised, stop).ConfigureAwait(false);
     }
@@ -131,9 +164,10 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         // the first begins, and the others look for it; later lives know all, themselves included, since any of them may have to begin again
         IEnumerable<SupervisedProcess> known = supervised.Lives > 0 ? _supervised : _supervised.Take(1).Where(s => s != supervised);
         supervised.Lives++;
-        Dictionary<string, string> variables = new(environment.Concat(_ofDevices)) { [Objectives.Programs.LocalRank.Variable] = $"{Array.IndexOf(_supervised, supervised)}" };
+        Dictionary<string, string> variables = new(environment) { [Objectives.Programs.LocalRank.Variable] = $"{Array.IndexOf(_supervised, supervised)}" };
         string[] verbose = launch.IsVerbose ? ["--verbose"] : [];
-        supervised.Process = new(supervised.Name, [.. launch.Command, .. supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)]), .. verbose], variables, Tell);
+        IEnumerable<string> own = supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)]);
+        supervised.Process = new(supervised.Name, [.. launch.Command, .. own, .. Options, .. verbose], variables, Tell, Printed);
         supervised.IsMourned = false;
         launch.Told($"{supervised.Name}: process {supervised.Process.Id} with {NodeList.Named(supervised.Nodes)}{(Restarts > 0 ? ", again" : "")}");
     }

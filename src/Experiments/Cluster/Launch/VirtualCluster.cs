@@ -23,7 +23,8 @@ internal sealed class VirtualCluster : IProcesses, IDisposable
         Experiment experiment = setup.Experiment;
         ClusterLaunch launch = options.Cluster ?? throw new ArgumentException("an experiment on a cluster needs to know how processes are started");
         _security = ClusterSecurity.OrRandom(experiment, launch.Security);
-        _supervisor = new(launch, folder[RunFolder.Experiment], null, null, ClusterRunner.Variables(_security, launch), ClusterRunner.Shares(setup.Nodes, ClusterRunner.Processes(experiment, setup.Nodes)));
+        IReadOnlyList<int>[] shares = ProcessSupervisor.Shares(experiment, setup.Nodes);
+        _supervisor = new(launch, folder[RunFolder.Experiment], null, null, ProcessSupervisor.Variables(_security, launch), shares);
         _timer = new(_ => Look(), null, Timeout.Infinite, Timeout.Infinite);
         _stop = options.Stop;
     }
@@ -31,7 +32,7 @@ internal sealed class VirtualCluster : IProcesses, IDisposable
     /// <summary>Throws <see cref="InputException"/> where an experiment or its options ask what a cluster in virtual time cannot do.</summary>
     public static void Check(Experiment experiment, int nodes, RunOptions options)
     {
-        ClusterRunner.Processes(experiment, nodes);
+        ProcessSupervisor.Shares(experiment, nodes);
         if (options.Cluster?.Checkpoint is { } folder) throw InputException.At("--checkpoint", $"'{folder}' in virtual time", "none: gossip run --resume continues an interrupted run");
         if (options.Cluster?.Restart == true) throw InputException.At("--restart", "restarts in virtual time", "none: in virtual time, a run ends when a process dies");
     }

@@ -23,9 +23,11 @@ internal sealed class EndCheck(MemberModel model, Action<string> notice)
             IEnumerable<string> keys = row.Cells().Keys.Select(Column.Of).Where(column => column.IsGoal).Select(column => column.Key);
             throw Experiment.Refusal($"stop.{Column.Of(unknown).Key}", $"a measure that these members have: {string.Join(", ", keys)}");
         }
-        if (model.Learner is null && Experiment.Stop is { Time: null, Goals: null } && double.IsNaN(row[StopRule.ErrorBound]))
+        // Only the rows of a launcher's members have the error itself, and the launcher has checked its goal.
+        bool lacksError = model.Learner is null && row.Columns.IndexOf(StopRule.ErrorBound) >= 0 && double.IsNaN(row[StopRule.ErrorBound]);
+        if (lacksError && Experiment.Stop is { Time: null, Goals: null })
             throw InputException.At(Experiment.Place("stop", "time"), "nothing", Support.SiteRules.NeedsTime);
-        if (model.Learner is null && Experiment.Source.IsGiven("stop.error") && double.IsNaN(row[StopRule.ErrorBound]))
+        if (lacksError && Experiment.Source.IsGiven("stop.error"))
             notice(MemberWords.KnowsNoError);
     }
 }

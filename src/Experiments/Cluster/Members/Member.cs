@@ -42,14 +42,16 @@ internal sealed class Member : IMember, IDisposable
         History = request.Checkpoints is null ? null : new(experiment, request);
         _earlier = Past?.Earlier;
         Id = History?.StoredId ?? MemberDigest.IdOf(Digest, request.Invitation);
-        Continues = Folder is not null && HasOwnFiles(Folder);
+        // A parent has completed the experiment of nodes with clocks, and has begun their measurements.
+        bool isPrepared = request.WithParent && experiment is { Profile.EndsByItself: false, Serves: false };
+        Continues = Folder is not null && (isPrepared || HasOwnFiles(Folder));
         if (Folder is not null && !request.WithParent)
         {
             RunOutput.Check(experiment, Folder, isNew: !Continues, atSite: true);
             RunExports.Check(experiment);
         }
         State = new() { EndsWithResult = request.Ends, Pause = request.Ends ? MemberWords.Starting : null };
-        if (NodeCount.Of(experiment) is { } nodes)
+        if (!isPrepared && NodeCount.Of(experiment) is { } nodes)
             Others = new(request, PlanOf(nodes), request.Given is { } given ? () => given(nodes) : null, Decided, Ask)
             {
                 IsMasked = experiment.Exchange.Secure == true,
@@ -249,7 +251,7 @@ internal sealed class Member : IMember, IDisposable
         }
         string line = standing + MemberWords.Patience(quorum, patience);
         Request.Progress(line);
-        if (standing != _standing && !Request.Ownership.TellsOfMembers)
+        if (standing != _standing && Request is { Ownership.TellsOfMembers: false, WithParent: false })
             Request.Notice(line);
         _standing = standing;
     }
@@ -267,7 +269,7 @@ internal sealed class Member : IMember, IDisposable
         // What was said of an absence is news again at the next one.
         if (quorum.IsComplete)
             _said.Clear();
-        else if (ends && quorum.Lacking is [_, ..] lacking)
+        else if (ends && !Request.WithParent && quorum.Lacking is [_, ..] lacking)
             Tell($"going on without {string.Join(", ", lacking)}");
         Request.Gate?.LogTraining(quorum);
         return _work!.Run.Train(round, quorum, ends);
@@ -286,7 +288,12 @@ internal sealed class Member : IMember, IDisposable
     }
 
     private Setup SetupOf(NodeSetup setup) =>
-        setup.InLobby ?? new MemberSetup(setup.Model!, setup.Warnings, Request.Ledger) { IsInvited = Request.Invitation is not null };
+        setup.InLobby
+        ?? new MemberSetup(setup.Model!, setup.Warnings, Request.Ledger)
+        {
+            IsInvited = Request.Invitation is not null,
+            AllRows = Request.ReadsAllRows ? new(Experiment) : null,
+        };
 
     private Decision? Decided(string topic) => Log.On(topic);
 

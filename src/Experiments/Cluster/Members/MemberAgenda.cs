@@ -26,6 +26,8 @@ internal sealed class MemberAgenda(Experiment experiment, int edges, double byte
     /// <summary>Training lasts at least so many times as long as the measurement before it.</summary>
     private const double TimesAsLong = 4;
 
+    private const double CheapSeconds = 0.1;
+
     /// <summary>From this size on, a measurement's copies of the model cost the host more than the exchanges of as many bytes do.</summary>
     private const double LargeBytes = 8e6;
 
@@ -48,6 +50,13 @@ internal sealed class MemberAgenda(Experiment experiment, int edges, double byte
         double rested = last + _thrift * TimesAsLong * pulse.MeasuringSeconds / pulse.Unit;
         return Math.Max(_grid.After(last), Math.Max(affordable, rested));
     }
+
+    /// <summary>
+    /// The time at which nodes on a graph stop for their next measurement. Cheap measurements follow <c>record.every</c>, with a spacing
+    /// that grows with the time.
+    /// </summary>
+    public double NextStop(double time, Pulse pulse) =>
+        _grid.SparseAfter(time + (pulse.MeasuringSeconds > CheapSeconds ? TimesAsLong * pulse.MeasuringSeconds / pulse.Unit : 0));
 
     /// <summary>The time at which the first count of <c>stop</c> will be reached at the pace so far; +∞ where none is asked for.</summary>
     public double NextGoal(Row now, long? rounds)

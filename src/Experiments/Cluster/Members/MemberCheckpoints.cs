@@ -34,7 +34,11 @@ internal sealed class MemberCheckpoints
 
     public bool IsInvited { get; }
 
-    public string OwnState => OwnFile(AgreementFile.Ending);
+    /// <summary>Whether a parent keeps the run, so that the member's decisions last only as long as the parent's command.</summary>
+    public bool HasParent { get; init; }
+
+    public string OwnState =>
+        HasParent ? Path.Combine(OwnFile(NodeCheckpoints.OfMember), $"own{AgreementFile.Ending}") : OwnFile(AgreementFile.Ending);
 
     /// <summary>Keeps other runs from writing this member's files.</summary>
     public FolderLock Lock(TimeSpan patience, CancellationToken stop)

@@ -348,7 +348,11 @@ internal sealed record RowSum<T>(Tally Own, Func<Tally, Tally> Finish, Func<Tall
 /// <param name="X">The mean, padded.</param>
 /// <param name="OfNodes">This member's part of the sums over the nodes' own models.</param>
 /// <param name="Estimates">Those models, padded, if a measure needs them; else empty.</param>
-internal sealed record CommonModel(double[] X, IReadOnlyList<(string Name, double Number)> OfNodes, double[][] Estimates);
+internal sealed record CommonModel(double[] X, IReadOnlyList<(string Name, double Number)> OfNodes, double[][] Estimates)
+{
+    /// <summary>The own nodes whose models are in the mean, for an <see cref="AllRowsMeter"/>; else null.</summary>
+    public ProcessReport? Report { get; init; }
+}
 
 /// <summary>The common model at one moment, the same at all members.</summary>
 /// <param name="Model">Its d numbers.</param>

@@ -20,7 +20,9 @@ internal sealed class MemberRecord : IDisposable
 
     public MemberRecord(MemberModel model, IEnumerable<string> programMeasures, IMemberContext member)
     {
-        (_member, Columns) = (member, new(Names(model).Union(programMeasures)));
+        _member = member;
+        string? begun = member.WithParent ? member.Folder?[RunFolder.Metrics] : null;
+        Columns = new(File.Exists(begun) ? HeadOf(begun) : Names(model).Union(programMeasures));
         _progress = new(member, Columns);
         _rows =
             member.Kept is { } kept ? Parse(kept.Read(PoolParts.Progress))
@@ -108,6 +110,8 @@ internal sealed class MemberRecord : IDisposable
     }
 
     public void Dispose() => _progress.Dispose();
+
+    private static string[] HeadOf(string path) => InputFile.Lines(path, "the metrics of a run").First().Split(',');
 
     private static IEnumerable<string> Names(MemberModel model)
     {

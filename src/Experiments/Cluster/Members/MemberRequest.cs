@@ -10,11 +10,14 @@ namespace Gossip.Experiments.Cluster.Members;
 /// <param name="Progress">Takes the line that says what the member is doing now.</param>
 internal sealed record MemberRequest(string Name, Action<string> Notice, Action<string> Progress)
 {
-    /// <summary>The file in which a process of <c>gossip cluster</c> hands the result of a fit to its parent.</summary>
-    public const string ResultFile = "fit.result";
+    /// <summary>The file in which a process of <c>gossip cluster</c> hands the result to its parent.</summary>
+    public const string ResultFile = "gossip.result";
 
-    /// <summary>Whether the process writes only <see cref="ResultFile"/> to its folder.</summary>
+    /// <summary>Whether a parent has begun the process's folder, and writes the results from its <see cref="ResultFile"/>.</summary>
     public bool WithParent { get; init; }
+
+    /// <summary>Whether the members measure by an <see cref="AllRowsMeter"/>, and not by sums.</summary>
+    public bool ReadsAllRows { get; init; }
 
     /// <summary>The folder for the results; null writes none.</summary>
     public string? Out { get; init; }

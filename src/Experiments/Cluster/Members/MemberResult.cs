@@ -20,6 +20,9 @@ internal sealed record MemberResult(
     [System.Text.Json.Serialization.JsonIgnore]
     public double[] Model { get; init; } = [];
 
+    /// <summary>The numbers of the nodes behind <see cref="Lacking"/>; empty in results of earlier releases.</summary>
+    public IReadOnlyList<int> LackingNodes { get; init; } = [];
+
     public long[][]? Confusion { get; init; }
 
     /// <summary>The bytes that the members' sums took during the training, which are part of the column <c>bytes</c>.</summary>

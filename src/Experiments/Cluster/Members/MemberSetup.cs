@@ -22,6 +22,9 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
     /// <summary>Whether the member is a site of a study, and its report speaks of sites.</summary>
     public bool IsInvited { get; init; }
 
+    /// <summary>Measures in the place of sums; null where the members see only their own rows.</summary>
+    public AllRowsMeter? AllRows { get; init; }
+
     public override IReadOnlyList<string> Warnings => warnings;
 
     public override IReadOnlyList<Plan> Plans => model.Plans;
@@ -51,7 +54,7 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
         MemberMeter meter = new(model) { Work = member.Ownership.Work };
         _record = new(model, meter.ProgramMeasures, member);
         _folder = member.Folder;
-        return new MemberTraining(model, member, meter, _record, ledger);
+        return new MemberTraining(model, member, meter, _record, ledger) { AllRows = AllRows };
     }
 
     internal override Outcome OutcomeOf(byte[] result)

@@ -20,8 +20,9 @@ namespace Gossip.Experiments.Cluster.Members;
 /// Lets a process's nodes train, and follows the run by sums until it ends. The run's time stands still while a node is away, so a
 /// site that crashes and returns loses none of its training.
 /// </summary>
-internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
+internal sealed class MemberTraining : IMemberRun
 {
+    private const string Error = "relative_squared_distance";
     private const string AtEnd = "paused: the members agree on the result";
 
     /// <summary>The seconds between two pulses while nodes start an era.</summary>
@@ -100,14 +101,15 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
+    /// <inheritdoc cref="MemberSetup.AllRows"/>
+    public AllRowsMeter? AllRows { get; init; }
+
     public IEnumerable<string> MustMatch =>
         [$"{_model.Dimension}", IdentityParts.Preparation(_model.Features), .. _meter.ProgramMeasures, .. Shapes];
 
     public bool HasRunClocks { get; private set; }
 
-    public Row Start => _record.Columns.Row(("loss", _startLoss));
-
-    public IReadOnlyList<Row> Rows => _record.Rows;
+    private Row Start => _record.Columns.Row(("loss", _startLoss), (Error, _record.Rows is [var first, ..] ? first[Error] : double.NaN));
 
     /// <summary>The shapes of a network's parameters, which tell two networks of one size apart.</summary>
     private IEnumerable<string> Shapes =>
@@ -139,6 +141,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             || (!IsHalted && (_waiting.Point is not null || (_state.Measurements > 0 && !_state.Pulse.IsSettled)))
         );
 
+    /// <summary>Whether the nodes stop for each measurement, which then has one time for all of them, as that of a simulation does.</summary>
+    private bool StopsToMeasure => AllRows is not null && Host is LiveHost && _model.Learner is null && Experiment.Privacy is null;
+
     /// <summary>The time on the nodes' clocks, which goes on while some are away.</summary>
     private double Clock => Time + _clock.Ahead;
 
@@ -155,6 +160,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 
     public void Resume()
     {
+        // Nodes that train on without a member must not wait for a measurement.
+        if (StopsToMeasure && _state is { Round.Over.IsCancellationRequested: true })
+            Host.Clock.KeepWithin(0, _clock.Ahead + (Experiment.Stop.Time ?? double.PositiveInfinity));
         if (_site.State.Pause is null || IsAtLimit)
             return;
         // A member that returns trains on before its first round tells it the limit, which is the end or later.
@@ -186,50 +194,72 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         _state.Began = (_seconds, _pulsedAt!.Value);
         _hasStalled = false;
         _absentees.UnionWith(quorum.Awaited.Take(1));
-        StopReason reason = await new RunFollower(Experiment, _model.Problem).Follow(this);
-        return (await Result(reason, _state.Last!)).ToBytes();
+        RoundingFloor? floor = RoundingFloor.Of(Experiment, _model.Problem);
+        while (true)
+        {
+            if (await MeasureDue() is { } reading && await Record(reading, Judge(reading, floor)) is { } reason)
+                return (await Result(reason, _state.Last!)).ToBytes();
+            await Wait();
+        }
     }
 
-    public async IAsyncEnumerable<MemberReading> MeasureDue()
+    /// <summary>Learns how far the members are, and takes the measurement that is due; null for none.</summary>
+    private async Task<MemberReading?> MeasureDue()
     {
         await TakePulse();
         if (MeasuresInTurns)
-        {
-            if (await MeasureInTurns() is { } waited)
-                yield return waited;
-            yield break;
-        }
+            return await MeasureInTurns();
         // The start is the same model whoever is away, so it can be measured, though it cannot be the result.
         bool mayMeasure = !_state.Pulse.IsStarting && (_state.Pulse.IsSettled || _state.Measurements == 0);
         if (!mayMeasure && !IsHalted)
-            yield break;
+            return null;
+        if (StopsToMeasure && _state.Measurements > 0 && !IsHalted && !await HaveAllStopped())
+            return null;
         StopReason? reason = MayEnd ? ByCounts(AbsentWork.Without(Counted()), _state.Pulse) : null;
         if (reason is not null)
             Pause(AtEnd);
         else if (_state.Measurements > 0 && Time < NextMeasurement())
-            yield break;
+            return null;
         long began = Wall.GetTimestamp();
         if (await Average() is not { } common)
-            yield break;
+            return null;
         common = await _meter.Stepped(_state.Round, common);
         MemberReading reading = await Measure(common, isLast: reason is not null) with { ByCounts = reason };
-        _measuring = (Wall.GetElapsedTime(began).TotalSeconds, _measuring.Last > 0 ? _measuring.Last : double.PositiveInfinity);
+        // The first measurement on all rows also reads them.
+        double before = _measuring.Last > 0 || AllRows is not null ? _measuring.Last : double.PositiveInfinity;
+        _measuring = (Wall.GetElapsedTime(began).TotalSeconds, before);
+        _state.Stop = double.PositiveInfinity;
+        // The nodes take no step before that, so it is no part of the training.
+        if (AllRows is not null && _state.Measurements == 0)
+            _state.Began = (_seconds, Wall.GetTimestamp());
+        if (reading.Measured.Measures.Count == 0)
+            return null;
         if (reading.Row.Time == 0)
             _startLoss = reading.Row["loss"];
         if (_state.Ends)
             _endCheck.Require(reading.Row);
-        yield return reading;
+        return reading;
+    }
+
+    /// <summary>Why a measurement ends the run, by the same rules as in a simulation; null where it does not.</summary>
+    private StopReason? Judge(MemberReading reading, RoundingFloor? floor)
+    {
+        StopRule rule = new(Experiment);
+        StopReason? reason = (reading.MayReachGoals ? rule.Reached(AbsentWork.Without(reading.Row)) : null) ?? reading.ByCounts;
+        if (reason is null && reading.MayReachGoals && floor?.Holds([.. _record.Rows, reading.Row], reading.Largest) == true)
+            reason = StopReason.Stalled;
+        return rule.Verdict(Start, reading.Row, reading.Largest, reason);
     }
 
     /// <summary>All members judge the same numbers, so they agree, except on the rounding floor.</summary>
-    public async Task<StopReason?> Record(MemberReading reading, StopReason? verdict)
+    private async Task<StopReason?> Record(MemberReading reading, StopReason? verdict)
     {
         _hasStalled = verdict == StopReason.Stalled && reading.ByCounts is null;
         bool mayEnd = reading.Lacking is not null || (MayEnd && !_hasStalled);
         StopReason? end = mayEnd ? verdict : null;
         if (!_state.Ends && verdict is not null && Experiment.Profile.Local is not null)
             StopDiverged(reading);
-        if (end is not null && reading is { ByCounts: null, Lacking: null })
+        if (end is not null && AllRows is null && reading is { ByCounts: null, Lacking: null })
         {
             Pause(AtEnd);
             // The report of the result has more than a measurement on the way.
@@ -245,24 +275,33 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         return end;
     }
 
-    public async Task<StopReason?> Wait()
+    /// <summary>Lets the nodes train until the next look.</summary>
+    private async Task Wait()
     {
         (Row now, Pulse pulse) = (Counted(), _state.Pulse);
         _site.Progress(MemberWords.Progress(now, _record.Rows is [.., var last] ? last : null, Experiment.Stop.Time));
         Advise();
+        double next = _state.Ends ? _state.Agenda.NextGoal(AbsentWork.Without(now), _model.Rounds) : double.MaxValue;
+        double? end = _state.Ends ? Experiment.Stop.Time : null;
+        if (StopsToMeasure && pulse.IsSettled)
+        {
+            if (double.IsPositiveInfinity(_state.Stop) || Time > _state.Stop)
+                _state.Stop = Math.Min(_state.Agenda.NextStop(Time, pulse), end ?? double.PositiveInfinity);
+            end = next = _state.Stop;
+        }
         await RunClocks(
             _state.Round,
-            Math.Min(NextMeasurement(), _state.Ends ? _state.Agenda.NextGoal(AbsentWork.Without(now), _model.Rounds) : double.MaxValue),
-            _state.Ends ? Experiment.Stop.Time : null,
+            StopsToMeasure ? next : Math.Min(NextMeasurement(), next),
+            end,
             pulse.IsStarting ? WhileStarting : _state.Agenda.PulseSeconds(Time, _counts, pulse)
         );
-        return null;
     }
 
     public void Dispose()
     {
         _reporting?.Drop();
         _limiter.Dispose();
+        AllRows?.Dispose();
         _keeper?.Dispose();
         _record.Dispose();
     }
@@ -349,7 +388,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (_state is { Pulse: not null, Quorum.Awaited.Count: > 0 } && pulse.Reading != ClockReading.None)
             _clock.Continue(Time, pulse.Reading);
         else if (_state.Ends)
-            _clock.Take(pulse.Reading);
+            _clock.Take(pulse.Reading, _state.Stop);
         else if (pulse.Reading != ClockReading.None)
             _clock.Continue(pulse.Reading.Clock, pulse.Reading);
         _state.Pulse = pulse;
@@ -362,7 +401,16 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             _site.Ownership.Advance(_state.Round, Time, pulse.Unit, _seconds);
     }
 
-    private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, Time, _counts, _state.Pulse);
+    private double NextMeasurement() =>
+        StopsToMeasure ? _state.Stop : _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, Time, _counts, _state.Pulse);
+
+    /// <summary>The pulse has the time of the furthest member. This tells whether all had reached their stop when it was taken.</summary>
+    private async Task<bool> HaveAllStopped()
+    {
+        double reached = _state.Report.Reading is { Clock: >= 0 and var clock } ? clock : double.PositiveInfinity;
+        bool isBehind = Time < _state.Stop || reached < _limit * (1 - 1e-9);
+        return (await _state.Round.Sum(new() { Maxima = [isBehind ? 1 : 0] })).Maxima[0] == 0;
+    }
 
     /// <summary>Measures one point on all rows, although some nodes are away. Returns null until each member has been there.</summary>
     private async Task<MemberReading?> MeasureInTurns()
@@ -422,11 +470,18 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (!IsHalted)
             report = report with { Nodes = [.. report.Nodes.Where(node => !node.IsStarting && !hasOtherRows)] };
         _state.Averaged = report with { Nodes = [.. report.Nodes.Select(node => node with { Rows = [] })] };
-        return await _meter.Average(_state.Round, report, _state.Pulse.Term);
+        CommonModel? common = await _meter.Average(_state.Round, report, _state.Pulse.Term);
+        return AllRows is null || common is null ? common : common with { Report = report };
     }
 
     private async Task<MemberReading> Measure(CommonModel common, bool isLast)
     {
+        if (AllRows is not null)
+        {
+            Row counts = Counted();
+            MemberMeasurement ofAll = new(common.X[.._model.Dimension], await AllRows.Measure(_state.Round, common.Report!, counts), null);
+            return new(_record.Columns.Row([.. counts.Named(counts.Columns.Names), .. ofAll.Measures]), _state.Ends, common, ofAll);
+        }
         MemberMeasurement measured = await _meter.Measure(_state.Round, common, _waiting.Origin, isLast);
         return new(Counted(_record.Columns.Row(measured.Measures)), _state.Ends, common, measured);
     }
@@ -557,6 +612,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             [.. quorum.Lacking.Union(lacking.Union(silent).Select(quorum.NameOf))]
         )
         {
+            LackingNodes = [.. quorum.GivenUp.Union(lacking).Union(silent).Order()],
             Lag = lags.FirstOrDefault(),
             Privacy = [.. spent.OrderBy(node => node.Node)],
             Underweighted = slow,
@@ -585,6 +641,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         public ProcessReport Averaged { get; set; } = null!;
 
         public double MeasuredAt { get; set; }
+
+        /// <summary>The time at which the nodes stop for a measurement; +∞ for none.</summary>
+        public double Stop { get; set; } = double.PositiveInfinity;
 
         public double Measurements { get; set; }
 

@@ -85,6 +85,8 @@ internal sealed class MemberWork : IMemberContext, IProcessWork
 
     public bool Ends => _request.Ends;
 
+    public bool WithParent => _request.WithParent;
+
     public Ownership Ownership => _request.Ownership;
 
     /// <summary>Several models are all fitted again after a change.</summary>
@@ -101,7 +103,7 @@ internal sealed class MemberWork : IMemberContext, IProcessWork
     public void Show(Row row, double[] model)
     {
         Progress progress = new(Setup.Words, row.Time, row["loss"], row["gradients"] / (_member.Now - _beganAt), Remaining: null);
-        _request.Measured?.Invoke(new(Setup, progress, model));
+        _request.Measured?.Invoke(new(Setup, progress, model) { Row = row });
     }
 
     public void BeginOutput()
@@ -126,8 +128,8 @@ internal sealed class MemberWork : IMemberContext, IProcessWork
                 Run.KeepWholeState(partial.Nodes);
             Lack = _member.LineOn(partial, Setup);
         }
-        if (_request.WithParent)
-            AtomicFile.WriteBytes(Folder![MemberRequest.ResultFile], to => to.Write(result));
+        if (_request.WithParent && Folder is not null)
+            AtomicFile.WriteBytes(Folder[MemberRequest.ResultFile], to => to.Write(result));
         else if (Folder is { } folder)
             Summary = await Task.Run(() => Setup.Conclude(result, folder, Output()));
         if (!_request.WithParent)
@@ -149,6 +151,9 @@ internal sealed class MemberWork : IMemberContext, IProcessWork
 /// <param name="Parameters">The model's d numbers; empty where the method has none before its end.</param>
 internal sealed record MemberSight(Setup Setup, Progress Progress, double[] Parameters)
 {
+    /// <summary>The whole measurement; null for a service, and for peers in a pool.</summary>
+    public Row? Row { get; init; }
+
     public TrainedModel? Model =>
         Parameters.Length > 0 && Array.TrueForAll(Parameters, double.IsFinite) ? Setup.LinearModel(Parameters) : null;
 }

@@ -29,6 +29,13 @@ internal sealed class WholeState(string checkpoints, IReadOnlyList<int> nodes)
         Directory.Delete(root, recursive: true);
     }
 
+    /// <summary>Removes the copies of all members that share a folder.</summary>
+    public static void Remove(string checkpoints)
+    {
+        if (Directory.Exists(Path.Combine(checkpoints, Name)))
+            Directory.Delete(Path.Combine(checkpoints, Name), recursive: true);
+    }
+
     public void Keep()
     {
         Discard();

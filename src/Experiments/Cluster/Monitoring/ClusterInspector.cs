@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Monitoring;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Live;
@@ -152,7 +153,8 @@ internal sealed class ClusterInspector : IAsyncDisposable
     /// <summary>Has all processes save the mean of their models, leave and end; those that were not seen to, by name, or by address where they have never answered.</summary>
     public async Task<IReadOnlyList<string>> Stop(CancellationToken stop = default)
     {
-        if (!await _client.ShareMean(await Ask(allRows: false, stop).ConfigureAwait(false), OrderPatience, stop).ConfigureAwait(false)) Waits?.Invoke(ClusterRun.WithoutMean);
+        if (!await _client.ShareMean(await Ask(allRows: false, stop).ConfigureAwait(false), OrderPatience, stop).ConfigureAwait(false))
+            Waits?.Invoke(RealTimeNotes.WithoutMean);
         bool isTold = await Tell(OperatorCommand.Stop, stop).ConfigureAwait(false);
         for (long began = _wall.GetTimestamp(), heard = began; ; await Task.Delay(Pause, _wall, stop).ConfigureAwait(false))
         {

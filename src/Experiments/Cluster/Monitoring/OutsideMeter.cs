@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Measures;
@@ -43,11 +44,11 @@ internal sealed class OutsideMeter
     /// <summary>Measures; null while no epoch has begun, or nobody holds the server.</summary>
     public Row? Measure(IReadOnlyList<ProcessReport> reports)
     {
-        RunCounters counters = new();
-        counters.Take(reports);
-        Row? point = _meter.Measure(reports, counters)?.Point;
-        // the proven bound ends at the first change of members, which may be long past
-        return point is not null && !double.IsNaN(point["bound"]) && reports.Any(r => r.Epochs > 1 || r.Nodes.Any(node => node.EarlierGradients > 0)) ? point.With("bound", double.NaN) : point;
+        if (Turnout.Of(_setup, reports) is not { } turnout) return null;
+        RunCounts done = reports.SelectMany(report => report.Nodes).Aggregate(default(RunCounts), (all, node) => all.Plus(RunCounts.Of(node)));
+        double time = reports.Where(report => report.Epoch != 0).Select(report => report.RunTime).DefaultIfEmpty().Max();
+        double[] counts = [time, done.Gradients, Math.Floor(done.Exchanges), done.Exchanges, reports.Sum(report => report.BytesSent)];
+        return _meter.Measure(turnout, new(new(["time", "gradients", "exchanges", "updates", "bytes"]), counts));
     }
 
     /// <summary>Writes the model, with the privacy that it has cost where that is not null; nothing where the run has none.</summary>

@@ -13,7 +13,7 @@ internal enum ClusterKind
     /// <summary>By <c>gossip node</c> with a folder, for a result.</summary>
     Job,
 
-    /// <summary>By <c>gossip cluster</c>, which follows them to a result.</summary>
+    /// <summary>By <c>gossip cluster</c>, as the members of a job on one machine.</summary>
     Launched,
 
     /// <summary>By <c>gossip join</c>, as the sites of a study.</summary>
@@ -27,11 +27,9 @@ internal static class AbsenceRules
     {
         AbsenceMode mode = ModeOf(experiment, kind);
         Settings.ClusterSettings keys = experiment.Cluster;
-        bool isLaunched = kind == ClusterKind.Launched;
         bool hasResult = kind != ClusterKind.Endless && !experiment.Serves;
         bool awaitsClients = hasResult && experiment is { Profile.HasServer: true, Graph.Specs.Count: 0 };
-        bool canWait = !isLaunched || experiment.Profile.EndsByItself || awaitsClients || mode != AbsenceMode.Majority;
-        double usualWait = isLaunched && mode == AbsenceMode.Majority ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitForReturn;
+        bool waitsShortly = kind == ClusterKind.Launched && !GossipsFreely(experiment);
         bool sumsWait = kind == ClusterKind.Job && (mode == AbsenceMode.TrainOn || IsOneFit(experiment)) && HidesNoPart(experiment);
         return new(mode)
         {
@@ -42,9 +40,8 @@ internal static class AbsenceRules
             AwaitsClients = awaitsClients,
             // A private run cannot go back to an earlier state, since it has spent its budget meanwhile.
             KeepsWholeState = hasResult && experiment.Privacy is null,
-            WaitToStart = keys.WaitToStart ?? (isLaunched ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitToStart),
-            // Without members, one server or suspicion, nothing would keep the run from ending during the wait.
-            WaitForReturn = canWait ? keys.WaitForReturn ?? usualWait : 0,
+            WaitToStart = keys.WaitToStart ?? AbsencePolicy.UsualWaitToStart,
+            WaitForReturn = keys.WaitForReturn ?? (waitsShortly ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitForReturn),
             WaitToCompare = keys.WaitToStart ?? AbsencePolicy.UsualWaitToCompare,
             LongestBackOff = kind == ClusterKind.Endless ? AbsencePolicy.UsualLongestBackOff : 0,
         };
@@ -84,7 +81,7 @@ internal static class AbsenceRules
         if (kind == ClusterKind.Endless || CanMakeUp(experiment))
             return AbsenceMode.TrainOn;
         // The members of a job pause it themselves, so a suspicion would gain nothing.
-        return kind == ClusterKind.Launched ? AbsenceMode.StandStill : AbsenceMode.Majority;
+        return AbsenceMode.Majority;
     }
 
     /// <summary>The nodes of <c>cluster.exclude</c>. Where only the data tell how many there are, any numbers pass.</summary>

@@ -44,14 +44,14 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
     /// <summary>All rows of all nodes, from as many processes as answer. The model depends on them, so a silent process is asked again.</summary>
     public async Task<IReadOnlyList<ProcessReport>> Rows()
     {
-        PeerAddress[] fresh = [.. _posts.Where(p => p.Value.Last is { } last && IsFresh(last, 2 * Patience)).Select(p => p.Key)];
+        PeerAddress[] fresh = [.. _posts.Where(p => p.Value.Last is not { } last || IsFresh(last, 2 * Patience)).Select(p => p.Key)];
         ProcessReport?[] all = await Task.WhenAll(fresh.Select(RowsOf)).ConfigureAwait(false);
         return [.. all.OfType<ProcessReport>()];
     }
 
     private async Task<ProcessReport?> RowsOf(PeerAddress lane)
     {
-        TimeSpan patience = 2 * Patience + _posts[lane].Last!.Slack;
+        TimeSpan patience = 2 * Patience + (_posts[lane].Last?.Slack ?? FirstSlack);
         ProcessReport? report = await client.Ask(lane, true, patience, _stop.Token).ConfigureAwait(false);
         return report ?? (client.HasEnded(lane) ? null : await client.Ask(lane, true, patience, _stop.Token).ConfigureAwait(false));
     }

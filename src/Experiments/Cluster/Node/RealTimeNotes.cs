@@ -3,6 +3,8 @@ namespace Gossip.Experiments.Cluster.Node;
 /// <summary>What a user should know of a run on a cluster in real time.</summary>
 internal static class RealTimeNotes
 {
+    public const string WithoutMean = "not all processes confirmed the mean of the models: some may save their own";
+
     private const int MostNamed = 8;
 
     /// <summary>The warning of a result in which learners have come too late; none without such nodes.</summary>

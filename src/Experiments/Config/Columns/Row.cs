@@ -39,6 +39,9 @@ public sealed class Row(Columns columns, double[] values) : IEquatable<Row>
     /// <summary>The known numbers, by the names of their columns.</summary>
     internal Dictionary<string, double> Cells() => columns.Names.Zip(values).Where(cell => !double.IsNaN(cell.Second)).ToDictionary();
 
+    /// <summary>Some columns with their values.</summary>
+    internal IEnumerable<(string Column, double Value)> Named(params IEnumerable<string> names) => names.Select(name => (name, this[name]));
+
     /// <inheritdoc/>
     public bool Equals(Row? other) => other is not null && values.AsSpan().SequenceEqual([.. other.Values]);
 

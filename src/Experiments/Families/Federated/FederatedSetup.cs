@@ -193,12 +193,6 @@ internal sealed class FederatedSetup : Setup
     internal override double TrialTime => Math.Max(4, StepSearch.Gradients / Federation.Method.Local.Steps)
         * Math.Max(Federation.Times.Nominal.Max(), (Federation.Method.Trigger as TimerTrigger)?.Interval ?? 0);
 
-    /// <inheritdoc/>
-    internal override double ExpectedGradients(double time, IEnumerable<int> nodes) =>
-        !Experiment.Clients.IsMeasured && Federation is { Method.Trigger: CohortTrigger { Sampling.Kind: SamplingKind.All }, Times.IsRandom: false }
-            ? Math.Floor(time / Federation.Times.Nominal.Max()) * nodes.Sum(Federation.Method.Local.StepsOf)
-            : 0;
-
     /// <summary>What measures a server's model, or the mean of many: by F in any case.</summary>
     internal Recorder Measuring(Problem problem) => new(this, problem, Theory.None) { IsScored = true, IsOfMean = true };
 

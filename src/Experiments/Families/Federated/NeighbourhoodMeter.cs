@@ -10,30 +10,12 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Families.Federated;
 
 /// <summary>Measures servers on a graph on a cluster: the mean of the members' models, against the optimum of the members.</summary>
-internal sealed class NeighbourhoodMeter : ClusterMeter
+internal sealed class NeighbourhoodMeter(FederatedSetup setup) : ClusterMeter
 {
-    private const string Error = "relative_squared_distance";
-
-    private readonly FederatedSetup _setup;
-    private readonly PresentClients _present;
-    private readonly MembershipTracker _census;
+    private readonly PresentClients _present = new(setup);
 
     /// <summary>The nodes whose models are the result.</summary>
     private NodeReport[] _last = [];
-
-    public NeighbourhoodMeter(FederatedSetup setup)
-    {
-        (_setup, _present, _census) = (setup, new(setup), new(setup.Nodes));
-        double[] start = setup.Point ?? new double[setup.Dimension];
-        (string, double)[] counts = [("rounds", 0), ("updates", 0), ("gradients", 0), ("bytes", 0)];
-        Start = _present.OfAll.Measure(1, (_, x) => start.CopyTo(x), 0, default, counts);
-    }
-
-    public override Row Start { get; }
-
-    public override Graph Graph => _setup.Federation.Graph!;
-
-    public override bool HasModel => _last.Length > 0;
 
     public override string Digest
     {
@@ -46,62 +28,37 @@ internal sealed class NeighbourhoodMeter : ClusterMeter
         }
     }
 
-    public override (string RealTime, string Deaths, string Absence) Cautions =>
-        (
-            "its last round varies between runs",
-            "",
-            _setup.KnowsOptimum ? "the error refers to the optimum of the others" : "the loss refers to the others' models"
-        );
-
-    public override Measurement? Measure(IReadOnlyList<ProcessReport> reports, RunCounters counters)
+    public override Turnout End(Turnout turnout)
     {
-        if (_census.Of(reports) is not { Nodes: [_, ..] nodes } count)
-            return null;
-        _present.Are(count.Members);
-        (string, double)[] counts =
-        [
-            ("rounds", nodes.Min(node => node.Rounds)),
-            ("updates", counters.Updates),
-            ("gradients", counters.Gradients),
-            ("bytes", counters.BytesSent),
-        ];
-        Row point = MeasureBy(_present.Recorder);
-        double ofAll = count.Members.Count == _setup.Nodes ? point[Error] : MeasureBy(_present.OfAll)[Error];
-        return new(point, count.State with { ErrorOfAll = ofAll }, count.Members, count.Epoch, count.IsWhole)
-        {
-            Events = counters.Updates,
-            Largest = Divergence.Of([.. nodes.Select(node => Divergence.Of(node.Rows))]),
-        };
-
-        Row MeasureBy(Recorder recorder) =>
-            recorder.Measure(nodes.Length, (k, x) => nodes[k].Rows.CopyTo(x), counters.Time, default, counts);
+        _last = turnout.Nodes;
+        _present.Are(turnout.Members);
+        return turnout;
     }
-
-    /// <summary>The models of the end are the last measurement, so that all that is left speaks of the same moment.</summary>
-    public override Measurement? End(IReadOnlyList<ProcessReport> reports, RunCounters counters)
-    {
-        counters.Take(reports);
-        _last = _census.Of(reports)?.Nodes ?? [];
-        return Measure(reports, counters);
-    }
-
-    public override double Releases(int node, RunCounters counters) => counters.GradientsOf(node);
 
     public override void Leave(RunFolder folder)
     {
-        if (!HasModel)
+        if (_last is [])
             return;
-        if (_setup.Experiment.Record.State == true)
+        if (setup.Experiment.Record.State == true)
             folder.Write(RunFolder.State, WriteState);
-        _setup.WriteReported(folder, _setup.Reported(_present.Problem, Mean()));
+        setup.WriteReported(folder, setup.Reported(_present.Problem, Mean()));
     }
 
     public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
-        _setup.Add(summary, run, _present.Recorder.Score(stop), _present.Problem, Mean);
+        setup.Add(summary, run, Summed ?? _present.Recorder.Score(stop), _present.Problem, Mean);
+
+    protected override Row MeasureStart() => _present.MeasureStart();
+
+    protected override Row MeasureNow(Turnout turnout, Row counts)
+    {
+        (string, double)[] all = [("rounds", turnout.Nodes.Min(node => node.Rounds)), .. counts.Named("updates", "gradients", "bytes")];
+        (Row point, LastErrorOfAll) = _present.Measure(turnout, counts.Time, all);
+        return point;
+    }
 
     private double[] Mean()
     {
-        double[] mean = LongVectors.New(_setup.Dimension);
+        double[] mean = LongVectors.New(setup.Dimension);
         foreach (NodeReport node in _last)
         {
             for (int k = 0; k < mean.Length; k++)
@@ -112,8 +69,8 @@ internal sealed class NeighbourhoodMeter : ClusterMeter
 
     private void WriteState(TextWriter text)
     {
-        StateFile.WriteHead(text, _setup.Dimension);
+        StateFile.WriteHead(text, setup.Dimension);
         foreach (NodeReport node in _last)
-            StateFile.WriteRow(text, Graph.NameOf(node.Node), node.Time, "x", node.Rows);
+            StateFile.WriteRow(text, setup.Federation.Graph!.NameOf(node.Node), node.Time, "x", node.Rows);
     }
 }

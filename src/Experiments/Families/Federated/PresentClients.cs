@@ -1,4 +1,5 @@
 using Gossip.Experiments.Federated;
+using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
@@ -33,6 +34,23 @@ internal sealed class PresentClients
         if (!_known.ContainsKey(key))
             _known[key] = Of(clients);
         (Problem, Recorder) = _known[key];
+    }
+
+    public Row MeasureStart()
+    {
+        double[] start = _setup.Point ?? new double[_setup.Dimension];
+        return OfAll.Measure(1, (_, x) => start.CopyTo(x), 0, default, ("rounds", 0), ("updates", 0), ("gradients", 0), ("bytes", 0));
+    }
+
+    /// <summary>Measures the servers' models against the optimum of the clients that take part, and gives the error for all clients.</summary>
+    public (Row Point, double ErrorOfAll) Measure(Turnout turnout, double time, (string, double)[] counts)
+    {
+        Are(turnout.Members);
+        Row point = MeasureBy(Recorder);
+        return (point, (Recorder == OfAll ? point : MeasureBy(OfAll))["relative_squared_distance"]);
+
+        Row MeasureBy(Recorder recorder) =>
+            recorder.Measure(turnout.Nodes.Length, (k, x) => turnout.Nodes[k].Rows.AsSpan(0, _setup.Dimension).CopyTo(x), time, default, counts);
     }
 
     private (Problem, Recorder) Of(IReadOnlyList<int> clients)

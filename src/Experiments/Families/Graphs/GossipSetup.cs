@@ -263,10 +263,6 @@ internal sealed class GossipSetup : Setup
     /// <inheritdoc/>
     internal override RunDescription Description => new GraphDescription(this);
 
-    /// <inheritdoc/>
-    internal override double ExpectedGradients(double time, IEnumerable<int> nodes) =>
-        Options.Is(Traits.UsesBothChi) ? 0 : time * nodes.Sum(node => Machines.Speeds[node]);
-
     /// <summary>Adds to a summary what only nodes on a graph have.</summary>
     internal Summary Add(Summary summary, Outcome run, ModelMetrics score, IReadOnlyList<double> nodeErrors, StateVectors? state, IReadOnlyList<int>? nodes = null)
     {

@@ -40,7 +40,7 @@ internal sealed class PeerHost : ClusterHost
         ];
         _began = Platform.GetTimestamp();
         Wire.Received = Receive;
-        _ = new ReportHandler(Wire, Report, Stop, Obey);
+        _ = new ReportHandler(Wire, Report, Obey);
         _beats = Platform.CreateTimer(_ => DoAll(node => node.Beat()), null, TimeSpan.Zero, ClusterListener.Period);
     }
 

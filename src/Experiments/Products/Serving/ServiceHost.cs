@@ -34,7 +34,7 @@ internal sealed class ServiceHost : ProcessHost
         foreach (ServiceNode node in loop.Nodes)
             node.Screen = NewScreen();
         Wire.Received = Receive;
-        _ = new ReportHandler(Wire, Report, Stop, Obey);
+        _ = new ReportHandler(Wire, Report, Obey);
     }
 
     /// <summary>Told several times a second where the process stands, and the names of the members.</summary>

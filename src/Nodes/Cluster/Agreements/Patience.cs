@@ -79,6 +79,6 @@ internal sealed class Patience(AbsencePolicy policy, IMember self)
 
     private double LeftFor(int node) =>
         _awaitsReturn ? self.Register.SecondsLeft(node, policy.WaitForReturn)
-        : self.Register[node] is Presence.GivenUp or Presence.Excluded ? 0
+        : self.Register[node] is Presence.GivenUp or Presence.Excluded || self.Register.Lost.Contains(node) ? 0
         : policy.WaitToStart - Waited;
 }

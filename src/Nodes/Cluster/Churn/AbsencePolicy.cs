@@ -6,9 +6,6 @@ internal enum AbsenceMode
     /// <summary>They set it aside at once, and train on. A result still waits for it.</summary>
     TrainOn,
 
-    /// <summary>They set it aside at once, and stop their clocks until it is back or given up.</summary>
-    StandStill,
-
     /// <summary>
     /// Nothing changes until a majority has expelled its process. A run with a result pauses until it is back or given up.
     /// </summary>
@@ -29,7 +26,7 @@ internal enum Expelling
 }
 
 /// <summary>
-/// Who waits for a missing node, and for how long. Nodes, members and the launcher all follow it. All times are in seconds.
+/// Who waits for a missing node, and for how long. Nodes and members follow it. All times are in seconds.
 /// </summary>
 /// <param name="Mode">What the others do meanwhile.</param>
 internal sealed record AbsencePolicy(AbsenceMode Mode)
@@ -102,5 +99,5 @@ internal sealed record AbsencePolicy(AbsenceMode Mode)
     public double LongestBackOff { get; init; } = UsualLongestBackOff;
 
     /// <summary>Whether neighbours suspect a node themselves, and need no majority.</summary>
-    public bool HasSuspicion => Mode is AbsenceMode.TrainOn or AbsenceMode.StandStill;
+    public bool HasSuspicion => Mode == AbsenceMode.TrainOn;
 }

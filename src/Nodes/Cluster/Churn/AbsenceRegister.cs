@@ -45,6 +45,9 @@ internal sealed class AbsenceRegister(Func<double> now)
     /// <summary>The nodes that the user has excluded.</summary>
     public IReadOnlyList<int> Excluded { get; private set; } = [];
 
+    /// <summary>The nodes whose processes have ended for good, as their launcher says. Nobody waits for them.</summary>
+    public IReadOnlyList<int> Lost { get; set; } = [];
+
     /// <summary>Whether a process can be reached; false for none.</summary>
     public bool Reaches(Member? process) => process is not null && !_unreachable.Contains(process);
 
@@ -121,7 +124,7 @@ internal sealed class AbsenceRegister(Func<double> now)
     /// </summary>
     public double SecondsLeft(int node, double wait)
     {
-        if (this[node] is Presence.GivenUp or Presence.Excluded)
+        if (this[node] is Presence.GivenUp or Presence.Excluded || Lost.Contains(node))
             return 0;
         lock (_gate)
             return _missedAt.TryGetValue(node, out double since) ? since + wait - now() : double.PositiveInfinity;

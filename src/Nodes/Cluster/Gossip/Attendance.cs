@@ -102,7 +102,7 @@ internal sealed class Attendance(LiveHost host)
             Register.See(node);
         else if (Register[node] != Presence.NeverCame)
             Register.Miss(node);
-        bool isOver = host.News.Lost.Contains(node) || (owner is null && Register.SecondsLeft(node, Policy.WaitForReturn) <= 0);
+        bool isOver = Register.Lost.Contains(node) || (owner is null && Register.SecondsLeft(node, Policy.WaitForReturn) <= 0);
         if (!isOver || Register[node] is not (Presence.Away or Presence.NeverCame))
             return;
         Write(node, Presence.GivenUp, Records[node]!.Life);
@@ -173,7 +173,6 @@ internal sealed class Attendance(LiveHost host)
             return;
         string news = state switch
         {
-            Presence.Away when Policy.Mode == AbsenceMode.StandStill => $"is away{why}; the others wait for it",
             Presence.Away => $"is away{why}; the others go on, and keep its place",
             Presence.GivenUp => "is given up; the others go on with their own rows alone",
             _ => "is back",

@@ -29,7 +29,6 @@ internal sealed class LiveHost : ProcessHost
     private readonly LiveRun _definition;
     private readonly IObjective[] _objectives;
     private readonly LiveNode[] _nodes;
-    private readonly Snapshots? _snapshots;
     private MembershipView? _epoch;
     private long _epochs;
     private volatile bool _hasTakenUp;
@@ -40,7 +39,6 @@ internal sealed class LiveHost : ProcessHost
     {
         (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod, SafeMethod = definition.SafeMethod, Seed = definition.Seed };
-        Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
         double patience = Math.Max(Link.LeastDeadline, definition.Dimension / NumbersPerSecond);
         _nodes = [.. own.Select(o => new LiveNode(o.Node, o.Objective, alone, Post, patience)
@@ -58,8 +56,6 @@ internal sealed class LiveHost : ProcessHost
             Overlap = definition.Overlap,
             Delays = DelaysOf(alone),
         };
-        bool isSmall = Snapshots.AreKept(AllNodes, definition.Dimension) && own[0].Objective is not IStatefulObjective;
-        _snapshots = isSmall && options.SnapshotAfter is { } after ? new(time => News.NextMeasurement(after, time), () => (Clock.Seconds, BytesSent)) : null;
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -85,7 +81,7 @@ internal sealed class LiveHost : ProcessHost
             }
             Post.Deliver(header, numbers);
         };
-        _ = new ReportHandler(Wire, Report, Stop, Obey, _snapshots) { Reached = TakeUp, Heard = options.HasLauncher ? Hear : null };
+        _ = new ReportHandler(Wire, Report, Obey, Lose);
     }
 
     internal override GraphPacer Pacer { get; }
@@ -142,7 +138,6 @@ internal sealed class LiveHost : ProcessHost
             Lacking = epoch?.Lacking,
             HasLostPull = Options.Absence.Mode == AbsenceMode.TrainOn && Array.Exists(_nodes, node => node.IsTicking && !node.KeepsPull),
             Lag = Array.Find(_nodes, node => node.IsMember)?.Stage?.Lag,
-            IsBehindGradient = Pacer.IsBehindGradient,
             Epochs = Interlocked.Read(ref _epochs),
             Dimension = _definition.Dimension,
             RowNames = _nodes[0].Epoch.Kernel.Method.Rows,
@@ -214,7 +209,7 @@ internal sealed class LiveHost : ProcessHost
     {
         if (epoch.Away.IsEmpty) return null;
         bool isMinority = epoch.Members.Length < epoch.Away.Length && _definition.SharesModel && _nodes[0].Rows.Method.Rest is null;
-        if (isMinority || Options.Absence.Mode == AbsenceMode.StandStill) return "waiting for the nodes that are away";
+        if (isMinority) return "waiting for the nodes that are away";
         bool wouldSpoil = Array.Exists(_nodes, node => node.State == NodeState.Waiting && node.Epoch == epoch);
         return wouldSpoil ? "training on would spoil the model; waiting for the nodes that are away" : null;
     }
@@ -233,13 +228,6 @@ internal sealed class LiveHost : ProcessHost
         return new GossipListener(this, cluster);
     }
 
-    /// <summary>The run ends later on the nodes' clocks by the time that has not counted.</summary>
-    private void Hear(LauncherNews news)
-    {
-        News = news;
-        Clock.KeepWithin(0, Options.EndsAt + news.Uncounted);
-    }
-
     private ActorPlan PlanOf(LiveNode node, int place)
     {
         NodeEnvironment around = new(_objectives[place], Pacer, at => Clocks.SetAlarm(Actors[place], at))
@@ -251,7 +239,6 @@ internal sealed class LiveHost : ProcessHost
             // One machine is lost with all its nodes. For a single node, the copy of a large share is seldom worth its memory.
             SavesShare = Checkpoints is not null && node.Rows.Method.Rest is { Momentum: > 0 }
                 && (_nodes.Length > 1 || _definition.Dimension <= SmallModel),
-            Snapshots = _snapshots,
             Log = Options.Log,
             CorrectsSpeed = _definition.CorrectsSpeed,
             Watch = Options.IsUnattended ? new(Options.Float32 || node.Rows.Store.IsSingle, how => Diverge($"the numbers of {Options.NameOf(node.Id)} {how}{Options.DivergenceAdvice}")) : null,

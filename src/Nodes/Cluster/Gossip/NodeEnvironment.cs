@@ -40,9 +40,6 @@ internal sealed record NodeEnvironment(IObjective Objective, GraphPacer Pacer, A
     /// <summary>Watches the node's rows where nobody measures the run; else null.</summary>
     public RowWatch? Watch { get; init; }
 
-    /// <summary>Takes the node's estimates at the times of measurements; null where nobody fetches them.</summary>
-    public Snapshots? Snapshots { get; init; }
-
     /// <inheritdoc cref="HostOptions.Log"/>
     public Action<string>? Log { get; init; }
 }

@@ -21,7 +21,6 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     private readonly LinkProbes _probes = new(node);
     private readonly WaitChain _waits = new(node);
     private ulong _era;
-    private double _nextSnapshot;
 
     /// <summary>The estimate in the last checkpoint, which its writer may need until it asks for the next.</summary>
     private MessageBuffer _saved = MessageBuffer.Empty;
@@ -142,12 +141,10 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
         if (_gradients.Due <= node.Time)
             return TryExtendSpan();
 
-        double next = Math.Min(Math.Min(_gradients.Due, _nextSnapshot), node.NextTick.Time);
+        double next = Math.Min(_gradients.Due, node.NextTick.Time);
         if (!TryMoveTo(next))
             return false;
-        if (next == _nextSnapshot)
-            TakeSnapshot();
-        else if (next < _gradients.Due && node.TakeTick(_now))
+        if (next < _gradients.Due && node.TakeTick(_now))
             _gradients.AddTick();
         return true;
     }
@@ -155,7 +152,6 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     private void EnterEra()
     {
         (_era, _allowedAt) = (node.Era, _now);
-        _nextSnapshot = around.Snapshots?.After(node.Time) ?? double.PositiveInfinity;
         around.Watch?.Follow(node);
         around.Log?.Invoke(FormattableString.Invariant($"node {node.Id}: era {_era} begins at time {node.EraTime:0.###}"));
     }
@@ -192,17 +188,6 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
         // An earlier alarm wakes the node anyway.
         if (double.IsFinite(seconds) && (_alarmAt <= _now || seconds < _alarmAt - 1e-6))
             around.SetAlarm(_alarmAt = seconds);
-    }
-
-    private void TakeSnapshot()
-    {
-        // Like a simulation, it measures the rows of the last event, which lie in the node's set.
-        NodeSnapshot own = new(node.Gradients, node.Exchanges, node.InAbsences, node.Rows.EstimateAt(node.Rows.Time), node.Rows.ToArray())
-        {
-            ExcessLoss = node.ExcessLoss,
-        };
-        around.Snapshots!.Add(node.Time, node.Epoch.Id, node.Id, own);
-        _nextSnapshot = around.Snapshots.After(node.Time);
     }
 
     private NodeFigures TakeFigures()

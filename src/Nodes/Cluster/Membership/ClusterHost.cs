@@ -125,6 +125,12 @@ internal abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>The bytes that it has sent on its lane.</summary>
     internal long BytesSent => Wire.Peers.Sum(p => p.BytesSent);
 
+    /// <summary>Ends the wait for nodes whose processes will not be started again. Only a launcher can know that.</summary>
+    private protected void Lose(IReadOnlyList<int> nodes)
+    {
+        if (Options.HasLauncher) Register.Lost = nodes;
+    }
+
     /// <summary>What it says of itself to the members.</summary>
     private protected MemberRoles Roles { get; set; }
 

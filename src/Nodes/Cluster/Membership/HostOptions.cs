@@ -105,9 +105,6 @@ internal sealed record HostOptions
     /// <summary>The unit never falls below.</summary>
     public double LeastUnit { get; init; } = 0.002;
 
-    /// <summary>The time at which Poisson clocks stand still. Whoever ends the run from outside would come hundreds of short units too late.</summary>
-    internal double EndsAt { get; init; } = double.PositiveInfinity;
-
     /// <summary>Whether nobody measures or ends the run. Its nodes then watch themselves: they rest once they have converged, and stop if they diverge.</summary>
     internal bool IsUnattended { get; init; }
 
@@ -149,9 +146,6 @@ internal sealed record HostOptions
 
     /// <summary>Told the changes of members, eras, terms, rates and spans, for whoever follows the protocol; null tells nobody.</summary>
     internal Action<string>? Log { get; init; }
-
-    /// <summary>The first time after a given one at which nodes keep their estimates for a launcher; null keeps none.</summary>
-    internal Func<double, double>? SnapshotAfter { get; init; }
 
     /// <summary>The options of somebody who asks the cluster with this process's secret and certificate, and takes no part.</summary>
     internal TransportOptions Visitor(string identity) =>

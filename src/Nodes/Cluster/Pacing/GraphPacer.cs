@@ -95,9 +95,6 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
 
     public override string? Trouble => Clock.IsRunning ? _stragglers.Trouble : null;
 
-    /// <summary>Whether the nodes stand still because a gradient is being computed.</summary>
-    public bool IsBehindGradient => _figures.Values.Any(node => node.Wait?.Cause.Kind == WaitKind.Gradient);
-
     /// <summary>The learners here that have played many rounds after the others had ended.</summary>
     public IEnumerable<int> Underweighted => _figures.Where(node => node.Value.IsUnderweighted).Select(node => node.Key);
 

@@ -22,7 +22,7 @@ internal sealed class LobbyHost : ClusterHost, IOrderKeeper
         : base(options, options.Nodes, digest, LongestVector, IncarnationAfter(0, options))
     {
         AllNodes = allNodes;
-        _ = new ReportHandler(Wire, Report, Stop, Obey);
+        _ = new ReportHandler(Wire, Report, Obey, Lose);
     }
 
     /// <summary>The orders that a member of a pool keeps for its next nodes.</summary>

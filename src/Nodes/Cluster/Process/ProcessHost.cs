@@ -58,9 +58,6 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
     /// <summary>Says for which clients the server waits; null while it waits for none.</summary>
     internal string? Awaiting { get; set; }
 
-    /// <summary>What <c>gossip cluster</c> has last told the process.</summary>
-    internal LauncherNews News { get; private protected set; } = LauncherNews.None;
-
     /// <summary>For how long each node has been missing.</summary>
     internal TimeAway TimeAway { get; }
 

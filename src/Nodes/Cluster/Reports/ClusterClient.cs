@@ -56,14 +56,8 @@ internal sealed class ClusterClient : IAsyncDisposable
     /// <summary>Told that a process has not answered for half a second, and is waited for.</summary>
     public event Action<PeerAddress>? Waits;
 
-    /// <summary>A time that the run is known to have reached. Processes that are asked set their clocks on to it, as after a restart of all.</summary>
-    public double Reached { get; set; }
-
-    /// <inheritdoc cref="ReportWire.LastSnapshot"/>
-    internal double? LastSnapshot { get; set; }
-
-    /// <inheritdoc cref="ReportWire.News"/>
-    internal LauncherNews? News { get; set; }
+    /// <inheritdoc cref="ReportWire.Lost"/>
+    internal int[]? Lost { get; set; }
 
     /// <summary>The machine that it runs on.</summary>
     internal Platform Platform => _lane.Platform;
@@ -81,7 +75,7 @@ internal sealed class ClusterClient : IAsyncDisposable
     /// <summary>What one process says, with so much of its nodes' rows.</summary>
     internal async Task<ProcessReport?> Ask(PeerAddress process, Detail detail, TimeSpan patience, CancellationToken stop)
     {
-        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), Detail = detail, Reached = Reached, LastSnapshot = LastSnapshot, News = News };
+        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), Detail = detail, Lost = Lost };
         Courier courier = new((_, request) => _lane.TrySend(ControlChannel.Reports, process, (request with { Query = question.Query }).ToBytes()));
         Download pending = _pending[question.Query] = new(courier);
         try

@@ -90,14 +90,6 @@ internal sealed record ProcessReport(
     /// <summary>What the members last measured of their common model, by the names of columns; null where they measure nothing.</summary>
     public IReadOnlyDictionary<string, double>? Measured { get; init; }
 
-    /// <summary>Earlier times at which its nodes have kept their estimates; null where they keep none, or nobody has asked.</summary>
-    [JsonInclude]
-    internal Snapshot[]? Snapshots { get; set; }
-
-    /// <summary>Whether its nodes stand still because a gradient is being computed.</summary>
-    [JsonInclude]
-    internal bool IsBehindGradient { get; set; }
-
     /// <summary>The nodes that take no part at present, but whose shares are kept, with the seconds since 1970 at which they went.</summary>
     [JsonInclude]
     internal IReadOnlyDictionary<int, long> Away { get; set; } = new Dictionary<int, long>();

@@ -14,13 +14,12 @@ internal sealed class ReportHandler
     private readonly ConcurrentDictionary<(PeerAddress Asker, long Query), HeldReport> _held = [];
     private readonly Transport _lane;
     private readonly Func<Detail, Task<ProcessReport>> _report;
-    private readonly Snapshots? _snapshots;
-    private readonly Func<Task> _stop;
+    private readonly Action<int[]>? _lose;
     private readonly Action<OperatorCommand> _obey;
 
-    public ReportHandler(Transport lane, Func<Detail, Task<ProcessReport>> report, Func<Task> stop, Action<OperatorCommand> obey, Snapshots? snapshots = null)
+    public ReportHandler(Transport lane, Func<Detail, Task<ProcessReport>> report, Action<OperatorCommand> obey, Action<int[]>? lose = null)
     {
-        (_lane, _report, _snapshots, _stop, _obey) = (lane, report, snapshots, stop, obey);
+        (_lane, _report, _obey, _lose) = (lane, report, obey, lose);
         lane.Listen(ControlChannel.Reports, (from, bytes) =>
         {
             if (SumPacket.Parse(bytes) is { Length: SumPacket.Request } request) _held.GetValueOrDefault((from, request.Query))?.Send(request);
@@ -28,20 +27,13 @@ internal sealed class ReportHandler
         lane.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) => Take(from, bytes);
     }
 
-    /// <summary>Told a time that the run has reached.</summary>
-    public Action<double> Reached { get; init; } = _ => { };
-
-    /// <summary>Told the news of a launcher; null where the process has none.</summary>
-    public Action<LauncherNews>? Heard { get; init; }
-
     /// <summary>A control message has come.</summary>
     public void Take(PeerAddress from, ReadOnlySpan<byte> bytes)
     {
         switch (ReportWire.Parse(bytes))
         {
             case { Ask: "report" } question:
-                if (question.News is { Lost: not null } news) Heard?.Invoke(news);
-                if (question.Reached > 0) Reached(question.Reached);
+                if (question.Lost is { } lost) _lose?.Invoke(lost);
                 Background.Start("sending a report", Answer(from, question), _lane);
                 break;
             case { Ask: "keep" } question:
@@ -49,9 +41,6 @@ internal sealed class ReportHandler
                 break;
             case { Ask: "done" } question:
                 _held.TryRemove((from, question.Query), out _);
-                break;
-            case { Ask: "leave" }:
-                Background.Start("stopping", _stop(), _lane);
                 break;
             case { Ask: "order", Order: { } order } question:
                 Background.Start("obeying an order", Task.Run(() => Take(from, question, order)), _lane);
@@ -98,8 +87,6 @@ internal sealed class ReportHandler
             held.IsLate = true;
             report = await _report(question.Detail).ConfigureAwait(false);
         }
-        if (_snapshots is not null && question.LastSnapshot is { } fetched)
-            report = question.Detail == Detail.AllRows ? _snapshots.WithRowsAt(fetched, report) : _snapshots.AddTo(report, fetched);
         _held.GetValueOrDefault(key)?.Begin(report with { Relayed = _lane.Relayed, Nodes = [.. report.Nodes.OrderBy(node => node.Node)] });
     }
 

@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Live;
 /// <summary>Questions to a process and its answers, as JSON in control messages.</summary>
 internal sealed record ReportWire
 {
-    /// <summary>report, keep, done, leave or order, of a question.</summary>
+    /// <summary>report, keep, done or order, of a question.</summary>
     public string? Ask { get; init; }
 
     /// <summary>The question's number, repeated in answers and in the packets of a report.</summary>
@@ -16,14 +16,8 @@ internal sealed record ReportWire
     /// <summary>Of a question: what it wants of the nodes' rows.</summary>
     public Detail Detail { get; init; }
 
-    /// <summary>A time that the run is known to have reached, for a process whose clock has begun again.</summary>
-    public double Reached { get; init; }
-
-    /// <summary>Of a question: the time of the last snapshot that the asker has measured. It wants the later ones, or all rows of that one.</summary>
-    public double? LastSnapshot { get; init; }
-
-    /// <summary>Of a question from the command that has started the process.</summary>
-    public LauncherNews? News { get; init; }
+    /// <summary>Of a question from the launcher: the nodes whose processes have ended, and will not be started again.</summary>
+    public int[]? Lost { get; init; }
 
     /// <summary>Of an answer: the length of the rows of each of its nodes.</summary>
     public int[]? Lengths { get; init; }

@@ -54,7 +54,7 @@ internal sealed class FederatedHost : ProcessHost
             if (header.Kind == EdgeMessageKind.Announce) Clock.Hear(header.Time);
             Post.Deliver(header, vector);
         };
-        _ = new ReportHandler(Wire, Report, Stop, Obey) { Reached = Clock.Hear, Heard = news => News = news };
+        _ = new ReportHandler(Wire, Report, Obey, Lose);
     }
 
     internal LiveFederation All { get; }

@@ -64,14 +64,11 @@ internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<
     private int[] Await(Member?[] owners)
     {
         AbsencePolicy policy = _host.Options.Absence;
-        IEnumerable<int> unreached = Enumerable.Range(0, owners.Length).Where(client => !_host.Register.Reaches(owners[client]));
-        int[] missing = [.. unreached.Union(_host.News.Lost).Union(_host.News.Returning).Order()];
+        int[] missing = [.. Enumerable.Range(0, owners.Length).Where(client => !_host.Register.Reaches(owners[client]))];
         foreach (int client in Enumerable.Range(0, owners.Length).Except(missing))
             _host.Register.See(client);
         foreach (int client in missing)
             _host.Register.Miss(client);
-        foreach (int client in _host.News.Lost)
-            _host.Register.EndWait(client);
         return policy.AwaitsClients ? [.. missing.Where(client => _host.Register.SecondsLeft(client, policy.WaitForReturn) > 0)] : [];
     }
 }

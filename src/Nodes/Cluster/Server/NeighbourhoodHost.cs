@@ -47,7 +47,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
             else
                 Post.Deliver(header, vector);
         };
-        _ = new ReportHandler(Wire, Report, Stop, Obey);
+        _ = new ReportHandler(Wire, Report, Obey, Lose);
     }
 
     public Federation Federation { get; }
