@@ -84,7 +84,7 @@ public sealed class A_cluster_of_processes : IDisposable
         Lab.Distance(_lab.Estimates("out").Values, Lab.All).ShouldBeLessThan(1e-6, run.Said);
     }
 
-    [FullFact]
+    [LongFact]
     public void Fails_when_half_of_the_nodes_are_lost_and_goes_on_without_them_once_they_are_excluded()
     {
         Running run = _lab.Start("cluster", "lab.yaml", "--processes", "2", "--out", "out");
@@ -109,7 +109,7 @@ public sealed class A_cluster_of_processes : IDisposable
         Lab.Distance(estimates.Values, estimates.Keys).ShouldBeLessThan(1e-9, run.Said);
     }
 
-    [FullFact]
+    [LongFact]
     public void Meets_a_constraint_that_one_node_knows()
     {
         _lab.Write("sum.csv", "a,c,equals\n1,1,3\n");

@@ -18,7 +18,7 @@ public sealed class A_process_that_fails_at_the_end : IDisposable
     /// <summary>A shell around each process waits until the launcher closes its input. That of p1 then ends with code 3.</summary>
     [Theory]
     [InlineData("dadao")]
-    [InlineData("newton")]
+    [LongData("newton")]
     public void Counts_as_died(string method)
     {
         const string Wrapper = """

@@ -11,7 +11,7 @@ public sealed class Launched_nodes_that_are_excluded
     /// <summary>All rows of a node are equal, so any two may be held out. Only those of node 3 lie off the line y = a.</summary>
     [Theory]
     [InlineData("dadao")]
-    [InlineData("async-fedavg")]
+    [LongData("async-fedavg")]
     public void Count_with_none_of_their_held_out_rows(string method)
     {
         using Lab lab = new();

@@ -188,22 +188,22 @@ public sealed class No_machine_stops_the_run
 
     [Theory, InlineData("kill"), InlineData("freeze"), InlineData("hang")]
     public Task Launched_processes_train_on_and_have_all_their_time_with_all_nodes(string accident) => World.Each(5, async world =>
-    {
-        Fleet fleet = new(world, Paced.Replace("error: 1e-8, time: 1e6", "time: 300.7"), processes: 4, κ: 10, isLaunched: true);
-        await fleet.Trains();
-        await world.Run(8 * world.Random.NextDouble());
-        (int victim, double since) = (world.Random.Next(4), world.Now);
-        // The absence is longer than the whole run.
-        Strike(world, fleet, victim, accident, seconds: 25);
-        await world.Run(24);
-        fleet.LongestStall(since).ShouldBeLessThan(5);
-        ResultOf(fleet).ShouldBeNull();
-        await world.Until(() => ResultOf(fleet) is not null, seconds: 100);
-        MemberResult result = ResultOf(fleet)!;
-        result.Last["time"].ShouldBe(300.7);
-        result.LackingNodes.ShouldBeEmpty();
-        fleet.Error.ShouldBeLessThan(1e-12);
-    });
+        {
+            Fleet fleet = new(world, Paced.Replace("error: 1e-8, time: 1e6", "time: 300.7"), processes: 4, κ: 10, isLaunched: true);
+            await fleet.Trains();
+            await world.Run(8 * world.Random.NextDouble());
+            (int victim, double since) = (world.Random.Next(4), world.Now);
+            // The absence is longer than the whole run.
+            Strike(world, fleet, victim, accident, seconds: 25);
+            await world.Run(24);
+            fleet.LongestStall(since).ShouldBeLessThan(5);
+            ResultOf(fleet).ShouldBeNull();
+            await world.Until(() => ResultOf(fleet) is not null, seconds: 100);
+            MemberResult result = ResultOf(fleet)!;
+            result.Last["time"].ShouldBe(300.7);
+            result.LackingNodes.ShouldBeEmpty();
+            fleet.Error.ShouldBeLessThan(1e-12);
+        });
 
     [Theory, InlineData("{ name: dadao, constants: tuned }", true), InlineData("{ name: ad-psgd, step-size: 0.01 }", false)]
     public async Task Launched_processes_train_or_wait_as_a_job_does_until_they_hear_that_a_node_is_lost(string method, bool trainsOn)
@@ -382,7 +382,8 @@ public sealed class No_machine_stops_the_run
         new Accident(Enum.Parse<Mishap>(accident, ignoreCase: true), victim, seconds).Strike(world, fleet);
 
     private static MemberResult? ResultOf(Fleet fleet) =>
-        fleet.All.SelectMany(process => Directory.GetFiles(process["."], MemberRequest.ResultFile, SearchOption.AllDirectories))
+        fleet
+            .All.SelectMany(process => Directory.GetFiles(process["."], MemberRequest.ResultFile, SearchOption.AllDirectories))
             .Select(file => MemberResult.Parse(File.ReadAllBytes(file)))
             .FirstOrDefault();
 
@@ -391,7 +392,10 @@ public sealed class No_machine_stops_the_run
     {
         private ProcessReport[] _reports = [];
 
-        public int[] Lost { set => client.Lost = value; }
+        public int[] Lost
+        {
+            set => client.Lost = value;
+        }
 
         public static async Task<Launcher> Of(World world) =>
             new(world, (await world.Await(ClusterDiscovery.Find(world.Command("p0"), TimeSpan.FromSeconds(30), default)))!.Value.Client);

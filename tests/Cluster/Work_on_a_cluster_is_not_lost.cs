@@ -13,7 +13,7 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
     /// <summary>Clocks that began again at 0 would have the nodes repeat the first 200 of 300 units.</summary>
     [FullTheory]
     [InlineData("")]
-    [InlineData(Server)]
+    [LongData(Server)]
     public void When_all_processes_are_killed_at_once_and_restarted(string changes)
     {
         Running run = Cluster($"--restart --set=stop.error=null --set=stop.time=300 --set=cluster.checkpoint-every=0.2 {changes}");
@@ -54,7 +54,7 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
     }
 
     /// <summary>The others keep the pull of the absent nodes. So they stay at the optimum of all, which is far from their own.</summary>
-    [FullFact]
+    [LongFact]
     public void When_it_is_interrupted_during_an_absence_it_tells_the_error_of_all_and_remembers_the_absence()
     {
         Running first = Cluster("--set=stop.error=null --set=stop.time=1e6");
@@ -79,7 +79,7 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
         Directory.Exists(_lab["out/checkpoints"]).ShouldBeFalse();
     }
 
-    [FullFact]
+    [LongFact]
     public void When_gradients_take_far_longer_than_the_first_unit_of_time()
     {
         _lab.Write(

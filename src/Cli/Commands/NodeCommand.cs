@@ -53,7 +53,8 @@ internal static class NodeCommand
         if (isVirtual && folder is not null) throw InputException.At(Out.Name, "a folder", "none: in virtual time, 'gossip cluster' writes the results");
         bool hasPage = SiteSettings.Of(parsed) is not null;
         bool withParent = parsed.GetValue(WithParent), measuresPage = parsed.GetValue(Measure) && !withParent;
-        if (measuresPage && (!hasPage || isVirtual)) throw InputException.At("--measure", hasPage ? "a run in virtual time" : "no page", hasPage ? "a run in real time" : "--http as well");
+        if (measuresPage && !hasPage) throw InputException.At("--measure", "no page", "--http as well");
+        if (measuresPage && isVirtual) throw InputException.At("--measure", "a run in virtual time", "a run in real time");
         using GossipNode node = new(experiment, NodeOptions.Of(parsed, NodeOptions.Name, NodeOptions.Host, NodeOptions.Port) with
         {
             Name = NodeOptions.Name.Of(parsed) ?? (layout is null ? null : NodeOptions.ReplicaName(parsed, layout)),

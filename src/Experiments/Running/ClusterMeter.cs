@@ -14,8 +14,6 @@ internal abstract class ClusterMeter : IWitness, IDisposable
     /// <summary>The column with the distance to the optimum of all nodes, also of those that are given up.</summary>
     public const string ErrorOfAll = "relative_squared_distance_of_all";
 
-    protected const string Error = "relative_squared_distance";
-
     /// <summary>The start of the run, which is measured at first use.</summary>
     public Row Start => field ??= MeasureStart();
 
@@ -31,7 +29,7 @@ internal abstract class ClusterMeter : IWitness, IDisposable
     /// <summary>The value of <see cref="ErrorOfAll"/> at the last measurement.</summary>
     public double LastErrorOfAll { get; protected set; } = double.NaN;
 
-    /// <summary>Measures the estimates in the reports of some nodes, at the time and the counts of a row; null where they have none.</summary>
+    /// <summary>Measures the estimates of some nodes, at the time and the counts of a row; null where they have none.</summary>
     public Row? Measure(Turnout turnout, Row counts)
     {
         // Errors are relative to the start.
@@ -39,8 +37,8 @@ internal abstract class ClusterMeter : IWitness, IDisposable
         return MeasureNow(turnout, counts);
     }
 
-    /// <summary>Takes reports with all rows as the final state. Returns them with the estimates alone; null where they have no model.</summary>
-    public abstract Turnout? End(Turnout turnout);
+    /// <summary>Takes reports with all rows as the final state, and returns them as <see cref="Measure"/> takes them.</summary>
+    public abstract Turnout End(Turnout turnout);
 
     /// <summary>How many releases a node has asked of its privacy account, after so many gradients.</summary>
     public virtual double Releases(int node, long gradients) => gradients;

@@ -19,7 +19,9 @@ internal sealed record Turnout(ProcessReport Leader, NodeReport[] Nodes, int[] M
         {
             ProcessReport? holder = reports.Where(report => report.Server is not null).MaxBy(report => report.Server!.Term);
             NodeReport[] server = [.. holder?.Nodes.Where(node => node.Node == setup.Nodes) ?? []];
-            return server is [] || all.Except(holder!.Server!.Absent).ToArray() is not [_, ..] clients ? null : new(holder, server, clients);
+            return server is [] || all.Except(holder!.Server!.Absent).ToArray() is not [_, ..] clients
+                ? null
+                : new(holder, server, clients);
         }
         IEnumerable<IGrouping<ulong, ProcessReport>> epochs = reports.Where(report => report.Epoch != 0).GroupBy(report => report.Epoch);
         if (epochs.MaxBy(epoch => epoch.Sum(report => report.Nodes.Length)) is not { } largest)

@@ -9,9 +9,6 @@ internal sealed record LinearData(Table Table, RowsLoss Loss, int Classes)
     /// <summary>The predictions of a row.</summary>
     public int Outputs => Loss.Labels == Labels.Classes ? Classes : Table.Outputs;
 
-    /// <summary>Whether these are held-out rows.</summary>
-    public bool IsTest { get; init; }
-
     /// <summary>The columns that a fit keeps, ascending; null for all.</summary>
     public int[]? Columns { get; init; }
 

@@ -387,10 +387,10 @@ public sealed record ProblemOptions
 
     /// <summary>Apart from <see cref="FromTables"/>, so that the test set does not keep the nodes' tables in memory.</summary>
     private TestSet TestOf(Table held, RowsLoss? rows, IModel? model, int classes, int node) =>
-        new(held, table => OnDevice(Objective(table, rows, model, classes, l2: 0, node: 0), table, rows, classes, node, isTest: true));
+        new(held, table => OnDevice(Objective(table, rows, model, classes, l2: 0, node: 0), table, rows, classes, node));
 
-    private IFiniteSum OnDevice(IFiniteSum host, Table table, RowsLoss? rows, int classes, int node, bool isTest = false) =>
-        DeviceObjective.Of(host, rows is null ? null : Devices?.Hold(new(table, rows, classes) { IsTest = isTest }, node));
+    private IFiniteSum OnDevice(IFiniteSum host, Table table, RowsLoss? rows, int classes, int node) =>
+        DeviceObjective.Of(host, rows is null ? null : Devices?.Hold(new(table, rows, classes), node));
 
     private IFiniteSum Objective(Table table, RowsLoss? rows, IModel? model, int classes, double l2, int node)
     {

@@ -93,7 +93,8 @@ internal sealed class LaunchedFolders
         Stored.LaunchedAbsences.MoveToMember(_stored, ProcessSupervisor.NameOf(0));
         if (isNew && NodeCheckpoints.AreIn(Checkpoints))
             _options.Notice?.Invoke(
-                "the run starts from the models of its checkpoints; errors refer to the experiment's own start, which the row of time 0 shows"
+                "the run starts from the models of its checkpoints; "
+                    + "errors refer to the experiment's own start, which the row of time 0 shows"
             );
         if (!isNew && Recordings is not null)
             _options.Notice?.Invoke($"{RunFolder.Events} has only the events after the interruption");
@@ -144,7 +145,8 @@ internal sealed class LaunchedFolders
         NodeCheckpoints.Remove(Checkpoints);
     }
 
-    private string[] OfMembers() => Directory.Exists(Checkpoints) ? Directory.GetDirectories(Checkpoints, $"*{NodeCheckpoints.OfMember}") : [];
+    private string[] OfMembers() =>
+        Directory.Exists(Checkpoints) ? Directory.GetDirectories(Checkpoints, $"*{NodeCheckpoints.OfMember}") : [];
 
     private string[] FilesOfAbsences() => Directory.GetFiles(Checkpoints, $"*{NodeCheckpoints.Absences}");
 
@@ -170,5 +172,10 @@ internal sealed class LaunchedFolders
 
     /// <summary>The files that processes record into, one for each life.</summary>
     private string[] Recorded() =>
-        [.. Directory.GetFiles(Recordings!).Where(file => Regex.IsMatch(Path.GetFileName(file), @"^p\d+-\d+\.csv$")).Order(StringComparer.Ordinal)];
+        [
+            .. Directory
+                .GetFiles(Recordings!)
+                .Where(file => Regex.IsMatch(Path.GetFileName(file), @"^p\d+-\d+\.csv$"))
+                .Order(StringComparer.Ordinal),
+        ];
 }

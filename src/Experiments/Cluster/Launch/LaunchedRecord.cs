@@ -9,7 +9,7 @@ using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Experiments.Cluster.Launch;
 
-/// <summary>The measurements of a launcher's members. Each member prints all that it sees, and this record keeps each of them once.</summary>
+/// <summary>The measurements of a launcher's members. Each member prints all that it sees, and the record keeps each once.</summary>
 internal sealed class LaunchedRecord : IDisposable
 {
     private const string RowWord = "measured: ";
@@ -43,7 +43,7 @@ internal sealed class LaunchedRecord : IDisposable
     /// <summary>The line by which a member tells its parent of a measurement.</summary>
     public static string LineOf(Row row) => RowWord + JsonSerializer.Serialize(row.Cells(), Folds.Json);
 
-    /// <summary>Begins the files. The members go on from the earlier measurements, and a new run shows <paramref name="start"/> first.</summary>
+    /// <summary>Begins the files. Members go on from the earlier measurements. A new run shows <paramref name="start"/> first.</summary>
     public void Begin(IEnumerable<string> members, Row start)
     {
         foreach (string own in members)
@@ -62,7 +62,7 @@ internal sealed class LaunchedRecord : IDisposable
             _heard.Enqueue(RowOf(JsonSerializer.Deserialize<Dictionary<string, double>>(line[RowWord.Length..], Folds.Json)!));
     }
 
-    /// <summary>The measurements that are new since the last call. The seconds order them, since the time goes back when a lost node returns.</summary>
+    /// <summary>The new measurements. The seconds order them, since the time goes back when a lost node returns.</summary>
     public IEnumerable<Row> News()
     {
         while (_heard.TryDequeue(out Row? row))

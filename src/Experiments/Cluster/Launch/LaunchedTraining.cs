@@ -92,7 +92,9 @@ internal sealed class LaunchedTraining : IDisposable
         bool isMeasured = agreed is not null && _setup.KnowsOptimum && Experiment is { Profile.HasServer: false, Privacy: null };
         if (final is not null && ScoresHere && _meter.Measure(final, last) is { } row && !isMeasured)
             last = _record.RowOf([.. last.Cells(), .. row.Cells(), new(ClusterMeter.ErrorOfAll, _meter.LastErrorOfAll)]);
-        last = Accounted(last, node => _meter.Releases(node, _view.GradientsOf(node)));
+        // Without its final state, a server has told only of its worst client.
+        double? ofServer = final is null && !Experiment.ProtectsRows ? _view.Turnout?.Leader.Server?.Releases : null;
+        last = Accounted(last, node => ofServer ?? _meter.Releases(node, _view.GradientsOf(node)));
         if (last.Time > 0)
             _view.Add(last);
         _leftOut = [.. _view.Absent.Union(lost).Union(agreed?.LackingNodes ?? []).Union(_view.Excluded).Order()];
@@ -145,7 +147,12 @@ internal sealed class LaunchedTraining : IDisposable
         if (Experiment is { ProtectsRows: true, Profile.IsOnline: false } && new Ledger(_folders.Checkpoints).All() is var spent)
             outcome = outcome with { Last = Accounted(outcome.Last, node => spent.GetValueOrDefault(node).Releases) };
         PartialResult? partial = PartialResult.Of([.. _leftOut.Except(_view.Excluded)], NameOf);
-        Summary summary = RunOutput.Conclude(_setup, outcome, new RunFolder(_options.Folder).Lacking([.. _leftOut.Select(NameOf)]), _options);
+        Summary summary = RunOutput.Conclude(
+            _setup,
+            outcome,
+            new RunFolder(_options.Folder).Lacking([.. _leftOut.Select(NameOf)]),
+            _options
+        );
         bool canGoOn = partial is not null && _folders.Restart.Rows is not null && outcome.Reason != StopReason.Diverged;
         bool hasEnded = !canGoOn && outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum);
         if (hasEnded && _folders.AreKept)
@@ -209,7 +216,9 @@ internal sealed class LaunchedTraining : IDisposable
 
     private IEnumerable<string> Cautions()
     {
-        string measures = _setup.KnowsOptimum ? "the error refers to the others and their own optimum" : "the loss refers to the others' models";
+        string measures = _setup.KnowsOptimum
+            ? "the error refers to the others and their own optimum"
+            : "the loss refers to the others' models";
         if (_view.GivenUp is [_, ..] givenUp)
             yield return $"at the end {Were(givenUp)} missing: {measures}";
         if (_view.Turnout?.Away is [_, ..] away)

@@ -35,7 +35,7 @@ internal sealed class LaunchedView(Setup setup, LaunchedRecord record, AbsencePo
     /// <summary>The most gradients that a node has reported.</summary>
     public long GradientsOf(int node) => _gradients.GetValueOrDefault(node);
 
-    /// <summary>Takes the latest reports, and the measurements that have come with them. <paramref name="sight"/> goes to the page.</summary>
+    /// <summary>Takes the latest reports, and the measurements that have come with them.</summary>
     public void Take(ClusterSnapshot sight)
     {
         Follow(sight.Reports);
@@ -98,7 +98,9 @@ internal sealed class LaunchedView(Setup setup, LaunchedRecord record, AbsencePo
         string without = $"without {NodeList.Text(Absent)}";
         double error = last["relative_squared_distance"];
         if (now.AwaitsOthers)
-            _launch.Told($"{some} {(policy.Mode == AbsenceMode.TrainOn ? "train on" : "wait")}, {without}; the run's time stands still meanwhile");
+            _launch.Told(
+                $"{some} {(policy.Mode == AbsenceMode.TrainOn ? "train on" : "wait")}, {without}; the run's time stands still meanwhile"
+            );
         else if (Absent is [])
             _launch.Told($"{all} take part again{(setup.KnowsOptimum ? "; the error refers to the optimum of all" : "")}");
         else if (!setup.KnowsOptimum)

@@ -47,7 +47,13 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
         if (experiment.Profile.EndsByItself)
             RefuseToContinue(experiment, launch, options);
         ClusterSecurity security = ClusterSecurity.OrRandom(experiment, launch.Security);
-        SetupOptions building = new() { Parsed = options.Parsed, Told = options.Planning, Log = launch.Told, Stop = options.Stop };
+        SetupOptions building = new()
+        {
+            Parsed = options.Parsed,
+            Told = options.Planning,
+            Log = launch.Told,
+            Stop = options.Stop,
+        };
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, building), options.Stop);
         MemberCluster cluster = new(setup, launch, security, options);
         return experiment.Profile.EndsByItself ? cluster.RunToResult() : cluster.RunWithClocks(mustContinue);
@@ -88,7 +94,10 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
 
     private RunResult? RunWithClocks(bool mustContinue)
     {
-        using LaunchedTraining training = _training = Interruptible.Run(() => new LaunchedTraining(setup, _folders, _policy, options), options.Stop);
+        using LaunchedTraining training = _training = Interruptible.Run(
+            () => new LaunchedTraining(setup, _folders, _policy, options),
+            options.Stop
+        );
         if (_folders.Judge(mustContinue) is not { } verdict)
             return null;
         training.Begin(_folders.Prepare(verdict, _shares.Length));
@@ -164,7 +173,8 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
         if (_training is null)
             return (setup.OutcomeOf(end.Result ?? throw new RunFailedException(end.Why)), end);
         Task<IReadOnlyList<ProcessReport>> rows = poller.Rows();
-        await Waits.Explain(rows, client.Platform, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s"))
+        await Waits
+            .Explain(rows, client.Platform, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s"))
             .ConfigureAwait(false);
         Outcome outcome = _training.Conclude(end, await rows.ConfigureAwait(false), Lost(supervisor));
         bool hasModel = outcome.Reason is not (StopReason.Diverged or StopReason.LostQuorum or StopReason.StoppedByOperator);

@@ -164,7 +164,8 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         // the first begins, and the others look for it; later lives know all, themselves included, since any of them may have to begin again
         IEnumerable<SupervisedProcess> known = supervised.Lives > 0 ? _supervised : _supervised.Take(1).Where(s => s != supervised);
         supervised.Lives++;
-        Dictionary<string, string> variables = new(environment) { [Objectives.Programs.LocalRank.Variable] = $"{Array.IndexOf(_supervised, supervised)}" };
+        Dictionary<string, string> variables =
+            new(environment) { [Objectives.Programs.LocalRank.Variable] = $"{Array.IndexOf(_supervised, supervised)}" };
         string[] verbose = launch.IsVerbose ? ["--verbose"] : [];
         IEnumerable<string> own = supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)]);
         supervised.Process = new(supervised.Name, [.. launch.Command, .. own, .. Options, .. verbose], variables, Tell, Printed);

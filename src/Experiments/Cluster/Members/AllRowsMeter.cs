@@ -24,7 +24,8 @@ internal sealed class AllRowsMeter(Experiment experiment) : IDisposable
     {
         byte[] gathered = [];
         await round.Fold([.. new ReportWire { Report = own }.ToBytes(), (byte)'\n'], (a, b) => [.. a, .. b], Keep);
-        byte[]? cells = round.Self == MemberTree.Root ? await Task.Run(() => Folds.Lines(Of(gathered, counts))).WaitAsync(round.Over) : null;
+        byte[]? cells =
+            round.Self == MemberTree.Root ? await Task.Run(() => Folds.Lines(Of(gathered, counts))).WaitAsync(round.Over) : null;
         return [.. Folds.Items<KeyValuePair<string, double>>(await round.Broadcast(cells)).Select(cell => (cell.Key, cell.Value))];
 
         byte[] Keep(byte[] all)

@@ -141,7 +141,7 @@ internal sealed class MemberTraining : IMemberRun
             || (!IsHalted && (_waiting.Point is not null || (_state.Measurements > 0 && !_state.Pulse.IsSettled)))
         );
 
-    /// <summary>Whether the nodes stop for each measurement, which then has one time for all of them, as that of a simulation does.</summary>
+    /// <summary>Whether the nodes stop for each measurement, which then has one time for all of them, as in a simulation.</summary>
     private bool StopsToMeasure => AllRows is not null && Host is LiveHost && _model.Learner is null && Experiment.Privacy is null;
 
     /// <summary>The time on the nodes' clocks, which goes on while some are away.</summary>

@@ -45,7 +45,7 @@ internal sealed class OutsideMeter
     public Row? Measure(IReadOnlyList<ProcessReport> reports)
     {
         if (Turnout.Of(_setup, reports) is not { } turnout) return null;
-        RunCounts done = reports.SelectMany(report => report.Nodes).Aggregate(default(RunCounts), (all, node) => all.Plus(RunCounts.Of(node)));
+        RunCounts done = reports.SelectMany(report => report.Nodes).Select(RunCounts.Of).Aggregate((all, one) => all.Plus(one));
         double time = reports.Where(report => report.Epoch != 0).Select(report => report.RunTime).DefaultIfEmpty().Max();
         double[] counts = [time, done.Gradients, Math.Floor(done.Exchanges), done.Exchanges, reports.Sum(report => report.BytesSent)];
         return _meter.Measure(turnout, new(new(["time", "gradients", "exchanges", "updates", "bytes"]), counts));

@@ -35,7 +35,7 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
     /// <summary>Gives an order through the first process that takes it; false where none does in time.</summary>
     public async Task<bool> Tell(OperatorCommand order, CancellationToken stop)
     {
-        PeerAddress[] lanes = [.. _posts.Where(p => p.Value.Last is not null).OrderByDescending(p => p.Value.Last!.At).Select(p => p.Key)];
+        PeerAddress[] lanes = [.. _posts.OrderByDescending(p => p.Value.Last?.At).Select(p => p.Key)];
         foreach (PeerAddress lane in lanes)
             if (await client.Tell(lane, order, Patience, stop).ConfigureAwait(false)) return true;
         return false;

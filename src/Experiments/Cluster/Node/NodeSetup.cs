@@ -85,10 +85,6 @@ internal sealed class NodeSetup
         InLobby?.FreeRows();
     }
 
-    /// <summary>The objectives of its nodes that a program serves.</summary>
-    internal IEnumerable<ProgramObjective> Served =>
-        OwnObjectives.Select(Minibatch.WholeOf).OfType<ProgramObjective>();
-
     private IEnumerable<IObjective> OwnObjectives => Own.Select(node => Composite.SmoothOf(node.Objective)).Concat(Federated?.Federation.Objectives ?? []);
 
     /// <summary>Frees the nodes' rows of the start, and what building them has left behind, once a host has copied them.</summary>

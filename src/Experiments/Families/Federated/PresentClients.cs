@@ -42,7 +42,7 @@ internal sealed class PresentClients
         return OfAll.Measure(1, (_, x) => start.CopyTo(x), 0, default, ("rounds", 0), ("updates", 0), ("gradients", 0), ("bytes", 0));
     }
 
-    /// <summary>Measures the servers' models against the optimum of the clients that take part, and gives the error for all clients.</summary>
+    /// <summary>Measures the servers' models against the optimum of the clients that take part, and that of all.</summary>
     public (Row Point, double ErrorOfAll) Measure(Turnout turnout, double time, (string, double)[] counts)
     {
         Are(turnout.Members);
@@ -50,7 +50,13 @@ internal sealed class PresentClients
         return (point, (Recorder == OfAll ? point : MeasureBy(OfAll))["relative_squared_distance"]);
 
         Row MeasureBy(Recorder recorder) =>
-            recorder.Measure(turnout.Nodes.Length, (k, x) => turnout.Nodes[k].Rows.AsSpan(0, _setup.Dimension).CopyTo(x), time, default, counts);
+            recorder.Measure(
+                turnout.Nodes.Length,
+                (k, x) => turnout.Nodes[k].Rows.AsSpan(0, _setup.Dimension).CopyTo(x),
+                time,
+                default,
+                counts
+            );
     }
 
     private (Problem, Recorder) Of(IReadOnlyList<int> clients)

@@ -81,7 +81,9 @@ internal sealed class GossipMeter(GossipSetup setup) : ClusterMeter
         Row point = recorder.Measure(nodes.Length, estimate, counts.Time, default, counts.Named("gradients", "exchanges", "bytes"));
         if (setup.Experiment.IsAdaptive) point = point.With(Columns.ExcessLoss, nodes.Max(node => node.ExcessLoss ?? 1));
         Locate(recorder, nodes);
-        LastErrorOfAll = recorder == _all ? point[Error] : _all.NodeDistances(nodes.Length, estimate).Average() / _all.Origin;
+        LastErrorOfAll = recorder == _all
+            ? point["relative_squared_distance"]
+            : _all.NodeDistances(nodes.Length, estimate).Average() / _all.Origin;
         // The bound holds only for all nodes at the experiment's own rates, from the start on.
         bool hasChanged = turnout.Members.Length < setup.Nodes || turnout.Leader is not { Rates: "", Epochs: <= 1 };
         return hasChanged || nodes.Any(node => node.EarlierGradients > 0) ? point.With("bound", double.NaN) : point;

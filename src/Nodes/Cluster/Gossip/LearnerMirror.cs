@@ -36,9 +36,6 @@ internal sealed class LearnerMirror : LearnerGroup, IDisposable
         _present = _nodes;
     }
 
-    /// <summary>Rounds of all nodes, those that are missing as they were last heard of.</summary>
-    public long RoundsOfAll => _nodes.Sum(node => node.Rounds);
-
     /// <summary>Rounds of whoever of those that take part has played fewest.</summary>
     public long FewestRounds => Learners.Min(node => node.Rounds);
 

@@ -31,8 +31,9 @@ internal sealed class VirtualHost : ClusterHost
     {
         (Definition, Fingerprint) = (definition, definition.Fingerprint());
         _nodes = definition.Populate(own, Wire, incarnation, actors, patience, process => Lose(process.Address, process.Nodes));
+        const string Refusal = "none: runs in virtual time accept no commands";
         _desk = new(this, Wire, incarnation);
-        _reports = new(Wire, Report, order => throw InputException.At("order", order.Word, "none: runs in virtual time accept no commands"));
+        _reports = new(Wire, Report, order => throw InputException.At("order", order.Word, Refusal));
         Wire.Received = Take;
         Wire.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) =>
         {
