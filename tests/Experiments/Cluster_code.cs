@@ -19,7 +19,7 @@ public class Cluster_code
         "Acceptor ClusterCertificate MutualTls PortListener Probe Relay RelayReservation RelayReservations ServiceConnection SiteKey",
         "Switchboard SwitchboardTransport",
         // Threads and processes of the operating system.
-        "DeviceProcesses FineSleep NodeProcess ProcessSupervisor VirtualCluster",
+        "FineSleep NodeProcess ProcessSupervisor VirtualCluster",
         // A fit in one process.
         "FitRun",
     ];

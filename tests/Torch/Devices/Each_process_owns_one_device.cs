@@ -58,7 +58,7 @@ public sealed partial class Each_process_owns_one_device : IDisposable
     }
 
     [FullFact]
-    public void And_searches_and_measures_for_the_launcher_as_one_process_would()
+    public void And_searches_for_the_launcher_as_one_process_would()
     {
         const string Yaml =
             $"{Network}\ngraph: complete:2\nstop: {{ time: 30 }}\nrecord: {{ measures: [gradient-norm], one-process: false }}";
@@ -197,7 +197,7 @@ public sealed partial class Each_process_owns_one_device : IDisposable
 
         Run(yaml, "cluster", "--processes", "2");
         Counters[] used = [.. _processes.Counted.Values.Where(process => process.Touched != "").OrderBy(process => process.Touched)];
-        // Before and after the nodes' copies, the launcher's helper has one on the first device.
+        // The launcher's own copy stays on the CPU.
         used.Select(process => (process.Touched, process.Tf32, process.Deterministic)).Distinct().ShouldBe([("0", 0, 1), ("1", 0, 1)]);
 
         // Only in virtual time do the counts not follow the machine's pace. Ten times the steps make no further copy.

@@ -225,8 +225,8 @@ internal sealed class MemberTraining : IMemberRun
             return null;
         common = await _meter.Stepped(_state.Round, common);
         MemberReading reading = await Measure(common, isLast: reason is not null) with { ByCounts = reason };
-        // The first measurement on all rows also reads them.
-        double before = _measuring.Last > 0 || AllRows is not null ? _measuring.Last : double.PositiveInfinity;
+        // The first measurement also compiles, and may read all rows. The short runs of a parent would then get hardly another.
+        double before = _measuring.Last > 0 || _site.WithParent ? _measuring.Last : double.PositiveInfinity;
         _measuring = (Wall.GetElapsedTime(began).TotalSeconds, before);
         _state.Stop = double.PositiveInfinity;
         // The nodes take no step before that, so it is no part of the training.
