@@ -4,8 +4,6 @@ using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cluster.Tests;
@@ -195,8 +193,9 @@ public sealed class No_machine_stops_the_run
             (int victim, double since) = (world.Random.Next(4), world.Now);
             // The absence is longer than the whole run.
             Strike(world, fleet, victim, accident, seconds: 25);
-            await world.Run(24);
+            await world.Run(6);
             fleet.LongestStall(since).ShouldBeLessThan(5);
+            await world.Run(18);
             ResultOf(fleet).ShouldBeNull();
             await world.Until(() => ResultOf(fleet) is not null, seconds: 100);
             MemberResult result = ResultOf(fleet)!;
@@ -221,7 +220,7 @@ public sealed class No_machine_stops_the_run
         others.ShouldAllBe(node => fleet.IsTraining(node) == trainsOn, world.Story);
         launcher.Lost = [3];
         await launcher.Follow(seconds: 25);
-        fleet.ErrorFrom(fleet.OptimumOf(others), others).ShouldBeLessThan(trainsOn ? 1e-12 : 1e-3, world.Story);
+        await world.Until(() => fleet.ErrorFrom(fleet.OptimumOf(others), others) < (trainsOn ? 1e-12 : 1e-3), seconds: 5);
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Live;
 using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Processes;

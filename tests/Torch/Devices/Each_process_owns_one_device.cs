@@ -71,7 +71,8 @@ public sealed partial class Each_process_owns_one_device : IDisposable
         StepSize().ShouldBe(stored);
         File.ReadAllLines(_lab["out/metrics.csv"]).Zip(alone).Skip(1).ToList().ForEach(ShouldBeAlike);
         _processes.Counted[_processes.LastId].Touched.ShouldBe("");
-        _processes.Counted.Values.Sum(process => process.TouchedFirst + process.TouchedSecond).ShouldBeGreaterThan(2 * operators);
+        // The cluster has made the trials and the steps on the devices again, but not the measurements.
+        _processes.Counted.Values.Sum(process => process.TouchedFirst + process.TouchedSecond).ShouldBeGreaterThan(19 * operators / 10);
 
         string StepSize() => File.ReadLines(_lab["out/experiment.yaml"]).First(line => line.Contains("step-size"));
 

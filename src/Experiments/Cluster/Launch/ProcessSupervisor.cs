@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Gossip.Core;
-using Gossip.Experiments.Running;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Experiments.Processes;

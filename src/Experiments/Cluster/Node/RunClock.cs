@@ -1,5 +1,4 @@
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Node;
 

@@ -4,7 +4,6 @@ using Gossip.Nodes;
 using Gossip.Nodes.Live;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
-using Gossip.Topology;
 
 namespace Gossip.Experiments.Processes;
 

@@ -1,9 +1,7 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Live;
 using Gossip.Nodes.Online;
-using Gossip.Topology;
 
 namespace Gossip.Experiments.Online;
 

@@ -173,6 +173,7 @@ internal sealed class Attendance(LiveHost host)
             return;
         string news = state switch
         {
+            Presence.Away when !Policy.HasSuspicion && host.Options.HasLauncher => $"is away{why}; the others wait for it",
             Presence.Away => $"is away{why}; the others go on, and keep its place",
             Presence.GivenUp => "is given up; the others go on with their own rows alone",
             _ => "is back",

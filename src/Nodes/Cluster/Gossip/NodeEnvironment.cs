@@ -1,6 +1,5 @@
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Cluster.Reports;
 using Gossip.Objectives;
 
 namespace Gossip.Nodes.Live;

@@ -1,7 +1,6 @@
 using Gossip.Core.Messages;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Wire;
 
