@@ -193,9 +193,8 @@ public sealed class No_machine_stops_the_run
             (int victim, double since) = (world.Random.Next(4), world.Now);
             // The absence is longer than the whole run.
             Strike(world, fleet, victim, accident, seconds: 25);
-            await world.Run(6);
+            await world.Run(24);
             fleet.LongestStall(since).ShouldBeLessThan(5);
-            await world.Run(18);
             ResultOf(fleet).ShouldBeNull();
             await world.Until(() => ResultOf(fleet) is not null, seconds: 100);
             MemberResult result = ResultOf(fleet)!;

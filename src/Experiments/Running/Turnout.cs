@@ -24,7 +24,8 @@ internal sealed record Turnout(ProcessReport Leader, NodeReport[] Nodes, int[] M
                 : new(holder, server, clients);
         }
         IEnumerable<IGrouping<ulong, ProcessReport>> epochs = reports.Where(report => report.Epoch != 0).GroupBy(report => report.Epoch);
-        if (epochs.MaxBy(epoch => epoch.Sum(report => report.Nodes.Length)) is not { } largest)
+        // A process that has stood still is in an earlier epoch.
+        if (epochs.MaxBy(epoch => (epoch.Sum(report => report.Nodes.Length), epoch.Max(report => report.Epochs))) is not { } largest)
             return null;
         NodeReport[] nodes = [.. largest.SelectMany(report => report.Nodes).DistinctBy(node => node.Node).OrderBy(node => node.Node)];
         ProcessReport leader = largest.First();

@@ -68,6 +68,7 @@ internal sealed class Fleet
                 Folder = isJob && p != folderless ? "out" : null,
                 IsEndless = !isJob || p == folderless,
                 WithParent = isLaunched,
+                Checkpoint = isLaunched ? "kept" : null,
             };
     }
 

@@ -260,7 +260,8 @@ internal sealed class Member : IMember, IDisposable
 
     public void Tell(string line)
     {
-        if (_said.Add(line))
+        // A parent knows better who is missing. Only a common set-up has other news.
+        if (_said.Add(line) && !(Request.WithParent && Others is null))
             Request.Notice(line);
     }
 
@@ -269,7 +270,7 @@ internal sealed class Member : IMember, IDisposable
         // What was said of an absence is news again at the next one.
         if (quorum.IsComplete)
             _said.Clear();
-        else if (ends && !Request.WithParent && quorum.Lacking is [_, ..] lacking)
+        else if (ends && quorum.Lacking is [_, ..] lacking)
             Tell($"going on without {string.Join(", ", lacking)}");
         Request.Gate?.LogTraining(quorum);
         return _work!.Run.Train(round, quorum, ends);

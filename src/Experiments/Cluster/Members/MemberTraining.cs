@@ -98,7 +98,7 @@ internal sealed class MemberTraining : IMemberRun
             (_counts, _seconds) = (RunCounts.Of(kept.Counts), kept.Seconds);
         }
         _log = new(_earlierAway, _absences.EarlierBands, _seconds);
-        _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _limiter = Wall.CreateTimer(_ => KeepLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <inheritdoc cref="MemberSetup.AllRows"/>
@@ -160,9 +160,6 @@ internal sealed class MemberTraining : IMemberRun
 
     public void Resume()
     {
-        // Nodes that train on without a member must not wait for a measurement.
-        if (StopsToMeasure && _state is { Round.Over.IsCancellationRequested: true })
-            Host.Clock.KeepWithin(0, _clock.Ahead + (Experiment.Stop.Time ?? double.PositiveInfinity));
         if (_site.State.Pause is null || IsAtLimit)
             return;
         // A member that returns trains on before its first round tells it the limit, which is the end or later.
@@ -525,17 +522,24 @@ internal sealed class MemberTraining : IMemberRun
         Host.TakeUp(Time + ahead);
         if (end is not null && Host is not LiveHost)
             _limiter.Change(s_glance, s_glance);
+        else if (mayStep && _site.WithParent && Host.Options.Absence.Mode == AbsenceMode.TrainOn)
+            _limiter.Change(10 * s_glance, 10 * s_glance);
         long began = Wall.GetTimestamp();
         // Where units are long, as at rest, frequent looks would be most of what the process does.
         do await Task.Delay(TimeSpan.FromSeconds(Math.Clamp(Host.Clock.Unit / 4, s_glance.TotalSeconds, 0.25)), Wall, round.Over);
         while (Host.Pacer.Time < Math.Min(next + ahead, _limit) && Wall.GetElapsedTime(began).TotalSeconds < seconds);
     }
 
-    /// <summary>Called by a timer, so that the clocks also stop while a sum waits for a member that has crashed.</summary>
-    private void StopAtLimit()
+    /// <summary>
+    /// Called by a timer, since a sum may wait for a member that has crashed. A server's clock still stops at the end of the run. Nodes
+    /// that train on without others keep the rest of the run ahead of them, and wait for no measurement.
+    /// </summary>
+    private void KeepLimit()
     {
         if (IsAtLimit && _site.State.Pause is null)
             Pause(AtEnd);
+        else if (Host is LiveHost { Epoch.Away.IsEmpty: false })
+            Host.Clock.KeepWithin(0, Host.Pacer.Time + (Experiment.Stop.Time ?? double.PositiveInfinity) - Time);
     }
 
     private async Task<ProcessReport> Report(Detail detail, SumRound round)
