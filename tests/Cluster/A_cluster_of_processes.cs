@@ -68,7 +68,8 @@ public sealed class A_cluster_of_processes : IDisposable
     {
         const string Stop = "stop={ time: 300.3, gradients: 1e9 }";
         Running run = _lab.Start("cluster", "lab.yaml", "--processes", "3", "--set", Stop, "--out", "out");
-        _lab.WaitForTime("out", 4, run);
+        // Early in a run, the others would pause for fear of drift.
+        _lab.WaitForTime("out", 100, run);
         Running.Signal(run.Child("p1"), Running.Freeze);
         run.Tells("^5 of 8 nodes train on, without 3-5");
         Thread.Sleep(8000);
