@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Threading.Channels;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
@@ -62,7 +63,7 @@ internal sealed class Port : IPort, ILinks
     {
         try
         {
-            using Deadline deadline = new(TimeSpan.FromSeconds(SwitchboardTransport.Patience), _machine, default);
+            using Deadline deadline = new(Timeouts.MembershipConnection, _machine, default);
             Port other = await Call(at, deadline.Token);
             return new(PeerProbe.Same, new(other.Instance, at, Convert.ToHexStringLower(other._options.Experiment.Span), [at], []));
         }

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Hosting;
@@ -8,12 +9,6 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// </summary>
 internal sealed class FixedDeparture(RunningProcess process) : IDeparture
 {
-    /// <summary>How long the last total of a run is given to reach the other members.</summary>
-    public static readonly TimeSpan Linger = TimeSpan.FromSeconds(1.5);
-
-    private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_movePatience = TimeSpan.FromSeconds(60);
-
     public async Task<ProcessEnd?> GiveUp(Incarnation nodes)
     {
         if (!nodes.HasStarted)
@@ -27,14 +22,14 @@ internal sealed class FixedDeparture(RunningProcess process) : IDeparture
         if (nodes.Ended.IsCompletedSuccessfully && process.Plan.Options.WithParent)
             await process.Stopped;
         else if (nodes.Ended.IsCompleted)
-            await process.Within(Linger, process.Stopped);
+            await process.Within(Timeouts.LastTotal, process.Stopped);
         bool withAll = process.Observer.Parent.IsCompletedSuccessfully || nodes.Ended.IsCompletedSuccessfully;
         long numbers = (long)nodes.Setup!.OwnNodes.Count * nodes.Setup.Dimension;
         TimeSpan saving = ClusterClient.TimeFor(numbers) + (nodes.Transfer?.Patience ?? TimeSpan.Zero);
         if (next is null)
-            await process.Within(s_endPatience + saving, host.Stop(withAll));
+            await process.Within(Timeouts.HostEnd + saving, host.Stop(withAll));
         else
-            await process.Within(s_movePatience + saving, host.DisposeAsync().AsTask());
+            await process.Within(Timeouts.HostMove + saving, host.DisposeAsync().AsTask());
         await nodes.Failure;
         await nodes.Role.Finish();
 
@@ -55,7 +50,7 @@ internal sealed class FixedDeparture(RunningProcess process) : IDeparture
         if (process.Observer.EndsProcess)
             nodes.Release();
         else
-            await process.Within(s_endPatience, FreeAll());
+            await process.Within(Timeouts.HostEnd, FreeAll());
         nodes.Dispose();
 
         async Task FreeAll()
@@ -69,7 +64,7 @@ internal sealed class FixedDeparture(RunningProcess process) : IDeparture
 
     private async Task<ProcessEnd> LeaveLobby(Incarnation nodes)
     {
-        await process.Within(s_endPatience, process.Host?.Stop() ?? Task.CompletedTask);
+        await process.Within(Timeouts.HostEnd, process.Host?.Stop() ?? Task.CompletedTask);
         if (process.IsStopped)
             return new();
         await nodes.Failure;

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Sums;
@@ -75,7 +76,7 @@ internal sealed class FixedResult(RunningProcess process) : IStoredResult
             : host.Ended is { IsCompletedSuccessfully: true, Result.Code: 0 } ? false
             : null;
         if (all.IsCompleted)
-            await process.Delay(FixedDeparture.Linger);
+            await process.Delay(Timeouts.LastTotal);
         await host.Stop(withAll: all.IsCompleted);
         return isConfirmed;
     }

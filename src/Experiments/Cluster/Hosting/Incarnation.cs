@@ -3,6 +3,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
@@ -12,9 +13,6 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// <summary>One set of nodes in a process, from their building until they are freed.</summary>
 internal sealed class Incarnation : IDisposable
 {
-    /// <summary>How long a site whose table does not fit tries to tell the others.</summary>
-    private static readonly TimeSpan s_withdrawalPatience = TimeSpan.FromSeconds(20);
-
     private readonly RunningProcess _process;
     private readonly ProcessPlan _plan;
     private readonly CancellationTokenSource _building;
@@ -222,7 +220,7 @@ internal sealed class Incarnation : IDisposable
         catch (InputException mistake) when (Member is { WasOver: false } && gate?.Disclose(mistake) is { } trouble)
         {
             progress("telling the other sites why this one cannot take part");
-            Task patience = Task.Delay(s_withdrawalPatience, _process.Platform, setup.Stop);
+            Task patience = Task.Delay(Timeouts.Withdrawal, _process.Platform, setup.Stop);
             _process.Platform.Wait(Task.WhenAny(Member.Withdraw(trouble), patience));
             throw;
         }

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 
@@ -7,8 +8,6 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// <summary>A member of a pool gives its nodes back and stays. It leaves at a failure or a stop, or when all have the result.</summary>
 internal sealed class PoolDeparture(RunningProcess process, PoolProcess pool, PoolResult result) : IDeparture
 {
-    private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(9);
-
     private readonly PoolMembership _membership = pool.Membership;
 
     public async Task<ProcessEnd?> GiveUp(Incarnation nodes)
@@ -37,10 +36,10 @@ internal sealed class PoolDeparture(RunningProcess process, PoolProcess pool, Po
     {
         if (end?.Work?.Agreed is not null && process.Host is not null)
             await OfferResult();
-        Task patience = process.Delay(s_endPatience);
+        Task patience = process.Delay(Timeouts.PoolHostEnd);
         await LeaveCluster(withAll: _membership.Deal.IsOver);
         // Only a signal is in a hurry.
-        Task enough = Task.WhenAny(process.Stopped, process.Delay(PoolProcess.Offer));
+        Task enough = Task.WhenAny(process.Stopped, process.Delay(Timeouts.ResultOffer));
         await Task.WhenAny(pool.Keeping.End(), Task.WhenAll(patience, enough));
         pool.Kept.Clear();
     }
@@ -54,7 +53,7 @@ internal sealed class PoolDeparture(RunningProcess process, PoolProcess pool, Po
         else if (nodes.WasOver)
             return new() { Verdict = nodes.Verdict };
         else
-            await Task.WhenAny(pool.Interrupted, process.Delay(PoolProcess.Handover));
+            await Task.WhenAny(pool.Interrupted, process.Delay(Timeouts.NodeHandover));
         return null;
     }
 
@@ -74,7 +73,7 @@ internal sealed class PoolDeparture(RunningProcess process, PoolProcess pool, Po
         if (failure is null && _membership.LanesOf(_membership.Holds) is [] && _membership.LanesOf(_ => true) is [_, ..] spares)
         {
             await pool.Swap();
-            await Task.WhenAny(Task.WhenAll(spares.Take(2).Select(pool.Keeping.Exchange.Push)), process.Delay(PoolProcess.Handover));
+            await Task.WhenAny(Task.WhenAll(spares.Take(2).Select(pool.Keeping.Exchange.Push)), process.Delay(Timeouts.NodeHandover));
             await LeaveCluster(withAll: false);
         }
         return new(failure, nodes.Member.Work);
@@ -83,7 +82,7 @@ internal sealed class PoolDeparture(RunningProcess process, PoolProcess pool, Po
     /// <summary>Stays until all members have the result.</summary>
     private async Task OfferResult()
     {
-        Task enough = Task.WhenAny(process.Stopped, process.Host!.Ended, process.Delay(PoolProcess.Offer));
+        Task enough = Task.WhenAny(process.Stopped, process.Host!.Ended, process.Delay(Timeouts.ResultOffer));
         for (Task changed = _membership.Changed; !HaveAll() && !enough.IsCompleted; changed = _membership.Changed)
             await Task.WhenAny(changed, enough);
         await process.Delay(PoolProcess.Moment);
@@ -96,8 +95,8 @@ internal sealed class PoolDeparture(RunningProcess process, PoolProcess pool, Po
         if (process.Host is not { } host)
             return;
         process.Health.Wait("it is leaving");
-        await process.Within(s_endPatience, host.Stop(withAll));
+        await process.Within(Timeouts.PoolHostEnd, host.Stop(withAll));
         if (!process.Observer.EndsProcess)
-            await process.Within(s_endPatience, host.DisposeAsync().AsTask());
+            await process.Within(Timeouts.PoolHostEnd, host.DisposeAsync().AsTask());
     }
 }

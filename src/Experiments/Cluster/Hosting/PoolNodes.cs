@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Experiments.Cluster.Pools;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -82,7 +83,7 @@ internal sealed class PoolNodes(RunningProcess process, PoolProcess pool) : INod
             return;
         await pool.Swap(nodes.Options);
         Task all = Task.WhenAll(AskHolders(_due.Nodes), pool.Run.State.NeedsEachNode ? pool.Keeping.Recall() : Task.CompletedTask);
-        _fetched = Task.WhenAny(all, process.Delay(PoolProcess.Handover));
+        _fetched = Task.WhenAny(all, process.Delay(Timeouts.NodeHandover));
     }
 
     public Task FetchCheckpoints(Incarnation nodes) => _fetched;

@@ -5,6 +5,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Pools;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Wire;
@@ -20,19 +21,10 @@ namespace Gossip.Experiments.Cluster.Hosting;
 /// </summary>
 internal sealed class PoolProcess
 {
-    /// <summary>How long a member with the result waits for the others to fetch it, and for a gradient of its own that hangs.</summary>
-    public static readonly TimeSpan Offer = TimeSpan.FromSeconds(60);
-
     /// <summary>How long a last line is given to reach the others, and the pause before a failed request is repeated.</summary>
     public static readonly TimeSpan Moment = TimeSpan.FromSeconds(0.5);
 
-    /// <summary>How long nodes wait for their latest checkpoints. Without these, they get the model from the other nodes.</summary>
-    public static readonly TimeSpan Handover = TimeSpan.FromSeconds(2);
-
     public static readonly WorkKind Loading = WorkKind.OfProcess("loading") with { Varies = true };
-
-    /// <summary>How long it waits for nodes that still load, since it needs some to write the result.</summary>
-    private static readonly TimeSpan s_slowLoading = TimeSpan.FromMinutes(10);
 
     private readonly RunningProcess _process;
 
@@ -90,7 +82,7 @@ internal sealed class PoolProcess
         options ??= _process.Options with { Member = new() };
         options.Member!.Register = earlier.Register;
         _process.Succeed(await LobbyHost.Start(options with { Handover = await earlier.Retire() }, Nodes, digest: default));
-        await AwaitWork(earlier.FreeNodes(), Offer);
+        await AwaitWork(earlier.FreeNodes(), Timeouts.ResultOffer);
     }
 
     /// <summary>Ends all work on some nodes, while the process stays a member.</summary>
@@ -100,7 +92,7 @@ internal sealed class PoolProcess
         nodes.Member!.Dispose();
         if (HostsNodes)
             await Swap();
-        await AwaitWork(nodes.Built, s_slowLoading);
+        await AwaitWork(nodes.Built, Timeouts.SlowLoading);
     }
 
     /// <summary>Frees all that it has of other nodes, before anything is made for new ones.</summary>

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
 
@@ -73,7 +74,7 @@ internal sealed class PoolRecovery(RunningProcess process, PoolProcess pool)
         process.Notice($"warning: the inputs cannot be read ({cause.Message.TrimEnd('.')}); this member waits for them");
         WorkWatch.Watched waiting = pool.Membership.Work.Begin(PoolProcess.Loading);
         while (!process.IsStopped && !await AreReadable())
-            await Task.WhenAny(process.Stopped, process.Delay(PoolProcess.Handover));
+            await Task.WhenAny(process.Stopped, process.Delay(Timeouts.NodeHandover));
         waiting.Drop();
         return true;
     }

@@ -3,6 +3,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Experiments.Cluster.Hosting;
@@ -13,7 +14,6 @@ namespace Gossip.Experiments.Cluster.Hosting;
 internal sealed class PoolStart
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
 
     private readonly RunningProcess _process;
 
@@ -105,6 +105,6 @@ internal sealed class PoolStart
     private async Task<bool> TryBriefly(SharedFolder folder, Action work)
     {
         Task<bool> attempt = Keeper.Try(folder, work);
-        return await Task.WhenAny(attempt, Task.Delay(s_patience, _process.Platform, _process.Stop)) == attempt && await attempt;
+        return await Task.WhenAny(attempt, Task.Delay(Timeouts.FolderAtStart, _process.Platform, _process.Stop)) == attempt && await attempt;
     }
 }

@@ -4,15 +4,13 @@ using Gossip.Experiments.Federated;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
+using Gossip.Nodes.Cluster;
 
 namespace Gossip.Experiments.Cluster.Hosting;
 
 /// <summary>What a process keeps open while it runs: the locks of its checkpoints and events, its log of events, and its privacy ledger.</summary>
 internal sealed class ProcessFiles : IDisposable
 {
-    /// <summary>How long an earlier process may still write that has lost its parent.</summary>
-    private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(20);
-
     private readonly Stack<IDisposable> _open = [];
     private readonly FolderLock? _held;
 
@@ -24,7 +22,7 @@ internal sealed class ProcessFiles : IDisposable
             Checkpoints = checkpoints;
             if (checkpoints is not null)
             {
-                _held = Hold(checkpoints.Lock(s_endPatience, stop));
+                _held = Hold(checkpoints.Lock(Timeouts.EarlierProcess, stop));
                 Hold(new FolderFence(checkpoints.Folder, () => IsLost));
             }
             if (plan.Options.Events is { } events)

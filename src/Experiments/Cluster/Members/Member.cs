@@ -4,6 +4,7 @@ using Gossip.Experiments.Exports;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
@@ -20,9 +21,6 @@ namespace Gossip.Experiments.Cluster.Members;
 /// </summary>
 internal sealed class Member : IMember, IDisposable
 {
-    /// <summary>Seconds for which a member that is alone looks for the others, before it says that they are missing.</summary>
-    private const double FirstContact = 4;
-
     private readonly AgreementState? _earlier;
     private readonly long _began;
     private readonly TaskCompletionSource<Task> _running = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -244,7 +242,7 @@ internal sealed class Member : IMember, IDisposable
             if (!ends)
                 return;
         }
-        if (_standing.Length == 0 && quorum is { IsAlone: true, IsComplete: false } && Now < FirstContact)
+        if (_standing.Length == 0 && quorum is { IsAlone: true, IsComplete: false } && Now < Timeouts.FirstContact.TotalSeconds)
         {
             Request.Progress($"looking for the other {Request.Noun}s");
             return;
@@ -362,7 +360,7 @@ internal sealed class Member : IMember, IDisposable
     {
         AbsencePolicy policy = Request.Absence;
         if (WasOver)
-            policy = policy with { WaitForReturn = Math.Max(AbsencePolicy.ShortWait, policy.WaitForReturn) };
+            policy = policy with { WaitForReturn = Math.Max(Timeouts.ShortWait.TotalSeconds, policy.WaitForReturn) };
         return new(nodes, NodeCount.GraphOf(Experiment), policy)
         {
             IsOfSites = Request.Invitation is not null,

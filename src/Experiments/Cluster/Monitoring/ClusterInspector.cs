@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
@@ -16,10 +17,8 @@ internal sealed class ClusterInspector : IAsyncDisposable
     /// <summary>Time moves only at Poisson ticks. A node has none in eight units with a chance of less than 1 in 2,900.</summary>
     private const double UnitsWithoutTick = 8, MostSecondsWithoutTick = 30;
 
-    private static readonly TimeSpan AnswerPatience = TimeSpan.FromSeconds(5), OrderPatience = TimeSpan.FromSeconds(15), EndPatience = TimeSpan.FromSeconds(60), AskPatience = TimeSpan.FromSeconds(2), SilencePatience = TimeSpan.FromSeconds(10), Pause = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>A process that rejoins waits up to 13 s for its turn to begin a cluster, and then 10 s for missing nodes.</summary>
-    private static readonly TimeSpan RejoinPatience = TimeSpan.FromSeconds(30);
     private readonly ClusterClient _client;
     private readonly HashSet<PeerAddress> _lanes;
     private readonly Dictionary<PeerAddress, string> _names = [];
@@ -60,7 +59,8 @@ internal sealed class ClusterInspector : IAsyncDisposable
     /// <summary>What all processes say that answer, with so much of their nodes' rows.</summary>
     internal async Task<IReadOnlyList<ProcessReport>> Ask(Detail detail, CancellationToken stop)
     {
-        IReadOnlyList<ProcessReport> reports = await RetryWhileRefused(() => _client.AskAll(_lanes, detail, AnswerPatience, stop), stop).ConfigureAwait(false);
+        IReadOnlyList<ProcessReport> reports = await RetryWhileRefused(() => _client.AskAll(_lanes, detail, Timeouts.Answer, stop), stop)
+            .ConfigureAwait(false);
         if (reports.Count == 0 && _client.Forbidden is { } refusal) throw new InputException(refusal);
         _lanes.UnionWith(reports.SelectMany(r => r.Others));
         foreach (ProcessReport report in reports)
@@ -70,7 +70,8 @@ internal sealed class ClusterInspector : IAsyncDisposable
 
     /// <summary>The files of a model, which a process writes by its names, as a tar archive; null where the process does not answer.</summary>
     internal Task<byte[]?> FilesOf(double[] model, double? epsilon, PeerAddress process, CancellationToken stop) =>
-        RequestChannel.Ask(_visitor, process, Cluster.Members.ModelExport.Request(model, epsilon), OrderPatience + ClusterClient.TimeFor(model.Length), stop);
+        RequestChannel.Ask(_visitor, process, Cluster.Members.ModelExport.Request(model, epsilon),
+            Timeouts.Order + ClusterClient.TimeFor(model.Length), stop);
 
     /// <summary>Looks twice, so much apart that it shows how fast things go. Where units are long, it waits for the next tick.</summary>
     public async Task<ClusterStatus> Look(TimeSpan apart, CancellationToken stop = default)
@@ -113,11 +114,11 @@ internal sealed class ClusterInspector : IAsyncDisposable
     /// <exception cref="RunFailedException">None has rejoined in time.</exception>
     internal async Task AwaitRejoin(CancellationToken stop)
     {
-        Waits?.Invoke($"waiting up to {RejoinPatience.TotalSeconds:0} s for the processes to rejoin the cluster");
+        Waits?.Invoke($"waiting up to {Timeouts.Rejoin.TotalSeconds:0} s for the processes to rejoin the cluster");
         long began = _wall.GetTimestamp();
         while (AreRejoining(await Ask(Detail.Counts, stop).ConfigureAwait(false)))
         {
-            if (_wall.GetElapsedTime(began) > RejoinPatience)
+            if (_wall.GetElapsedTime(began) > Timeouts.Rejoin)
                 throw new RunFailedException("the run has started, but its processes have yet to rejoin the cluster; 'gossip status' says what they wait for");
             await Task.Delay(Pause, _wall, stop).ConfigureAwait(false);
         }
@@ -141,7 +142,8 @@ internal sealed class ClusterInspector : IAsyncDisposable
     {
         if (!await Tell(OperatorCommand.Rate(RateOrder.OfLinks(links, "links")), stop).ConfigureAwait(false)) return false;
         HashSet<(Edge, double)> ordered = [.. links.Graph.Edges.Zip(links.Rates).Where(link => link.Second > 0)];
-        for (long began = _wall.GetTimestamp(); _wall.GetElapsedTime(began) < EndPatience; await Task.Delay(Pause, _wall, stop).ConfigureAwait(false))
+        for (long began = _wall.GetTimestamp(); _wall.GetElapsedTime(began) < Timeouts.Obedience;
+            await Task.Delay(Pause, _wall, stop).ConfigureAwait(false))
         {
             IReadOnlyList<ProcessReport> reports = await Ask(Detail.Counts, stop).ConfigureAwait(false);
             if (reports.DistinctBy(r => r.Epoch).Count() == 1
@@ -153,15 +155,17 @@ internal sealed class ClusterInspector : IAsyncDisposable
     /// <summary>Has all processes save the mean of their models, leave and end; those that were not seen to, by name, or by address where they have never answered.</summary>
     public async Task<IReadOnlyList<string>> Stop(CancellationToken stop = default)
     {
-        if (!await _client.ShareMean(await Ask(allRows: false, stop).ConfigureAwait(false), OrderPatience, stop).ConfigureAwait(false))
+        if (!await _client.ShareMean(await Ask(allRows: false, stop).ConfigureAwait(false), Timeouts.Order, stop).ConfigureAwait(false))
             Waits?.Invoke(RealTimeNotes.WithoutMean);
         bool isTold = await Tell(OperatorCommand.Stop, stop).ConfigureAwait(false);
         for (long began = _wall.GetTimestamp(), heard = began; ; await Task.Delay(Pause, _wall, stop).ConfigureAwait(false))
         {
-            (PeerAddress Lane, ProcessReport? Report)[] all = await Task.WhenAll(_lanes.Select(async lane => (lane, await _client.Ask(lane, Detail.Counts, AskPatience, stop).ConfigureAwait(false)))).ConfigureAwait(false);
+            (PeerAddress Lane, ProcessReport? Report)[] all = await Task.WhenAll(_lanes.Select(async lane =>
+                (lane, await _client.Ask(lane, Detail.Counts, Timeouts.QuickAnswer, stop).ConfigureAwait(false)))).ConfigureAwait(false);
             if (all.Any(one => one.Report is not null)) heard = _wall.GetTimestamp();
             string[] left = [.. all.Where(one => one.Report is not null || !_client.HasEnded(one.Lane)).Select(one => _names.GetValueOrDefault(one.Lane, $"{one.Lane}")).Order(StringComparer.Ordinal)];
-            if (left.Length == 0 || !isTold || _wall.GetElapsedTime(heard) > SilencePatience || _wall.GetElapsedTime(began) > EndPatience) return left;
+            bool isLate = _wall.GetElapsedTime(heard) > Timeouts.SilentStop || _wall.GetElapsedTime(began) > Timeouts.Obedience;
+            if (left.Length == 0 || !isTold || isLate) return left;
         }
     }
 
@@ -176,7 +180,8 @@ internal sealed class ClusterInspector : IAsyncDisposable
     {
         bool isTold = false;
         // a process that is to be excluded may not pass that on
-        foreach (PeerAddress lane in _lanes.TakeWhile(_ => !isTold || order.Nodes is not null)) isTold |= await _client.Tell(lane, order, OrderPatience, stop).ConfigureAwait(false);
+        foreach (PeerAddress lane in _lanes.TakeWhile(_ => !isTold || order.Nodes is not null))
+            isTold |= await _client.Tell(lane, order, Timeouts.Order, stop).ConfigureAwait(false);
         return isTold;
     }
 
@@ -187,7 +192,7 @@ internal sealed class ClusterInspector : IAsyncDisposable
         {
             T answer = await request().ConfigureAwait(false);
             _refusedSince = _lanes.All(_client.HasEnded) ? _refusedSince ?? _wall.GetTimestamp() : null;
-            if (_refusedSince is not { } since || _wall.GetElapsedTime(since) > ClusterDiscovery.RefusalPatience) return answer;
+            if (_refusedSince is not { } since || _wall.GetElapsedTime(since) > Timeouts.RefusedConnections) return answer;
             await Task.Delay(Pause, _wall, stop).ConfigureAwait(false);
         }
     }

@@ -1,4 +1,5 @@
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Live;
 
@@ -40,9 +41,9 @@ internal static class AbsenceRules
             AwaitsClients = awaitsClients,
             // A private run cannot go back to an earlier state, since it has spent its budget meanwhile.
             KeepsWholeState = hasResult && experiment.Privacy is null,
-            WaitToStart = keys.WaitToStart ?? AbsencePolicy.UsualWaitToStart,
-            WaitForReturn = keys.WaitForReturn ?? (waitsShortly ? AbsencePolicy.ShortWait : AbsencePolicy.UsualWaitForReturn),
-            WaitToCompare = keys.WaitToStart ?? AbsencePolicy.UsualWaitToCompare,
+            WaitToStart = keys.WaitToStart ?? Timeouts.UsualWaitToStart.TotalSeconds,
+            WaitForReturn = keys.WaitForReturn ?? (waitsShortly ? Timeouts.ShortWait.TotalSeconds : Timeouts.UsualWaitForReturn.TotalSeconds),
+            WaitToCompare = keys.WaitToStart ?? Timeouts.UsualWaitToCompare.TotalSeconds,
             LongestBackOff = kind == ClusterKind.Endless ? AbsencePolicy.UsualLongestBackOff : 0,
         };
     }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -7,7 +8,7 @@ namespace Gossip.Experiments.Processes;
 /// <summary>Keeps asking the processes of a cluster where they stand. Any of them is enough to find the others.</summary>
 internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2), Longest = TimeSpan.FromSeconds(1), Glance = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1), Glance = TimeSpan.FromMilliseconds(250);
     private readonly ConcurrentDictionary<PeerAddress, Post> _posts = [];
     private readonly CancellationTokenSource _stop = new();
 
@@ -37,21 +38,22 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
     {
         PeerAddress[] lanes = [.. _posts.OrderByDescending(p => p.Value.Last?.At).Select(p => p.Key)];
         foreach (PeerAddress lane in lanes)
-            if (await client.Tell(lane, order, Patience, stop).ConfigureAwait(false)) return true;
+            if (await client.Tell(lane, order, Timeouts.QuickAnswer, stop).ConfigureAwait(false)) return true;
         return false;
     }
 
     /// <summary>All rows of all nodes, from as many processes as answer. The model depends on them, so a silent process is asked again.</summary>
     public async Task<IReadOnlyList<ProcessReport>> Rows()
     {
-        PeerAddress[] fresh = [.. _posts.Where(p => p.Value.Last is not { } last || IsFresh(last, 2 * Patience)).Select(p => p.Key)];
+        PeerAddress[] fresh =
+            [.. _posts.Where(p => p.Value.Last is not { } last || IsFresh(last, 2 * Timeouts.QuickAnswer)).Select(p => p.Key)];
         ProcessReport?[] all = await Task.WhenAll(fresh.Select(RowsOf)).ConfigureAwait(false);
         return [.. all.OfType<ProcessReport>()];
     }
 
     private async Task<ProcessReport?> RowsOf(PeerAddress lane)
     {
-        TimeSpan patience = 2 * Patience + (_posts[lane].Last?.Slack ?? FirstSlack);
+        TimeSpan patience = 2 * Timeouts.QuickAnswer + (_posts[lane].Last?.Slack ?? FirstSlack);
         ProcessReport? report = await client.Ask(lane, true, patience, _stop.Token).ConfigureAwait(false);
         return report ?? (client.HasEnded(lane) ? null : await client.Ask(lane, true, patience, _stop.Token).ConfigureAwait(false));
     }
@@ -70,7 +72,8 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
             while (true)
             {
                 long began = client.Platform.GetTimestamp();
-                if (await client.Ask(lane, Detail, Patience + (post.Last?.Slack ?? FirstSlack), _stop.Token).ConfigureAwait(false) is { } report)
+                TimeSpan patience = Timeouts.QuickAnswer + (post.Last?.Slack ?? FirstSlack);
+                if (await client.Ask(lane, Detail, patience, _stop.Token).ConfigureAwait(false) is { } report)
                 {
                     post.Last = new(report, client.Platform.GetTimestamp());
                     foreach (PeerAddress other in report.Others) Follow(other);

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Experiments.Cluster.Pools;
@@ -13,8 +14,6 @@ internal sealed class FolderKeeper(Platform platform, Action<string> notice)
 {
     /// <summary>EROFS of Linux and macOS.</summary>
     private const int ReadOnly = 30;
-
-    private static readonly TimeSpan s_silence = TimeSpan.FromSeconds(30);
 
     private readonly Lock _gate = new();
     private readonly HashSet<string> _troubled = [];
@@ -46,7 +45,7 @@ internal sealed class FolderKeeper(Platform platform, Action<string> notice)
     private bool Take(SharedFolder shared, Action[] steps)
     {
         (string folder, int written) = (shared.Path, shared.Written);
-        using ITimer watch = platform.CreateTimer(_ => TellOfSilence(folder), null, s_silence, Timeout.InfiniteTimeSpan);
+        using ITimer watch = platform.CreateTimer(_ => TellOfSilence(folder), null, Timeouts.SilentFolder, Timeout.InfiniteTimeSpan);
         Exception? fault = null;
         foreach (Action step in steps)
         {
@@ -76,6 +75,6 @@ internal sealed class FolderKeeper(Platform platform, Action<string> notice)
     {
         lock (_gate)
             if (_slow.Add(folder))
-                notice($"warning: the folder {folder} has taken over {s_silence.TotalSeconds} s for one step; the pool goes on, and waits");
+                notice($"warning: the folder {folder} has taken over {Timeouts.SilentFolder.TotalSeconds} s for one step; the pool goes on, and waits");
     }
 }

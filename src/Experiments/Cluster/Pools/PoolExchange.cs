@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Sums;
@@ -20,11 +21,7 @@ internal sealed class PoolExchange(PoolRun run, PoolMembership membership, HostO
     private const byte Pulling = 0,
         Pushing = 1;
 
-    private static readonly TimeSpan s_silence = TimeSpan.FromSeconds(5);
-
-    /// <summary>How long an answer waits for the member to save the nodes that it gives up, and how often it looks.</summary>
-    private static readonly TimeSpan s_saving = TimeSpan.FromSeconds(1),
-        s_glance = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(10);
 
     /// <summary>Answers the other members.</summary>
     /// <param name="host">The member's first host.</param>
@@ -35,7 +32,7 @@ internal sealed class PoolExchange(PoolRun run, PoolMembership membership, HostO
                 return Take(request[1..]) ? [1] : [];
             Question question = JsonSerializer.Deserialize<Question>(request.AsSpan(1), Folds.Json)!;
             long began = options.Platform.GetTimestamp();
-            while ((membership.Deal.Version < question.Deal || isSaving()) && options.Platform.GetElapsedTime(began) < s_saving)
+            while ((membership.Deal.Version < question.Deal || isSaving()) && options.Platform.GetElapsedTime(began) < Timeouts.NodesSaving)
                 await Task.Delay(s_glance, options.Platform);
             return Bytes([], run.Beyond(question.Known));
         });
@@ -63,7 +60,7 @@ internal sealed class PoolExchange(PoolRun run, PoolMembership membership, HostO
     }
 
     private Task<byte[]?> Ask(PeerAddress member, byte[] request) =>
-        RequestChannel.Ask(options.Visitor(options.Name), member, request, s_silence, default, ControlChannel.Checkpoints);
+        RequestChannel.Ask(options.Visitor(options.Name), member, request, Timeouts.SilentMember, default, ControlChannel.Checkpoints);
 
     private bool Take(byte[] bytes)
     {

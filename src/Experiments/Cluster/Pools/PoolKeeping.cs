@@ -1,5 +1,6 @@
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Wire;
@@ -28,9 +29,6 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
 
     /// <summary>The seconds in which all nodes of a process have saved, once the first has.</summary>
     private const double Round = 0.1;
-
-    /// <summary>The seconds for which each member may try to store the result, before the next younger one does.</summary>
-    private const double Turn = 30;
 
     private readonly TaskCompletionSource _refused = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _isOver;
@@ -65,11 +63,11 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
     public async Task<Summary?> Publish(Setup setup, Task stopped)
     {
         // A later machine must find the result before it finds the files, or it would train on.
-        await Task.WhenAny(FollowCheckpoints(saves: true), stopped, Pause(Turn));
+        await Task.WhenAny(FollowCheckpoints(saves: true), stopped, Pause(Timeouts.TurnToStore.TotalSeconds));
         if (folders.Output is not { } output)
             return null;
         double began = Clock.Seconds();
-        while (!membership.Deal.IsStored && !stopped.IsCompleted && Clock.Seconds() < began + Turn * membership.OlderFinishers)
+        while (!membership.Deal.IsStored && !stopped.IsCompleted && Clock.Seconds() < began + Timeouts.TurnToStore.TotalSeconds * membership.OlderFinishers)
             await Task.WhenAny(stopped, Pause(Round));
         setup.PoolFacts = [.. PoolWords.Facts(membership.Deal)];
         setup.Moves = [.. membership.Deal.Changes.Select(PoolWords.Move)];

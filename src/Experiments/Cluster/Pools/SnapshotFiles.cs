@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Experiments.Cluster.Pools;
@@ -11,11 +12,6 @@ namespace Gossip.Experiments.Cluster.Pools;
 /// <param name="notice">Takes the warnings.</param>
 internal sealed partial class SnapshotFiles(SharedFolder folder, string writer, TimeProvider clock, Action<string> notice)
 {
-    /// <summary>
-    /// A mount may upload a file some seconds after it is closed. So a snapshot replaces older ones only after this time.
-    /// </summary>
-    private static readonly TimeSpan s_upload = TimeSpan.FromSeconds(20);
-
     private readonly HashSet<Name> _damaged = [];
     private int _written;
 
@@ -70,7 +66,7 @@ internal sealed partial class SnapshotFiles(SharedFolder folder, string writer, 
     public void DeleteOld(Name[] all)
     {
         _seenAt = all.ToDictionary(name => name, name => _seenAt.GetValueOrDefault(name, clock.GetTimestamp()));
-        Name[] uploaded = [.. all.Where(name => clock.GetElapsedTime(_seenAt[name]) >= s_upload).OrderByDescending(name => name.Number)];
+        Name[] uploaded = [.. all.Where(name => clock.GetElapsedTime(_seenAt[name]) >= Timeouts.Upload).OrderByDescending(name => name.Number)];
         // The last one of a lost writer may be cut short. This also frees a folder that is too full for any further snapshot.
         IEnumerable<Name> old = uploaded.GroupBy(name => name.Writer).SelectMany(own => own.Skip(own.Key == writer ? 1 : 2));
         if (uploaded.FirstOrDefault(name => name.Writer == writer) is { } safe)

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 
@@ -7,9 +8,6 @@ namespace Gossip.Experiments.Products.Peers;
 /// <summary>The peers of a <see cref="NetworkMember"/>: one on each of its cards, or one on the CPU. Each loop has a thread.</summary>
 internal sealed class CardPeers : IDisposable
 {
-    /// <summary>How long a step that has begun may keep its model from being freed.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(1);
-
     private readonly PeerSetup _setup;
     private readonly Platform _platform;
     private readonly (PeerSettings Settings, PeerModel Model, ModuleLoop Loop)[] _peers;
@@ -72,7 +70,7 @@ internal sealed class CardPeers : IDisposable
     {
         Stop();
         Task all = Task.WhenAll(_threads);
-        _platform.Wait(all.EndsWithin(s_patience, _platform));
+        _platform.Wait(all.EndsWithin(Timeouts.OpenStep, _platform));
         if (!all.IsCompleted)
             return;
         // Whatever has ended a loop has been told, or has come after another end.

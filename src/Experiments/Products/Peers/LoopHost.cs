@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
@@ -14,7 +15,6 @@ namespace Gossip.Experiments.Products.Peers;
 internal sealed class LoopHost : IAsyncDisposable
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(5);
 
     private readonly IStoredLoop _loop;
     private readonly PeerSettings _settings;
@@ -116,7 +116,7 @@ internal sealed class LoopHost : IAsyncDisposable
     {
         if (_host is null)
             return;
-        Task left = _pool?.End().EndsWithin(s_endPatience, _host.Platform) ?? Task.CompletedTask;
+        Task left = _pool?.End().EndsWithin(Timeouts.LoopEnd, _host.Platform) ?? Task.CompletedTask;
         await _host.DisposeAsync();
         await left;
     }

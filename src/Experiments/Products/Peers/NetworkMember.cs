@@ -6,6 +6,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
@@ -22,12 +23,6 @@ internal sealed class NetworkMember : IProcessWork
 
     /// <summary>The time between two looks at the folder of the results.</summary>
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(2);
-
-    /// <summary>How long a member that leaves waits for its last snapshot, and then for its host and its folders.</summary>
-    private static readonly TimeSpan s_leaving = TimeSpan.FromSeconds(3);
-
-    /// <summary>How long its loops may go on after others have stored the result.</summary>
-    private static readonly TimeSpan s_hung = TimeSpan.FromSeconds(60);
 
     private readonly RunningProcess _process;
     private readonly PoolStart _start;
@@ -167,9 +162,9 @@ internal sealed class NetworkMember : IProcessWork
             if (peers.Ended.IsCompleted)
                 return await Conclude(peers, pool, relay, host);
             Task saving = pool.Save();
-            if (await Task.WhenAny(saving, _process.Delay(s_leaving)) != saving)
+            if (await Task.WhenAny(saving, _process.Delay(Timeouts.LastSnapshot)) != saving)
                 _process.Notice(
-                    $"warning: the last snapshot has taken over {s_leaving.TotalSeconds:0} s, so this member leaves without it; "
+                    $"warning: the last snapshot has taken over {Timeouts.LastSnapshot.TotalSeconds:0} s, so this member leaves without it; "
                         + "the job goes on from a living peer, or from the snapshot before"
                 );
             return new();
@@ -179,7 +174,7 @@ internal sealed class NetworkMember : IProcessWork
             _process.Health.Wait("it is leaving");
             await leaving.CancelAsync();
             peers.Stop();
-            await Task.WhenAny(Task.WhenAll(host.Stop(withAll: _run.Result is not null), pool.End()), _process.Delay(s_leaving));
+            await Task.WhenAny(Task.WhenAll(host.Stop(withAll: _run.Result is not null), pool.End()), _process.Delay(Timeouts.LastSnapshot));
             if (!_process.Observer.EndsProcess)
                 await host.DisposeAsync();
         }
@@ -245,7 +240,7 @@ internal sealed class NetworkMember : IProcessWork
     private async Task AwaitHang(CancellationToken leaving)
     {
         await _run.Finished;
-        await Task.Delay(s_hung, _process.Platform, leaving);
+        await Task.Delay(Timeouts.HungLoop, _process.Platform, leaving);
         throw new RunFailedException($"{_start.Plan.Name}: its work still hangs, and the other members have finished without it");
     }
 
@@ -265,7 +260,7 @@ internal sealed class NetworkMember : IProcessWork
             pool.Decide((result with { Model = hasDiverged ? [] : mean }).ToBytes(), mayGoOn: true);
         }
         // A later machine must find the result before it finds the files, or it would train on.
-        await Task.WhenAny(pool.StoreResult(_process.Stopped), _process.Delay(s_hung / 2));
+        await Task.WhenAny(pool.StoreResult(_process.Stopped), _process.Delay(Timeouts.HungLoop / 2));
         ProcessEnd end = await Publish();
         end.OfRun?.TellVisitors(host.Wire);
         await relay.Offer(PeerResult.Parse(_run.Result!), _process.Stopped);
@@ -286,7 +281,7 @@ internal sealed class NetworkMember : IProcessWork
         {
             Task<bool> attempt = _start.Keeper.Try(output.Folder, () => Summary = _start.Folders.Publish(_run, _setup));
             if (await Task.WhenAny(attempt, _process.Stopped) != attempt)
-                await Task.WhenAny(attempt, _process.Delay(s_leaving));
+                await Task.WhenAny(attempt, _process.Delay(Timeouts.LastSnapshot));
             if (attempt.IsCompleted && await attempt)
                 break;
             if (await Task.WhenAny(_process.Stopped, _process.Delay(s_look)) == _process.Stopped)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Gossip.Nodes.Cluster;
 
 namespace Gossip.Experiments.Products.Peers;
 
@@ -11,9 +12,6 @@ namespace Gossip.Experiments.Products.Peers;
 /// </remarks>
 internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAverage trail)
 {
-    /// <summary>Seconds after which an exchange with a peer that is still present counts as lost.</summary>
-    private const double Patience = 60;
-
     /// <summary>The exchanges that may be open with a partner: at first, and at least.</summary>
     private const int FirstWindow = 8,
         LeastWindow = 2;
@@ -133,7 +131,7 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     public void Abandon(Func<string, bool> isAbandoned)
     {
         foreach (
-            Exchange exchange in _open.Values.Where(each => isAbandoned(each.Partner) || mirror.Now > each.OpenedAt + Patience).ToArray()
+            Exchange exchange in _open.Values.Where(each => isAbandoned(each.Partner) || mirror.Now > each.OpenedAt + Timeouts.PeerExchange.TotalSeconds).ToArray()
         )
             Abandon(exchange);
     }

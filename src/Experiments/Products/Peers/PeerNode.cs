@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using static Gossip.Experiments.Products.Peers.JobCounts;
 
 namespace Gossip.Experiments.Products.Peers;
@@ -19,9 +20,6 @@ internal sealed class PeerNode
 
     /// <summary>The steps in which a newcomer to a pool only follows. Adam's first steps are several times as long as later ones.</summary>
     private const int WarmUp = 32;
-
-    /// <summary>The seconds without a step after which the others in a pool go on, and may end, without a loop of short steps.</summary>
-    private const double Stalled = 60;
 
     private readonly PeerSettings _settings;
     private readonly IPeerDriver _driver;
@@ -156,7 +154,7 @@ internal sealed class PeerNode
         Counts is not null
         && Phase is PeerPhase.Training or PeerPhase.Adopting
         && !_mirror.IsStill
-        && Now - _steppedAt > Stalled + 10 * _stepSeconds;
+        && Now - _steppedAt > Timeouts.StalledLoop.TotalSeconds + 10 * _stepSeconds;
 
     private PeerStanding Standing =>
         new(_settings.Name, _settings.Since, Phase, _lineage, Clock, IsBroken)

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Pools;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
@@ -33,9 +34,6 @@ internal sealed class PeerPool(PoolFolders folders, FolderKeeper keeper, PoolRun
 
     /// <summary>A snapshot has a weight and AdamW's two moments in float32.</summary>
     private const int BytesOfWeight = 12;
-
-    /// <summary>The seconds for which a peer that has come too late for the final mean waits for the others' result.</summary>
-    private const double LatePatience = 30;
 
     private readonly TaskCompletionSource _refused = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private (PeerHost Host, IStoredLoop Loop)? _peer;
@@ -129,8 +127,8 @@ internal sealed class PeerPool(PoolFolders folders, FolderKeeper keeper, PoolRun
     {
         bool isTooLate = folders.Kept is not null && _peer!.Value.Host.Ask(node => node is { CameLate: true, Steps: 0 });
         double began = platform.Seconds();
-        await Task.WhenAny(Follow(saves: false), stopped, Pause(LatePatience));
-        while (isTooLate && !HasResult && !stopped.IsCompleted && platform.Seconds() < began + LatePatience)
+        await Task.WhenAny(Follow(saves: false), stopped, Pause(Timeouts.LatePeer.TotalSeconds));
+        while (isTooLate && !HasResult && !stopped.IsCompleted && platform.Seconds() < began + Timeouts.LatePeer.TotalSeconds)
             await Task.WhenAny(run.Finished, stopped, Pause(Look));
     }
 

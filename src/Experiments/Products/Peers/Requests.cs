@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Gossip.Nodes.Cluster;
 
 namespace Gossip.Experiments.Products.Peers;
 
@@ -15,9 +16,6 @@ internal sealed class Requests(Mirror mirror, IPeerLinks links, long id, long gr
     /// <summary>Requests of one kind that a source gets at a time. Their answers fit its queue.</summary>
     public const int Window = 3;
 
-    /// <summary>Seconds of quiet after which requests are repeated. The pause then doubles.</summary>
-    private const double FirstPatience = 10;
-
     /// <summary>A source whose link brings fewer bytes in that time sends only greetings.</summary>
     private const long Quiet = 32 << 10;
 
@@ -30,7 +28,7 @@ internal sealed class Requests(Mirror mirror, IPeerLinks links, long id, long gr
     public void Ask(string source, int fragment, PeerMessageKind kind)
     {
         if (!_open.Keys.Any(each => each.Source == source))
-            Watch(source, FirstPatience);
+            Watch(source, Timeouts.PeerRequest.TotalSeconds);
         _open[(source, fragment)] = kind;
         Send(source, fragment);
     }
@@ -42,7 +40,7 @@ internal sealed class Requests(Mirror mirror, IPeerLinks links, long id, long gr
         if (!_open.TryGetValue((source, answer.Fragment), out PeerMessageKind kind) || answer.Id != IdOf(kind))
             return false;
         _open.Remove((source, answer.Fragment));
-        Watch(source, FirstPatience);
+        Watch(source, Timeouts.PeerRequest.TotalSeconds);
         Span<float> own = mirror[answer.Fragment];
         if (answer.Kind == PeerMessageKind.Same)
             numbers = own;
@@ -70,8 +68,8 @@ internal sealed class Requests(Mirror mirror, IPeerLinks links, long id, long gr
             (double until, double patience, long bytes) = _watches[open.Key];
             if (mirror.Now < until)
                 continue;
-            bool isQuiet = links.BytesFrom(open.Key) - bytes < Quiet * patience / FirstPatience;
-            Watch(open.Key, isQuiet ? 2 * patience : FirstPatience);
+            bool isQuiet = links.BytesFrom(open.Key) - bytes < Quiet * patience / Timeouts.PeerRequest.TotalSeconds;
+            Watch(open.Key, isQuiet ? 2 * patience : Timeouts.PeerRequest.TotalSeconds);
             foreach (int fragment in open.Where(_ => isQuiet))
                 Send(open.Key, fragment);
         }

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
@@ -14,11 +15,7 @@ namespace Gossip.Experiments.Products.Peers;
 /// </summary>
 internal sealed class ResultRelay
 {
-    private static readonly TimeSpan s_silence = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_moment = TimeSpan.FromSeconds(0.5);
-
-    /// <summary>How long a member waits for an older one that answers, but has no result yet.</summary>
-    private static readonly TimeSpan s_scoring = TimeSpan.FromMinutes(10);
 
     private readonly PeerHost _host;
     private readonly TaskCompletionSource<byte[]> _offered = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -46,11 +43,11 @@ internal sealed class ResultRelay
                 _host.Options.Visitor(_host.Name),
                 older,
                 [0],
-                s_silence,
+                Timeouts.SilentMember,
                 stop,
                 ControlChannel.Checkpoints
             );
-            while (answer is [] && _host.Platform.GetElapsedTime(began) < s_scoring);
+            while (answer is [] && _host.Platform.GetElapsedTime(began) < Timeouts.Scoring);
             if (answer is null or [])
                 continue;
             PeerResult result = AgreedResult.Unpack<PeerResult>(answer, out ReadOnlySpan<byte> theirs);
@@ -66,7 +63,7 @@ internal sealed class ResultRelay
     {
         _offered.SetResult(AgreedResult.Pack(result, SHA256.HashData(MemoryMarshal.AsBytes(result.Model.AsSpan()))));
         int younger = _hasFetched ? 0 : Members.SkipWhile(member => member != _host.Lane).Skip(1).Count();
-        Task enough = stopped.EndsWithin(s_silence, _host.Platform);
+        Task enough = stopped.EndsWithin(Timeouts.SilentMember, _host.Platform);
         for (bool hasServed = younger == 0; !hasServed && !enough.IsCompleted; )
         {
             hasServed = Volatile.Read(ref _served) >= younger;

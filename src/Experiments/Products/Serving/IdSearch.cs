@@ -1,3 +1,5 @@
+using Gossip.Nodes.Cluster;
+
 namespace Gossip.Experiments.Products.Serving;
 
 /// <summary>The question of one request to all other nodes, for the records of its ids.</summary>
@@ -6,7 +8,7 @@ internal sealed class IdSearch(string[] ids, double began)
     private const double BetweenQuestions = 1;
 
     /// <summary>After so many seconds, a node that has not answered counts as away.</summary>
-    private const double Patience = 2 * ServiceLink.Silence;
+    private static readonly double s_patience = 2 * Timeouts.SilentService.TotalSeconds;
 
     private readonly TaskCompletionSource<FoundIds> _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly FoundIds _found = new();
@@ -42,7 +44,7 @@ internal sealed class IdSearch(string[] ids, double began)
             _answered.Clear();
         }
         int[] awaited = [.. present.Except(_answered)];
-        if (awaited.Length == 0 || now - began > Patience)
+        if (awaited.Length == 0 || now - began > s_patience)
         {
             End(awaited is [var first, ..] ? first : away);
             return;

@@ -1,4 +1,5 @@
 using Gossip.Methods.Online;
+using Gossip.Nodes.Cluster;
 
 namespace Gossip.Experiments.Products.Serving;
 
@@ -11,9 +12,6 @@ namespace Gossip.Experiments.Products.Serving;
 /// <param name="clock">Draws the seconds until its Poisson clock ticks; null where changes are sent at once.</param>
 internal sealed class ServiceLink(int node, double since, Func<double>? clock)
 {
-    /// <summary>A node that is silent for so many seconds is away.</summary>
-    public const double Silence = 4;
-
     /// <summary>A batch ends once it has about so many bytes.</summary>
     private const int BatchBytes = 1 << 18;
 
@@ -99,7 +97,7 @@ internal sealed class ServiceLink(int node, double since, Func<double>? clock)
 
     public bool IsOverdue(double now) => UnderWay is not null && now - _sentAt > Patience;
 
-    public bool IsPresent(double now) => Standing is { Stage: < ServiceStage.Left } && now - HeardAt < Silence;
+    public bool IsPresent(double now) => Standing is { Stage: < ServiceStage.Left } && now - HeardAt < Timeouts.SilentService.TotalSeconds;
 
     /// <summary>
     /// Queues the keys of features that have changed, to be sent at some seconds, or at the clock's first tick after these. A Poisson clock

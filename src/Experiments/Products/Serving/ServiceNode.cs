@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Methods.Online;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
 
@@ -52,14 +53,6 @@ internal sealed class ServiceNode
 
     /// <summary>The bytes of weights that a node sends in a second at most, on all its links together.</summary>
     private const double BytesPerSecond = 8e6;
-
-    /// <summary>For so many seconds, a node that is away is expected back with its ids.</summary>
-    private const double Absence = 60;
-
-    /// <summary>The seconds for which a node that starts looks for the others. The name of a new pod may take 30 to be known.</summary>
-    private const double PatienceAlone = 15;
-    private const double PatienceOfReplica = 45;
-    private const double PatienceToLeave = 8;
 
     private readonly ServiceTopology _topology;
     private readonly Action<int, ReadOnlySpan<byte>> _send;
@@ -305,7 +298,7 @@ internal sealed class ServiceNode
     {
         if (isClosed && _stage < ServiceStage.Leaving)
         {
-            (_stage, _leavesAt) = (ServiceStage.Leaving, _now + PatienceToLeave);
+            (_stage, _leavesAt) = (ServiceStage.Leaving, _now + Timeouts.ServiceLeave.TotalSeconds);
             _bequest.AddRange(_topology.IsOfReplicas ? Service.Labels.CopyIds() : []);
             foreach (ServiceLink link in Listeners)
                 link.ReleaseRelayed(_now);
@@ -334,8 +327,11 @@ internal sealed class ServiceNode
     private bool MayServe()
     {
         if (!_topology.IsOfReplicas)
-            return Service.HasModel || IsInformed() || _now > (IsModelComing() ? Absence : PatienceAlone);
-        if (_now < PatienceOfReplica)
+        {
+            TimeSpan patience = IsModelComing() ? Timeouts.AbsentService : Timeouts.ServiceAlone;
+            return Service.HasModel || IsInformed() || _now > patience.TotalSeconds;
+        }
+        if (_now < Timeouts.ReplicaAlone.TotalSeconds)
             return IsInformed() && AreAllHeard(_members);
         bool hasQuorum = 2 * (_present.Length + 1) > _topology.Nodes && (Service.Node == 0 || _present.Contains(0));
         return Service.HasModel || IsInformed() || (hasQuorum && !IsModelComing());
@@ -391,7 +387,7 @@ internal sealed class ServiceNode
     {
         if (_searches.IsEmpty)
             return;
-        IEnumerable<int> expected = _links.Values.Where(link => _now - link.HeardAt < Absence).Select(link => link.Node);
+        IEnumerable<int> expected = _links.Values.Where(link => _now - link.HeardAt < Timeouts.AbsentService.TotalSeconds).Select(link => link.Node);
         int? away = expected.Except(_present).Except(Gone).Cast<int?>().FirstOrDefault();
         foreach ((long number, IdSearch search) in _searches)
         {

@@ -31,33 +31,11 @@ internal enum Expelling
 /// <param name="Mode">What the others do meanwhile.</param>
 internal sealed record AbsencePolicy(AbsenceMode Mode)
 {
-    /// <summary>A neighbour's process is suspected after so long without a byte. A living one sends one at least once a second.</summary>
-    public const double Silence = 3;
-
-    /// <summary>A gradient hangs when it has taken this long, and <see cref="HungFactor"/> times as long as usual.</summary>
-    public const double Hung = 3;
-
+    /// <summary>A gradient hangs after <see cref="Timeouts.HungGradient"/>, if it has taken so many times as long as usual.</summary>
     public const double HungFactor = 10;
-
-    /// <summary>Nodes begin without some, if they are more than half and nobody has come for so long.</summary>
-    public const double WaitForMore = 10;
-
-    /// <summary>After so long, a process has surely heard of a new member.</summary>
-    public const double NewsOfMembers = 15;
 
     /// <summary>A node that is set aside again waits so long to return, and twice as long each further time.</summary>
     public const double FirstBackOff = 2;
-
-    /// <summary>The wait for processes on the same machine, and the least wait of a finished member for a latecomer.</summary>
-    public const double ShortWait = 60;
-
-    public const double UsualWaitToStart = 3600;
-
-    /// <summary>Long enough for a reboot.</summary>
-    public const double UsualWaitForReturn = 600;
-
-    /// <summary>The others may have ended long ago.</summary>
-    public const double UsualWaitToCompare = 10;
 
     public const double UsualLongestBackOff = 300;
 
@@ -87,13 +65,13 @@ internal sealed record AbsencePolicy(AbsenceMode Mode)
     public double Doubt { get; init; } = UsualDoubt;
 
     /// <summary>The wait for members that have not arrived yet.</summary>
-    public double WaitToStart { get; init; } = UsualWaitToStart;
+    public double WaitToStart { get; init; } = Timeouts.UsualWaitToStart.TotalSeconds;
 
     /// <summary>The wait for a node that no reachable process has. Each node has its own.</summary>
-    public double WaitForReturn { get; init; } = UsualWaitForReturn;
+    public double WaitForReturn { get; init; } = Timeouts.UsualWaitForReturn.TotalSeconds;
 
     /// <summary>The wait of a finished member for the others, to see whether one of them trains anew.</summary>
-    public double WaitToCompare { get; init; } = UsualWaitToCompare;
+    public double WaitToCompare { get; init; } = Timeouts.UsualWaitToCompare.TotalSeconds;
 
     /// <summary>The most that a node which is often away waits to return. A run with a result needs that node, and has 0.</summary>
     public double LongestBackOff { get; init; } = UsualLongestBackOff;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
@@ -89,7 +90,7 @@ internal sealed class Attendance(LiveHost host)
         }
         // A life that has come back may have ended before this process saw it.
         _unseenSince.TryAdd(node, Now);
-        if (Now >= _unseenSince[node] + AbsencePolicy.NewsOfMembers)
+        if (Now >= _unseenSince[node] + Timeouts.NewsOfMembers.TotalSeconds)
             Write(node, Presence.Away, Records[node]!.Life);
     }
 

@@ -1,5 +1,6 @@
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
@@ -53,7 +54,7 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
     public double SpeedLimit => _pacer.AwaitsGradients || _spans.IsCheap ? 0 : _spans.Usual / _pacer.Delays.LongestGradient;
 
     /// <summary>The seconds after which a gradient hangs.</summary>
-    public double Patience => Math.Max(AbsencePolicy.Hung, AbsencePolicy.HungFactor * Math.Max(_spans.Usual, _spans.Last));
+    public double Patience => Math.Max(Timeouts.HungGradient.TotalSeconds, AbsencePolicy.HungFactor * Math.Max(_spans.Usual, _spans.Last));
 
     private Slowest? Slowest => _pacer.Paces.All.Slowest;
 

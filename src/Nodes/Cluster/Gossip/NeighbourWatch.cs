@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
@@ -48,10 +49,10 @@ internal sealed class NeighbourWatch
             // A process that wakes finds that the others have hung up on it.
             double since = Math.Max(heardAt - ClusterListener.Period.TotalSeconds, _wokeAt + Asleep);
             bool isClosed = !_lane.Connect(lane) && _closedAt.GetValueOrDefault(lane) > since;
-            if (isClosed || now > heardAt + AbsencePolicy.Silence)
+            if (isClosed || now > heardAt + Timeouts.SilentNeighbour.TotalSeconds)
                 suspects[lane] = isClosed;
             // If only the link is cut, a new call finds a way through another process.
-            if (now > heardAt + AbsencePolicy.Silence)
+            if (now > heardAt + Timeouts.SilentNeighbour.TotalSeconds)
                 _lane.CallAgain(lane);
         }
         return suspects;

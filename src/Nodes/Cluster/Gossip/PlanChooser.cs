@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Engines.Timing;
@@ -33,9 +34,6 @@ internal sealed class PlanChooser(ViewPlanner planner, GraphPacer pacer)
     /// <summary>Up to so many seconds, the times of links differ by how soon a busy machine wakes a thread.</summary>
     private const double Jitter = 0.02;
 
-    /// <summary>The seconds for which the first choice waits until all links are measured.</summary>
-    private const double Patience = 3;
-
     private (ulong Epoch, string Levels, double Least) _searched = (0, "", 0);
     private (Candidate Plan, double Since)? _proposal;
     private double? _firstLook;
@@ -53,7 +51,7 @@ internal sealed class PlanChooser(ViewPlanner planner, GraphPacer pacer)
             return null;
         _firstLook ??= now;
         bool isFirst = !_hasChosen;
-        if (!levels.Any(CostTable.IsKnown) || (isFirst && !levels.All(CostTable.IsKnown) && now < _firstLook + Patience))
+        if (!levels.Any(CostTable.IsKnown) || (isFirst && !levels.All(CostTable.IsKnown) && now < _firstLook + Timeouts.FirstPlan.TotalSeconds))
             return null;
         _hasChosen = true;
         Situation links = new(planner, pacer, epoch, order, new(inForce.Version + 1, levels));

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster;
 
 namespace Gossip.Nodes.Live;
 
@@ -22,9 +23,6 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 {
     private const double AskEvery = 0.5, AskAsMemberEvery = 5, Fresh = 5, JoinPatience = 10;
 
-    /// <summary>Seconds after which a process that listens, but answers none of a member's questions, is mute at the earliest.</summary>
-    private const double LeastMute = 15;
-
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
 
@@ -44,7 +42,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     public bool HasHeard => !_heard.IsEmpty;
 
     /// <summary>Seconds for which a member must stay unreachable before it is expelled. Nobody is admitted meanwhile.</summary>
-    public double StableAfter { get; init; } = ClusterConfig.LeastStableAfter;
+    public double StableAfter { get; init; } = Timeouts.LeastUnreachable.TotalSeconds;
 
     /// <summary>Seconds for which it may stand still, and go on in the same life.</summary>
     public double ForgivenFor { get; init; } = double.PositiveInfinity;
@@ -65,7 +63,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     public bool HasDoor => _door is not null;
 
     /// <summary>A new life does not help where the other process hangs, so each further one waits twice as long.</summary>
-    private double Mute => Math.ScaleB(LeastMute, membership.UnansweredLives);
+    private double Mute => Math.ScaleB(Timeouts.LeastMute.TotalSeconds, membership.UnansweredLives);
 
     private bool MayBegin => !OnlyJoins && (PartsGoOn || wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self));
 

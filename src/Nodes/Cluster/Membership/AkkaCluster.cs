@@ -12,7 +12,6 @@ internal sealed class AkkaCluster(HostOptions options, MemberRoles roles, Switch
     /// <summary>The name of the actor that other processes address.</summary>
     private const string ListenerName = "member";
 
-    private static readonly TimeSpan s_handoverTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(50);
 
     private readonly List<IActorRef> _actors = [];
@@ -91,11 +90,11 @@ internal sealed class AkkaCluster(HostOptions options, MemberRoles roles, Switch
                 _listener = System.ActorOf(Props.Create(() => new ListeningActor(this, listener)), ListenerName);
                 return;
             }
-            catch (InvalidActorNameException) when (clock.GetElapsedTime(began) < s_handoverTimeout) { }
+            catch (InvalidActorNameException) when (clock.GetElapsedTime(began) < Timeouts.ListenerHandover) { }
         }
     }
 
-    public Task Unfollow() => _listener.GracefulStop(s_handoverTimeout);
+    public Task Unfollow() => _listener.GracefulStop(Timeouts.ListenerHandover);
 
     public void Post(Action action) => _listener.Tell(action, ActorRefs.NoSender);
 

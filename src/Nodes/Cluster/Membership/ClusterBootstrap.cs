@@ -3,6 +3,7 @@ using System.Net;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
@@ -17,9 +18,6 @@ internal sealed class ClusterBootstrap : IMembership
 {
     /// <summary>Seconds without a relay that are worth a notice.</summary>
     private const double RelayPatience = 8;
-
-    /// <summary>Seconds for which a process looks for its own pool, before that of a stranger can turn it away.</summary>
-    private const double OwnPoolPatience = 2;
 
     private readonly ICandidate _host;
     private readonly ICluster _cluster;
@@ -43,7 +41,7 @@ internal sealed class ClusterBootstrap : IMembership
         _isUntried = host.Port.MayBeShutOff && !host.WasMember && host.Options.Layout is null && !IsNamed() && !host.Options.Seeds.Any(IsSelf) ? 1 : 0;
         _admission = new(Address, host.Digest, [.. host.Options.Seeds.Select(AddressOf)], [.. host.Seeds.Select(AddressOf)], host.WasMember, this)
         {
-            StableAfter = host.Options.StableAfter ?? ClusterConfig.LeastStableAfter,
+            StableAfter = host.Options.StableAfter ?? Timeouts.LeastUnreachable.TotalSeconds,
             ForgivenFor = ClusterConfig.ForgivenFor(host.Options.Absence),
             PartsGoOn = host.Options.Ownership.PartsGoOn,
         };
@@ -183,7 +181,7 @@ internal sealed class ClusterBootstrap : IMembership
     /// </summary>
     private void MeetStranger(JoinProbe other)
     {
-        bool mayFindOwn = !IsMember && (Now < OwnPoolPatience || _admission.HasDoor);
+        bool mayFindOwn = !IsMember && (Now < Timeouts.OwnPool.TotalSeconds || _admission.HasDoor);
         if (!other.IsMember || other.Phase == PoolPhase.Over || mayFindOwn)
             return;
         string line = $"the process at {other.Self} {_host.Difference(other.Digest)}";

@@ -1,4 +1,5 @@
 using Akka.Configuration;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 
@@ -8,9 +9,6 @@ namespace Gossip.Nodes.Live;
 internal static class ClusterConfig
 {
     public const string SystemName = "gossip";
-
-    /// <summary>Seconds for which a member of up to three must stay unreachable before it is expelled.</summary>
-    public const double LeastStableAfter = 5;
 
     /// <summary>Seconds which the failure detector and the news of its verdict add to a silence.</summary>
     private const double Noticing = 1.3;
@@ -26,12 +24,15 @@ internal static class ClusterConfig
     public static double CalmOf(Expelling expels, double stableAfter) =>
         expels == Expelling.WhenInTheWay ? stableAfter + SilenceOf(Expelling.WhenCalm) - SilenceOf(expels) : stableAfter;
 
+    private static double CalmOf(HostOptions options) =>
+        CalmOf(options.Absence.Expels, options.StableAfter ?? Timeouts.LeastUnreachable.TotalSeconds);
+
     private const string Threads = "Gossip.Nodes.Engines.Events.SleepingThreads, Gossip.Nodes";
 
     private static readonly string[] Refused = ["json", "bytes", "akka-misc", "akka-system-msg", "daemon-create", "proto", "reliable-delivery"];
 
     /// <summary>The same for any number of processes: news takes longer to reach more of them.</summary>
-    public static double StableAfter(double processes) => Math.Max(LeastStableAfter, 10 * Math.Log10(processes));
+    public static double StableAfter(double processes) => Math.Max(Timeouts.LeastUnreachable.TotalSeconds, 10 * Math.Log10(processes));
 
     /// <summary>
     /// Vectors do not travel here, so frames are small. Heartbeats have threads of their own; a member that is out of reach
@@ -73,7 +74,7 @@ internal static class ClusterConfig
             trusted-selection-paths = ["/user/member", "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
             enabled-transports = ["akka.remote.switchboard"]
             switchboard.transport-class = "Gossip.Nodes.Cluster.Membership.SwitchboardTransport, Gossip.Nodes"
-            handshake-timeout = {{SwitchboardTransport.Patience}}s
+            handshake-timeout = {{Timeouts.MembershipConnection.TotalSeconds}}s
           }
           cluster {
             roles = [{{string.Join(", ", roles.ToRoles().Select(role => $"\"{role}\""))}}]
@@ -83,7 +84,7 @@ internal static class ClusterConfig
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
             split-brain-resolver {
               active-strategy = keep-majority
-              stable-after = {{(long)Math.Ceiling(1000 * CalmOf(options.Absence.Expels, options.StableAfter ?? LeastStableAfter))}}ms
+              stable-after = {{(long)Math.Ceiling(1000 * CalmOf(options))}}ms
               down-all-when-unstable = off
             }
             failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = {{1000 * SilenceOf(options.Absence.Expels)}}ms }

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Wire;
@@ -12,9 +13,6 @@ namespace Gossip.Nodes.Live;
 internal static class ClusterDiscovery
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
-
-    /// <summary>How long refused connections are tried again. A process closes its port while it switches to other nodes.</summary>
-    internal static TimeSpan RefusalPatience { get; } = TimeSpan.FromSeconds(10);
 
     /// <summary>A client of the cluster, the digest of its experiment in hexadecimal digits, and the lanes of those that answered; null where none did. A seed with another secret is an <see cref="InputException"/>, and seeds where nobody listens for ten seconds, or for all of the patience, are a <see cref="RunFailedException"/>.</summary>
     /// <param name="options">Name, seeds, secret and certificate of whoever asks.</param>
@@ -32,7 +30,7 @@ internal static class ClusterDiscovery
             Probe[] probes = await LookAtSeeds(options, port).WaitAsync(stop).ConfigureAwait(false);
             TimeSpan waited = options.Wall.GetElapsedTime(began);
             isAlwaysRefused &= probes.All(probe => probe.State == PeerProbe.Refused);
-            if (isAlwaysRefused && (waited > RefusalPatience || waited > patience))
+            if (isAlwaysRefused && (waited > Timeouts.RefusedConnections || waited > patience))
                 throw new RunFailedException($"no process answers at {string.Join(", ", options.Seeds)}: connection refused");
             if (probes.Select(probe => probe.Found).OfType<PeerInfo>().Where(one => one.Entries.Count > 0).ToArray() is [var first, ..] found)
             {

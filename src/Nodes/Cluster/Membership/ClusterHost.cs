@@ -3,6 +3,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
@@ -16,7 +17,7 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal abstract class ClusterHost : ICandidate, IAsyncDisposable
 {
-    private static readonly TimeSpan LeavePatience = TimeSpan.FromSeconds(8), EndPatience = TimeSpan.FromSeconds(0.5), Glance = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(50);
     private readonly TaskCompletionSource<HostExit> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SemaphoreSlim _turn = new(1, 1);
     private readonly CancellationTokenSource _stopped = new();
@@ -194,7 +195,7 @@ internal abstract class ClusterHost : ICandidate, IAsyncDisposable
             if (withAll || Interlocked.Exchange(ref _cluster, null) is not { } cluster) return;
             if (TakesLeave) await Waits.Explain(Leave(cluster), Platform, () => Notice("leaving; waiting for the other processes to confirm")).ConfigureAwait(false);
             // a gradient that takes long keeps nobody waiting
-            await Task.WhenAny(_terminated = cluster.Terminate(), Task.Delay(EndPatience, Platform)).ConfigureAwait(false);
+            await Task.WhenAny(_terminated = cluster.Terminate(), Task.Delay(Timeouts.ActorSystemEnd, Platform)).ConfigureAwait(false);
         }
         finally
         {
@@ -416,7 +417,7 @@ internal abstract class ClusterHost : ICandidate, IAsyncDisposable
     private async Task Leave(ICluster cluster)
     {
         Task left = cluster.Leave();
-        for (long began = Platform.GetTimestamp(); SomebodyStays(cluster) && Platform.GetElapsedTime(began) < LeavePatience;)
+        for (long began = Platform.GetTimestamp(); SomebodyStays(cluster) && Platform.GetElapsedTime(began) < Timeouts.Leave;)
             if (await Task.WhenAny(left, Task.Delay(Glance, Platform)).ConfigureAwait(false) == left) return;
     }
 

@@ -152,7 +152,7 @@ internal sealed class PoolMembership(int nodes, PoolState state, Claim claim, Pl
         {
             Speed = Work.Meter.Speed,
             Time = _advanced is var (deal, time, _) && HoldersIn(deal).SetEquals(HoldersIn(Deal)) ? time : null,
-            HasLateRound = Work.IsLate(WorkKind.LocalRound, AbsencePolicy.Hung, AbsencePolicy.HungFactor),
+            HasLateRound = Work.IsLate(WorkKind.LocalRound, Timeouts.HungGradient.TotalSeconds, AbsencePolicy.HungFactor),
         };
 
     public override bool Outdates(Assignment assignment) => !Claim.HasResult && (assignment != Assignment || Finisher is not null);

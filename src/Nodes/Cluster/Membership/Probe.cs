@@ -24,7 +24,7 @@ internal sealed record Probe(PeerProbe State, PeerInfo? Found = null)
     public static Task<bool?> IsReachedBy(PeerAddress other, Switchboard board) =>
         OwnThread.Run<bool?>(() =>
         {
-            using CancellationTokenSource patience = new(TimeSpan.FromSeconds(3 * SwitchboardTransport.Patience));
+            using CancellationTokenSource patience = new(3 * Timeouts.MembershipConnection);
             try
             {
                 return board.IsReachedBy(other, patience.Token);
@@ -37,7 +37,7 @@ internal sealed record Probe(PeerProbe State, PeerInfo? Found = null)
 
     private static Probe Look(PeerAddress address, Switchboard board)
     {
-        using CancellationTokenSource patience = new(TimeSpan.FromSeconds(SwitchboardTransport.Patience));
+        using CancellationTokenSource patience = new(Timeouts.MembershipConnection);
         try
         {
             return new(PeerProbe.Same, board.Where(address, patience.Token));

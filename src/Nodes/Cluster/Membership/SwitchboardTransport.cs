@@ -11,9 +11,6 @@ namespace Gossip.Nodes.Cluster.Membership;
 /// <summary>Akka.Remote over a <see cref="Switchboard"/>, by Akka's contract for transports. It owns no port, so the port outlives an actor system.</summary>
 internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, IDisposable
 {
-    /// <summary>Seconds in which a connection must stand. Through a relay, that takes ten round trips.</summary>
-    public const int Patience = 5;
-
     private readonly Switchboard _board;
     private readonly Address _self;
     private readonly CancellationTokenSource _ended = new();
@@ -50,7 +47,7 @@ internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, ID
 
     private AkkaAssociation Dial(Address remote)
     {
-        using CancellationTokenSource deadline = new(TimeSpan.FromSeconds(Patience));
+        using CancellationTokenSource deadline = new(Timeouts.MembershipConnection);
         try
         {
             return new(_self, remote, _board.Dial(PeerAddress.Of(remote), Service.Membership, deadline.Token), _board.Notice, _ended.Token);

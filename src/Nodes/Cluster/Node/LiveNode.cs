@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
@@ -308,12 +309,12 @@ internal sealed class LiveNode(
     public void Check(double now)
     {
         // A node that nobody hears still counts all members, for as long as it hears them. But its exchange never ends.
-        bool isUnanswered = Exchange.Link is not null && now > Exchange.BegunAt + Cluster.Churn.AbsencePolicy.Silence;
+        bool isUnanswered = Exchange.Link is not null && now > Exchange.BegunAt + Timeouts.SilentNeighbour.TotalSeconds;
         if (!NodesMove && Model.HasLearned && HasStarted && !isUnanswered && now < CheckedAt + Asleep)
             Model.AddWeight(now - CheckedAt);
         CheckedAt = now;
         // The others no longer answer in this era, so a message that is lost stays lost.
-        if (now > _overtakenAt + Cluster.Churn.AbsencePolicy.Silence)
+        if (now > _overtakenAt + Timeouts.SilentNeighbour.TotalSeconds)
             BeginEra(Epoch, Eras.After(NextStageEnd, EraCause.Change));
         if (IsStarting && _means!.Resend(now))
             foreach (Link link in _links.Unrated)

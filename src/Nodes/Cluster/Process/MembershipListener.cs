@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
@@ -134,7 +135,7 @@ internal abstract class MembershipListener : ClusterListener
         if (_hasStarted || HasBegun) return true;
         int[] missing = [.. Enumerable.Range(0, owners.Length).Where(i => owners[i] is null)];
         bool most = 2 * (owners.Length - missing.Length) > owners.Length;
-        bool isQuiet = _host.Platform.GetElapsedTime(_changedAt).TotalSeconds > AbsencePolicy.WaitForMore;
+        bool isQuiet = _host.Platform.GetElapsedTime(_changedAt).TotalSeconds > Timeouts.MoreNodes.TotalSeconds;
         if (missing.Length == 0 || (most && isQuiet)) return _hasStarted = true;
         string waiting = MemberRoles.WaitingFor(missing);
         if (waiting != _waitingFor) _host.Notice(NoticeKind.Membership, _waitingFor = waiting);

@@ -14,9 +14,6 @@ internal static class RequestChannel
 {
     private static readonly TimeSpan s_beat = TimeSpan.FromSeconds(0.5);
 
-    /// <summary>How long a process keeps a request and its answer after the visitor's last packet.</summary>
-    private static readonly TimeSpan s_memory = TimeSpan.FromMinutes(1);
-
     /// <summary>Answers the requests that come to a host.</summary>
     public static void Open(ClusterHost host, Func<byte[], byte[]> answer) =>
         Open(host, ControlChannel.Export, request => Task.FromResult(answer(request)));
@@ -42,15 +39,15 @@ internal static class RequestChannel
 
         async Task Serve(Conversation conversation)
         {
-            if (await conversation.Listen(s_memory, default).ConfigureAwait(false) is { } request)
+            if (await conversation.Listen(Timeouts.AbandonedRequest, default).ConfigureAwait(false) is { } request)
             {
                 Task<byte[]> answering = Task.Run(() => answer(request));
                 Background.Start("making the files of an export", answering, host.Notice);
                 await Task.WhenAny(answering).ConfigureAwait(false);
                 conversation.Say(answering.IsCompletedSuccessfully ? await answering.ConfigureAwait(false) : []);
             }
-            do await Task.Delay(s_memory, host.Platform).ConfigureAwait(false);
-            while (conversation.Silence < s_memory);
+            do await Task.Delay(Timeouts.AbandonedRequest, host.Platform).ConfigureAwait(false);
+            while (conversation.Silence < Timeouts.AbandonedRequest);
             lock (conversations)
                 conversations.Remove((conversation.Peer, conversation.Id));
         }

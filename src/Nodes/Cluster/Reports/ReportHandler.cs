@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
@@ -10,7 +11,6 @@ namespace Gossip.Nodes.Live;
 /// <summary>Answers questions about a process that come in on its lane, and takes orders. Only peers that the lane has let in can ask.</summary>
 internal sealed class ReportHandler
 {
-    private static readonly TimeSpan AbandonedAfter = TimeSpan.FromSeconds(40);
     private readonly ConcurrentDictionary<(PeerAddress Asker, long Query), HeldReport> _held = [];
     private readonly Transport _lane;
     private readonly Func<Detail, Task<ProcessReport>> _report;
@@ -57,7 +57,8 @@ internal sealed class ReportHandler
             try
             {
                 await MakeReport(key, question).ConfigureAwait(false);
-                while (_held.GetValueOrDefault(key)?.Silence < AbandonedAfter) await Task.Delay(AbandonedAfter / 4, _lane.Platform).ConfigureAwait(false);
+                while (_held.GetValueOrDefault(key)?.Silence < Timeouts.AbandonedReport)
+                    await Task.Delay(Timeouts.AbandonedReport / 4, _lane.Platform).ConfigureAwait(false);
             }
             catch (TimeoutException)
             {

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Federated.Live;
@@ -8,7 +9,7 @@ namespace Gossip.Nodes.Federated.Live;
 /// </summary>
 internal sealed class LeaderElection
 {
-    private const double AskSeconds = 0.25, Patience = 1;
+    private const double AskSeconds = 0.25;
     private readonly HashSet<int> _promised = [];
     private readonly ServerMessageWriter _mail;
     private readonly int _clients;
@@ -54,7 +55,9 @@ internal sealed class LeaderElection
     {
         MemberEntry[] promised = [.. roll.Members.Where(m => m.Seat == _mail.Seat || _promised.Contains(m.Seat))];
         if (PartsGoOn) return promised.Sum(m => m.Clients.Length) == _clients;
-        return promised.Length >= roll.Quorum && 2 * promised.Sum(m => m.Clients.Length) > _clients && (now > _began + Patience || roll.Members.All(m => m.Seat == _mail.Seat || !m.IsReachable || _promised.Contains(m.Seat)));
+        bool isLate = now > _began + Timeouts.Election.TotalSeconds;
+        return promised.Length >= roll.Quorum && 2 * promised.Sum(m => m.Clients.Length) > _clients
+            && (isLate || roll.Members.All(m => m.Seat == _mail.Seat || !m.IsReachable || _promised.Contains(m.Seat)));
     }
 
     /// <summary>Asks those that have not answered.</summary>

@@ -7,9 +7,6 @@ namespace Gossip.Nodes.Cluster.Server;
 /// <summary>Finds clients whose process lives, but whose update does not come, and takes their influence on latest models.</summary>
 internal sealed class SilentClients(ServerState state, Action<string> notice)
 {
-    /// <summary>A shorter silence may be a pause of the machine.</summary>
-    private const double LeastSeconds = 10;
-
     /// <summary>A new leader waits for so many of a client's usual local rounds.</summary>
     private const double Patience = 10;
 
@@ -34,7 +31,7 @@ internal sealed class SilentClients(ServerState state, Action<string> notice)
         for (int i = 0; i < clients.Length; i++)
             if (clients[i].Phase != ClientPhase.Out || clients[i].Assigned != _seen[i].Round || missing.Contains(i))
                 _seen[i] = (clients[i].Assigned, now);
-        IEnumerable<int> awaited = Enumerable.Range(0, clients.Length).Where(i => now > _seen[i].Since + LeastSeconds);
+        IEnumerable<int> awaited = Enumerable.Range(0, clients.Length).Where(i => now > _seen[i].Since + Timeouts.SilentClient.TotalSeconds);
         int[] silent = [.. awaited.Where(i => Found.Contains(i) || IsOverdue(i, clients[i].Handed, time))];
         int[] newly = [.. silent.Except(Found)];
         Found = silent;
@@ -55,7 +52,7 @@ internal sealed class SilentClients(ServerState state, Action<string> notice)
     private void NameSlowest(double now)
     {
         _firstLook ??= now;
-        if (_hasNamedSlowest || now < _firstLook + LeastSeconds || Table.Slowest is not { } client)
+        if (_hasNamedSlowest || now < _firstLook + Timeouts.SilentClient.TotalSeconds || Table.Slowest is not { } client)
             return;
         // The rounds of fast clients vary with the machine's load, so the client must also have fallen behind.
         if (2 * state.Updates[client] * state.Clients > state.AllUpdates)

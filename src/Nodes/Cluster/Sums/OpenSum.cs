@@ -6,9 +6,6 @@ namespace Gossip.Nodes.Cluster.Sums;
 /// </summary>
 internal sealed class OpenSum
 {
-    /// <summary>While the sum waits anyway, nobody waits longer for a part that is still being computed.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(1.5);
-
     /// <summary>The nodes whose parts are in <see cref="Total"/>.</summary>
     public int[] Added { get; set; } = [];
 
@@ -53,7 +50,7 @@ internal sealed class OpenSum
     private static async Task<int[]> Ready(SumRound round, Givers givers, Task? part)
     {
         if (part is not null)
-            await Task.WhenAny(part, Task.Delay(s_patience, givers.Clock, round.Over));
+            await Task.WhenAny(part, Task.Delay(Timeouts.LateAddend, givers.Clock, round.Over));
         return await round.Union<int>(part is { IsCompleted: true } ? [.. givers.Own] : []);
     }
 }

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
@@ -11,7 +12,6 @@ namespace Gossip.Nodes.Virtual;
 /// </summary>
 internal sealed class ProcessDriver : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private readonly StateVectors _state;
     private readonly IReadOnlyList<IObjective> _objectives;
     private readonly ClusterLink _link;
@@ -46,7 +46,7 @@ internal sealed class ProcessDriver : IDisposable
     public static ProcessDriver Connect(StateVectors state, IReadOnlyList<IObjective> objectives, string fingerprint, IReadOnlyList<PeerAddress> processes, TransportOptions options, TimeSpan? deadline, CancellationToken stop)
     {
         TransportOptions own = options with { MaxVector = Math.Max(Enumerable.Range(0, state.Nodes).Max(state.NumbersOf) + objectives[0].MemoryLength(), 1) };
-        ProcessDriver driver = new(state, objectives, new(processes, own, Patience));
+        ProcessDriver driver = new(state, objectives, new(processes, own, Timeouts.SilentVirtualProcess));
         try
         {
             driver.Watched(() => driver.Meet(fingerprint, deadline ?? TimeSpan.FromMinutes(1), stop));

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -76,7 +77,8 @@ internal sealed class VirtualHost : ClusterHost
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: virtual time keeps every bit");
         if (definition is VirtualEventRun { Method: var method })
             own = [.. own.Select(node => node with { Objective = Engines.State.StagedObjective.Of(node.Objective, method) })];
-        VirtualHost host = new(definition, own, options, actors, patience ?? TimeSpan.FromSeconds(10), definition.Numbers + own[0].Objective.MemoryLength(), IncarnationAfter(0, options));
+        VirtualHost host = new(definition, own, options, actors, patience ?? Timeouts.SilentVirtualProcess,
+            definition.Numbers + own[0].Objective.MemoryLength(), IncarnationAfter(0, options));
         return await Started(host).ConfigureAwait(false);
     }
 
