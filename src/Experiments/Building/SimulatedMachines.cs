@@ -74,7 +74,9 @@ internal static class SimulatedMachines
     {
         double[] speeds = [.. Enumerable.Repeat(1.0, graph.Nodes)];
         foreach ((int k, (string? name, double speed)) in (experiment.Nodes.Speed ?? []).Index())
-            speeds[Networks.Node(graph, name ?? $"{k}", name is null ? k : graph.Find(name) is >= 0 and var node ? node : Sites.Find(Sites.NamesOf(experiment), name), experiment.Place("nodes", "speed"))] = speed;
+            speeds[Networks.Node(graph, name ?? $"{k}", name is null ? k
+                : graph.Find(name) is >= 0 and var node ? node : SiteNames.Find(SiteNames.NamesOf(experiment), name),
+                experiment.Place("nodes", "speed"))] = speed;
         return [.. speeds.Select((speed, node) => speed / Trust.Liars.Slowness(experiment, node))];
     }
 }

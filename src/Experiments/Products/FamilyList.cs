@@ -27,19 +27,20 @@ internal static class FamilyList
             Read = (document, path) => document.Has(SeveralModels.Key) ? SeveralModels.Read(document, path) : null,
             Alternative = (e, dimension) => FitRules.CouldFit(e) ? FitOptions.NameFor(dimension) : null,
         },
-        new(e => e.Method is PeerMethod, PeerRules.All, (e, options) => PeerSetup.Of(e, options), PeersInCluster) { RefusesFirst = true },
+        Family.BuiltAbove(e => e.Method is PeerMethod, PeerRules.All, "Gossip.Peers.PeerBuilder, Gossip.Peers") with
+        {
+            RefusesFirst = true,
+        },
         new(
             e => e.Method is ServerOptions,
             [.. ServerRules.All, .. LatestModelsRules.All],
             (e, options) => FederatedSetup.Of(e, options),
             NodeSetup.OfFederated
         ),
-        new(
+        Family.BuiltAbove(
             e => e is { Method: LearnerOptions, Problem.Stream: { IsServed: true } or { IsHashed: true } },
             ServiceRules.All,
-            (e, options) => ServiceSetup.Of(e, options ?? new()),
-            // Only a ServiceRole takes requests in a cluster, and it builds its own nodes.
-            (e, ownOf, options) => e.Serves ? throw ServiceSetup.NotServed(e) : NodeSetup.OfLearners(e, ownOf, options)
+            "Gossip.Serving.ServiceBuilder, Gossip.Serving"
         ),
         new(e => e.Method is LearnerOptions, LearnerRules.All, (e, options) => OnlineSetup.Of(e, options), NodeSetup.OfLearners),
         new(_ => true, GraphRules.All, (e, options) => GossipSetup.Of(e, options), NodeSetup.OnGraph),
@@ -75,11 +76,5 @@ internal static class FamilyList
         }
         SumSetup fit = SumSetup.For(experiment, options, all => ownOf(all, null));
         return new(fit, fit.Parts.Own);
-    }
-
-    private static NodeSetup PeersInCluster(Experiment experiment, NodeSetup.OwnOf ownOf, SetupOptions options)
-    {
-        PeerSetup peers = PeerSetup.Of(experiment, options, all => ownOf(all, null));
-        return new(peers, peers.Own);
     }
 }

@@ -8,6 +8,9 @@ internal static class NodeCheckpoints
     /// <summary>The ending of the file with the identity that a member's checkpoints belong to.</summary>
     public const string Identity = ".gossip-identity";
 
+    /// <summary>The name under which all members of a pool of release 0.7.0 have kept their files.</summary>
+    public const string EarlierPool = "pool";
+
     /// <summary>The ending of the file with the seconds for which a member has seen each node away.</summary>
     public const string Absences = ".gossip-absences";
 

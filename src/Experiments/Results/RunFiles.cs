@@ -75,7 +75,7 @@ internal static partial class RunFiles
     /// <summary>Whether a pool keeps its state or its result in a folder.</summary>
     public static bool IsOfPool(string folder) =>
         (Directory.Exists(folder) && Directory.EnumerateFiles(folder, $".*{DeedEnding}").Any())
-        || File.Exists(Path.Combine(folder, RunFolder.Checkpoints, Stored.LooseCheckpoints.Pool + NodeCheckpoints.Identity));
+        || File.Exists(Path.Combine(folder, RunFolder.Checkpoints, NodeCheckpoints.EarlierPool + NodeCheckpoints.Identity));
 
     /// <summary>Refuses a pool's folder. Its members hold no lock, and may come back at any time.</summary>
     public static void KeepPool(string folder)

@@ -14,9 +14,6 @@ namespace Gossip.Experiments.Stored;
 /// </summary>
 internal static class LooseCheckpoints
 {
-    /// <summary>The name under which all members of such a pool have kept their files.</summary>
-    public const string Pool = "pool";
-
     private const string ProgressMark = "gossip progress 1";
 
     /// <summary>Null where the folder has no such run. A checkpoint that is damaged is left out.</summary>
@@ -28,7 +25,7 @@ internal static class LooseCheckpoints
     {
         if (!files.Any(file => file.EndsWith(NodeCheckpoints.Identity, StringComparison.Ordinal)))
             return null;
-        MemberCheckpoints checkpoints = new(folder, Pool);
+        MemberCheckpoints checkpoints = new(folder, NodeCheckpoints.EarlierPool);
         StoredRun stored = checkpoints.ReadInTurn();
         if ((stored.Own ?? (stored.HasEnded ? null : stored.Members[0])) is not { } member)
             return null;

@@ -41,7 +41,7 @@ internal static class ExperimentReader
         if (StoredDefaults.WithoutIgnoredKey(document) is { } migrated)
             return Read(migrated, path);
         document.Check();
-        experiment = Sites.WithOrderedLists(Sites.WithImpliedClients(experiment));
+        experiment = SiteNames.WithOrderedLists(SiteNames.WithImpliedClients(experiment));
         return SupportTable.Objections(experiment, Moment.File).FirstOrDefault() is { } first ? throw first.For(experiment) : experiment;
     }
 
@@ -136,7 +136,7 @@ internal static class ExperimentReader
         && !read.Profile.Is(Methods.Traits.SendsDifferences);
 
     private static string CureOfList(Document document) =>
-        document.IsGiven(LearnerComparison.Input)
+        document.IsGiven("problem.stream.input")
             ? "one method: only 'gossip run' compares learners on a live stream"
             : $"one method; to compare several, use 'gossip sweep' with sweep: {{ method: {YamlText.Flow(document.Given.Children["method"])} }}";
 

@@ -13,7 +13,7 @@ namespace Gossip.Experiments.Online;
 internal sealed class LearnerComparison
 {
     /// <summary>The key that makes a stream live.</summary>
-    internal const string Input = "problem.stream.input";
+    private const string Input = "problem.stream.input";
 
     private const string Method = "method";
     private readonly IReadOnlyList<(string Name, Experiment Experiment)> _learners;

@@ -123,6 +123,17 @@ internal static class Timeouts
     /// <summary>A process keeps a request and its answer so long after the visitor's last packet.</summary>
     public static TimeSpan AbandonedRequest => TimeSpan.FromSeconds(60);
 
+    // The launcher
+
+    /// <summary>A process that starts may tell no progress so long.</summary>
+    public static TimeSpan ChildStart => TimeSpan.FromSeconds(180);
+
+    /// <summary>A process is given so long to leave before it is killed, beside the time of saving.</summary>
+    public static TimeSpan ChildEnd => TimeSpan.FromSeconds(12);
+
+    /// <summary>A gradient may outlast its timeout and the wait for its node so long.</summary>
+    public static TimeSpan OverdueGradient => TimeSpan.FromSeconds(90);
+
     // Pools
 
     /// <summary>A pool's member gives its host so long to stop.</summary>

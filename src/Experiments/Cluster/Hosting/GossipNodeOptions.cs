@@ -10,7 +10,7 @@ using static TorchSharp.torch;
 namespace Gossip.Experiments;
 
 /// <summary>
-/// What is particular to one <see cref="GossipNode"/>: its nodes, their data, its address and its folders. Most properties are the
+/// What is particular to one <c>GossipNode</c>: its nodes, their data, its address and its folders. Most properties are the
 /// options of <c>gossip node</c> and <c>gossip join</c> with the same names. Their environment variables are not read.
 /// </summary>
 public sealed record GossipNodeOptions

@@ -105,6 +105,7 @@ internal sealed class PoolStart
     private async Task<bool> TryBriefly(SharedFolder folder, Action work)
     {
         Task<bool> attempt = Keeper.Try(folder, work);
-        return await Task.WhenAny(attempt, Task.Delay(Timeouts.FolderAtStart, _process.Platform, _process.Stop)) == attempt && await attempt;
+        return await Task.WhenAny(attempt, Task.Delay(Timeouts.FolderAtStart, _process.Platform, _process.Stop)) == attempt
+            && await attempt;
     }
 }

@@ -5,6 +5,7 @@ using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
@@ -22,9 +23,6 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
     private static readonly TimeSpan s_fresh = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan s_askEvery = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>How long a gradient may outlast its timeout and the wait for its node.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(90);
 
     private readonly Experiment _experiment = setup.Experiment;
     private readonly RunFolder _folder = new(options.Folder);
@@ -247,7 +245,7 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
         return supervisor.Fault is { } fault ? $"failed ({fault})"
             : left == 0 ? "all processes have ended"
             : areTooFew ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs more than half of them)"
-            : AbsenceRules.NeverReturning(_experiment, reports, now - s_patience) is [_, ..] hung
+            : AbsenceRules.NeverReturning(_experiment, reports, now - Timeouts.OverdueGradient) is [_, ..] hung
                 ? $"waited in vain for a gradient of {NodeList.Named(hung)} (see problem.timeout)"
             : null;
     }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Experiments.Processes;
@@ -8,7 +9,6 @@ namespace Gossip.Experiments.Processes;
 internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, string? checkpoints, string? events, IReadOnlyDictionary<string, string> environment, IReadOnlyList<IReadOnlyList<int>> shares) : IAsyncDisposable
 {
     private const int MostShortLives = 5;
-    private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(180), LeavePatience = TimeSpan.FromSeconds(12);
     private readonly HashSet<int> _dead = [];
     private volatile bool _isLeaving;
     private readonly SupervisedProcess[] _supervised = [.. shares.Select((nodes, k) => new SupervisedProcess(NameOf(k), nodes))];
@@ -125,7 +125,7 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         _isLeaving = true;
         NodeProcess[] living = [.. _supervised.Select(s => s.Process).OfType<NodeProcess>().Where(p => p.IsAlive)];
         foreach (NodeProcess process in living) process.Leave();
-        Task leaving = Task.WhenAny(Task.WhenAll(living.Select(p => p.Ended)), Task.Delay(patience ?? LeavePatience + SavingTime));
+        Task leaving = Task.WhenAny(Task.WhenAll(living.Select(p => p.Ended)), Task.Delay(patience ?? Timeouts.ChildEnd + SavingTime));
         await Waits.Explain(leaving, () => launch.Told($"waiting for {string.Join(", ", living.Where(p => p.IsAlive).Select(p => p.Name))} to save and end")).ConfigureAwait(false);
         foreach (NodeProcess process in living) process.Kill();
         await Task.WhenAll(living.Select(p => p.Ended)).ConfigureAwait(false);
@@ -182,14 +182,14 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     private static async Task Await(SupervisedProcess supervised, CancellationToken stop)
     {
         NodeProcess process = supervised.Process!;
-        while (!process.Ready.IsCompleted && StartPatience - process.Silence is { Ticks: > 0 } left)
+        while (!process.Ready.IsCompleted && Timeouts.ChildStart - process.Silence is { Ticks: > 0 } left)
         {
             await Task.WhenAny(process.Ready, Task.Delay(left, stop)).ConfigureAwait(false);
             stop.ThrowIfCancellationRequested();
         }
         supervised.Ready = process.Ready.IsCompleted ? await process.Ready.ConfigureAwait(false)
             : throw new InputException(
-                $"{supervised.Name}: process {process.Id} is not ready, and has told no progress for {StartPatience.TotalSeconds:0} s");
+                $"{supervised.Name}: process {process.Id} is not ready, and has told no progress for {Timeouts.ChildStart.TotalSeconds:0} s");
     }
 
     private bool WillReturn(SupervisedProcess supervised) =>

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Exports;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
@@ -329,7 +330,7 @@ internal sealed class Member : IMember, IDisposable
         void Sending(SumRound round, Quorum quorum)
         {
             if (question.Total is not null)
-                SetupExchange.RequireCover(Experiment, round, quorum);
+                MaskCover.Require(Experiment, round, quorum);
             Request.Gate?.LogAnswer(question, quorum);
         }
     }

@@ -42,7 +42,7 @@ internal static class AbsenceRules
             // A private run cannot go back to an earlier state, since it has spent its budget meanwhile.
             KeepsWholeState = hasResult && experiment.Privacy is null,
             WaitToStart = keys.WaitToStart ?? Timeouts.UsualWaitToStart.TotalSeconds,
-            WaitForReturn = keys.WaitForReturn ?? (waitsShortly ? Timeouts.ShortWait.TotalSeconds : Timeouts.UsualWaitForReturn.TotalSeconds),
+            WaitForReturn = keys.WaitForReturn ?? (waitsShortly ? Timeouts.ShortWait : Timeouts.UsualWaitForReturn).TotalSeconds,
             WaitToCompare = keys.WaitToStart ?? Timeouts.UsualWaitToCompare.TotalSeconds,
             LongestBackOff = kind == ClusterKind.Endless ? AbsencePolicy.UsualLongestBackOff : 0,
         };

@@ -75,6 +75,9 @@ internal sealed class FolderKeeper(Platform platform, Action<string> notice)
     {
         lock (_gate)
             if (_slow.Add(folder))
-                notice($"warning: the folder {folder} has taken over {Timeouts.SilentFolder.TotalSeconds} s for one step; the pool goes on, and waits");
+                notice(
+                    $"warning: the folder {folder} has taken over {Timeouts.SilentFolder.TotalSeconds} s for one step; "
+                        + "the pool goes on, and waits"
+                );
     }
 }

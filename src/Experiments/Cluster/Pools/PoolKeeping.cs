@@ -67,7 +67,11 @@ internal sealed class PoolKeeping(PoolFolders folders, FolderKeeper keeper, Pool
         if (folders.Output is not { } output)
             return null;
         double began = Clock.Seconds();
-        while (!membership.Deal.IsStored && !stopped.IsCompleted && Clock.Seconds() < began + Timeouts.TurnToStore.TotalSeconds * membership.OlderFinishers)
+        while (
+            !membership.Deal.IsStored
+            && !stopped.IsCompleted
+            && Clock.Seconds() < began + Timeouts.TurnToStore.TotalSeconds * membership.OlderFinishers
+        )
             await Task.WhenAny(stopped, Pause(Round));
         setup.PoolFacts = [.. PoolWords.Facts(membership.Deal)];
         setup.Moves = [.. membership.Deal.Changes.Select(PoolWords.Move)];

@@ -66,7 +66,10 @@ internal sealed partial class SnapshotFiles(SharedFolder folder, string writer, 
     public void DeleteOld(Name[] all)
     {
         _seenAt = all.ToDictionary(name => name, name => _seenAt.GetValueOrDefault(name, clock.GetTimestamp()));
-        Name[] uploaded = [.. all.Where(name => clock.GetElapsedTime(_seenAt[name]) >= Timeouts.Upload).OrderByDescending(name => name.Number)];
+        Name[] uploaded =
+        [
+            .. all.Where(name => clock.GetElapsedTime(_seenAt[name]) >= Timeouts.Upload).OrderByDescending(name => name.Number),
+        ];
         // The last one of a lost writer may be cut short. This also frees a folder that is too full for any further snapshot.
         IEnumerable<Name> old = uploaded.GroupBy(name => name.Writer).SelectMany(own => own.Skip(own.Key == writer ? 1 : 2));
         if (uploaded.FirstOrDefault(name => name.Writer == writer) is { } safe)

@@ -61,7 +61,7 @@ internal static class Clients
         if (!File.Exists(path))
             throw InputException.At(experiment.Place("clients", "round-times"), $"'{file}', which is not a file in {experiment.Folder}", "F0 to F99, a list of times, or a file of lines client,time");
         List<double>[] times = [.. Enumerable.Range(0, clients).Select(_ => new List<double>())];
-        Lazy<IReadOnlyList<string>[]> sites = new(() => Sites.NamesOf(experiment));
+        Lazy<IReadOnlyList<string>[]> sites = new(() => SiteNames.NamesOf(experiment));
         // sites may be called 1 to n, so numbers are positions only in a file that has client 0
         bool areNumbers = InputFile.Lines(path, "lines of client,time").Any(text => text.Split(',')[0].Trim() is { Length: > 0 } first && !first.AsSpan().ContainsAnyExcept('0'));
         int line = 0;
@@ -72,7 +72,8 @@ internal static class Clients
             if (string.IsNullOrWhiteSpace(text) || text.StartsWith('#') || line == 1 && cells is ["client" or "site", _]) continue;
             string place = $"{path}, line {line}";
             if (cells.Length != 2) throw InputException.At(place, $"{cells.Length} columns", "2: client,time");
-            int client = areNumbers && int.TryParse(cells[0], NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : Sites.Find(sites.Value, cells[0]);
+            int client = areNumbers && int.TryParse(cells[0], NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number
+                : SiteNames.Find(sites.Value, cells[0]);
             if (client < 0 || client >= clients)
                 throw InputException.At(place, $"client '{cells[0]}'", $"0 to {clients - 1}{(sites.Value is [.., var names] ? $", or one of {WordList.Of(names)}" : "")}");
             if (!Yaml.Interval.Positive.TryParse(cells[1], out double time)) throw InputException.At(place, $"time '{cells[1]}'", "a number > 0");

@@ -164,7 +164,8 @@ internal sealed class NetworkMember : IProcessWork
             Task saving = pool.Save();
             if (await Task.WhenAny(saving, _process.Delay(Timeouts.LastSnapshot)) != saving)
                 _process.Notice(
-                    $"warning: the last snapshot has taken over {Timeouts.LastSnapshot.TotalSeconds:0} s, so this member leaves without it; "
+                    $"warning: the last snapshot has taken over {Timeouts.LastSnapshot.TotalSeconds:0} s, "
+                        + "so this member leaves without it; "
                         + "the job goes on from a living peer, or from the snapshot before"
                 );
             return new();
@@ -174,7 +175,10 @@ internal sealed class NetworkMember : IProcessWork
             _process.Health.Wait("it is leaving");
             await leaving.CancelAsync();
             peers.Stop();
-            await Task.WhenAny(Task.WhenAll(host.Stop(withAll: _run.Result is not null), pool.End()), _process.Delay(Timeouts.LastSnapshot));
+            await Task.WhenAny(
+                Task.WhenAll(host.Stop(withAll: _run.Result is not null), pool.End()),
+                _process.Delay(Timeouts.LastSnapshot)
+            );
             if (!_process.Observer.EndsProcess)
                 await host.DisposeAsync();
         }

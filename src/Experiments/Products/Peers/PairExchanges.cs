@@ -131,7 +131,9 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     public void Abandon(Func<string, bool> isAbandoned)
     {
         foreach (
-            Exchange exchange in _open.Values.Where(each => isAbandoned(each.Partner) || mirror.Now > each.OpenedAt + Timeouts.PeerExchange.TotalSeconds).ToArray()
+            Exchange exchange in _open
+                .Values.Where(each => isAbandoned(each.Partner) || mirror.Now > each.OpenedAt + Timeouts.PeerExchange.TotalSeconds)
+                .ToArray()
         )
             Abandon(exchange);
     }

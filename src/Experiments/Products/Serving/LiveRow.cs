@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Gossip.Experiments;
 
-/// <summary>A row for <see cref="GossipNode.Predict"/> or <see cref="GossipNode.Learn"/>, with the parts of a line of the service's requests.</summary>
+/// <summary>A row for <c>GossipNode.Predict</c> or <c>GossipNode.Learn</c>, with the parts of a line of the service's requests.</summary>
 /// <example>
 /// <code>
 /// Prediction prediction = node.Predict(new() { X = new { age = 42, job = "cook" }, Id = "order-7" });

@@ -387,7 +387,9 @@ internal sealed class ServiceNode
     {
         if (_searches.IsEmpty)
             return;
-        IEnumerable<int> expected = _links.Values.Where(link => _now - link.HeardAt < Timeouts.AbsentService.TotalSeconds).Select(link => link.Node);
+        IEnumerable<int> expected = _links
+            .Values.Where(link => _now - link.HeardAt < Timeouts.AbsentService.TotalSeconds)
+            .Select(link => link.Node);
         int? away = expected.Except(_present).Except(Gone).Cast<int?>().FirstOrDefault();
         foreach ((long number, IdSearch search) in _searches)
         {

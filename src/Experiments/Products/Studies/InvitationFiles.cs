@@ -86,7 +86,7 @@ internal static class InvitationFiles
                     "a share of each site's rows, such as 0.2; 'gossip score' tests the model on a file"
                 );
             bool isFile = IsCarried(key) || (Path.IsPathRooted(value) && File.Exists(value));
-            if (role == KeyRole.Local || (role == KeyRole.Table ? value != Sites.OwnTable : leaves && isFile && !IsCommand(key)))
+            if (role == KeyRole.Local || (role == KeyRole.Table ? value != SiteNames.OwnTable : leaves && isFile && !IsCommand(key)))
                 throw InputException.At(
                     $"{place}: {key}",
                     $"'{value}'",

@@ -30,7 +30,7 @@ internal static class Invitations
     {
         string text = Experiment.TextOf(path, "an experiment file");
         Change[] all = [.. changes, ProcessPlan.ToCluster("gossip invite"), new("runtime.time", RuntimeSettings.Real, "gossip invite")];
-        Change[] own = [.. all, .. DataChanges(Document.Parse(text, path, all).Given, Sites.OwnTable, "gossip invite")];
+        Change[] own = [.. all, .. DataChanges(Document.Parse(text, path, all).Given, SiteNames.OwnTable, "gossip invite")];
         Experiment experiment = Experiment.Parse(text, path, own);
         Refuse(experiment);
         YamlMappingNode tree = Copy(Document.Parse(text, path, own).Given);
@@ -80,7 +80,7 @@ internal static class Invitations
 
     /// <summary>Opens an invitation as a site will, so that its sender hears first what every site would refuse.</summary>
     public static void TryOut(Invitation invitation, string place) =>
-        InvitationFiles.InScratch(folder => Open(invitation, folder, Sites.OwnTable, [], place));
+        InvitationFiles.InScratch(folder => Open(invitation, folder, SiteNames.OwnTable, [], place));
 
     /// <summary>The name of an invitation's run, which names its folder.</summary>
     public static string NameOf(Invitation invitation, string place) =>

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Actors;
@@ -89,7 +90,7 @@ internal sealed class SiteFit(SumSetup setup, Platform wall, Action begin, Actio
     /// <summary>Fits with the members of a round. The root returns the result, and the others nothing.</summary>
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
-        SetupExchange.RequireCover(setup.Experiment, round, quorum);
+        MaskCover.Require(setup.Experiment, round, quorum);
         begin();
         if (Carryover is null)
             _journal = new();

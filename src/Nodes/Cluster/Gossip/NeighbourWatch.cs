@@ -3,6 +3,7 @@ using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;

@@ -51,7 +51,10 @@ internal sealed class PlanChooser(ViewPlanner planner, GraphPacer pacer)
             return null;
         _firstLook ??= now;
         bool isFirst = !_hasChosen;
-        if (!levels.Any(CostTable.IsKnown) || (isFirst && !levels.All(CostTable.IsKnown) && now < _firstLook + Timeouts.FirstPlan.TotalSeconds))
+        if (
+            !levels.Any(CostTable.IsKnown)
+            || (isFirst && !levels.All(CostTable.IsKnown) && now < _firstLook + Timeouts.FirstPlan.TotalSeconds)
+        )
             return null;
         _hasChosen = true;
         Situation links = new(planner, pacer, epoch, order, new(inForce.Version + 1, levels));

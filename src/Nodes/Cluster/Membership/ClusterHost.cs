@@ -58,7 +58,7 @@ internal abstract class ClusterHost : ICandidate, IAsyncDisposable
             Incarnation = incarnation,
             Experiment = digest,
             Notice = Notice,
-            Platform = Platform,
+            Clock = Platform,
             Secret = options.Secret,
             SecondSecret = options.SecondSecret,
             Certificate = options.Certificate,

@@ -149,7 +149,11 @@ internal sealed record HostOptions
 
     /// <summary>The options of somebody who asks the cluster with this process's secret and certificate, and takes no part.</summary>
     internal TransportOptions Visitor(string identity) =>
-        new() { Identity = identity, Secret = Secret, SecondSecret = SecondSecret, Certificate = Certificate, Reach = Reach.Visitor, Relays = Seeds, Notice = Notice, Platform = Platform };
+        new()
+        {
+            Identity = identity, Secret = Secret, SecondSecret = SecondSecret, Certificate = Certificate,
+            Reach = Reach.Visitor, Relays = Seeds, Notice = Notice, Clock = Platform,
+        };
 
     /// <summary>The same for a process with some of all nodes, whose work needs a unit of so many seconds. The others are taken to have as many nodes.</summary>
     internal HostOptions For(int allNodes, int ownNodes, double unit) =>

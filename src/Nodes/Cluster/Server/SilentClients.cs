@@ -31,7 +31,9 @@ internal sealed class SilentClients(ServerState state, Action<string> notice)
         for (int i = 0; i < clients.Length; i++)
             if (clients[i].Phase != ClientPhase.Out || clients[i].Assigned != _seen[i].Round || missing.Contains(i))
                 _seen[i] = (clients[i].Assigned, now);
-        IEnumerable<int> awaited = Enumerable.Range(0, clients.Length).Where(i => now > _seen[i].Since + Timeouts.SilentClient.TotalSeconds);
+        IEnumerable<int> awaited = Enumerable
+            .Range(0, clients.Length)
+            .Where(i => now > _seen[i].Since + Timeouts.SilentClient.TotalSeconds);
         int[] silent = [.. awaited.Where(i => Found.Contains(i) || IsOverdue(i, clients[i].Handed, time))];
         int[] newly = [.. silent.Except(Found)];
         Found = silent;

@@ -31,7 +31,7 @@ internal sealed class Connection : IFrameSink, IDisposable
     public Connection(Transport owner, Peer peer, Stream stream, HandshakePayload theirs, bool dialledHere)
     {
         (_owner, Peer, _stream, Theirs, DialledHere) = (owner, peer, stream, theirs, dialledHere);
-        Since = _lastReceived = _lastSent = owner.Platform.Milliseconds;
+        Since = _lastReceived = _lastSent = owner.Clock.Milliseconds;
         _decoder = new FrameDecoder(this, owner.Options.MaxVector, owner.Options.MaxControlBytes, stream is SslStream);
     }
 
@@ -145,7 +145,7 @@ internal sealed class Connection : IFrameSink, IDisposable
         Wake();
         // a connection that retires has what the peer still sends to read; any other is over
         TimeSpan patience = _retiring && !reading.IsCompleted ? _owner.Options.SilenceLimit : Linger;
-        await Task.WhenAny(Task.WhenAll(writing, reading), Task.Delay(patience, _owner.Platform)).ConfigureAwait(false);
+        await Task.WhenAny(Task.WhenAll(writing, reading), Task.Delay(patience, _owner.Clock)).ConfigureAwait(false);
         await _stream.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(writing, reading).ConfigureAwait(false);
         Dispose();
@@ -163,7 +163,7 @@ internal sealed class Connection : IFrameSink, IDisposable
                 Peer.CountBytesReceived(count);
                 _delivering = true;
                 _decoder.Advance(count);
-                Volatile.Write(ref _lastReceived, _owner.Platform.Milliseconds);
+                Volatile.Write(ref _lastReceived, _owner.Clock.Milliseconds);
                 _delivering = false;
             }
         }
@@ -242,11 +242,11 @@ internal sealed class Connection : IFrameSink, IDisposable
 
     private async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, ReadOnlyMemory<byte> more = default)
     {
-        Volatile.Write(ref _writingSince, _owner.Platform.Milliseconds);
+        Volatile.Write(ref _writingSince, _owner.Clock.Milliseconds);
         await _stream.WriteAsync(bytes).ConfigureAwait(false);
         if (!more.IsEmpty) await _stream.WriteAsync(more).ConfigureAwait(false);
         if (_owner.Blocking) _stream.Flush();
-        Volatile.Write(ref _lastSent, _owner.Platform.Milliseconds);
+        Volatile.Write(ref _lastSent, _owner.Clock.Milliseconds);
         Volatile.Write(ref _writingSince, long.MaxValue);
     }
 

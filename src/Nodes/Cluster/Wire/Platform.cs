@@ -8,12 +8,9 @@ namespace Gossip.Nodes.Cluster.Wire;
 /// What a process of a cluster gets from its machine: the clock, the network and threads. This class is the real machine. A simulation
 /// derives from it, and hands itself to a process as that process's <see cref="TimeProvider"/>.
 /// </summary>
-internal class Platform : TimeProvider
+internal class Platform : WireClock
 {
     public static Platform Real { get; } = new();
-
-    /// <summary>The milliseconds since some fixed moment.</summary>
-    public long Milliseconds => GetTimestamp() / (TimestampFrequency / 1000);
 
     /// <summary>Gives each long-running task a thread of its own.</summary>
     public virtual TaskScheduler Threads => TaskScheduler.Default;
@@ -52,4 +49,18 @@ internal class Platform : TimeProvider
     /// <summary>Runs blocking work on one of the <see cref="Threads"/>.</summary>
     public Task<T> OnOwnThread<T>(Func<T> work) =>
         Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, Threads);
+}
+
+/// <summary>The wire knows only the clock of its platform.</summary>
+internal static class PlatformOfWire
+{
+    extension(TransportOptions options)
+    {
+        public Platform Platform => Platform.Of(options.Clock);
+    }
+
+    extension(Transport lane)
+    {
+        public Platform Platform => Platform.Of(lane.Clock);
+    }
 }

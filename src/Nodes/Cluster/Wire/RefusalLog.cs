@@ -3,7 +3,7 @@ using Gossip.Nodes.Cluster.Wire;
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Tells of refusals, the same line at most once in ten seconds, and of a limited number of different ones.</summary>
-internal sealed class RefusalLog(Action<Refusal> tell, Platform platform)
+internal sealed class RefusalLog(Action<Refusal> tell, WireClock clock)
 {
     private const int Most = 256;
     private const long Quiet = 10_000;
@@ -16,7 +16,7 @@ internal sealed class RefusalLog(Action<Refusal> tell, Platform platform)
         string line = why.Cause is RefusalCause.Silent or RefusalCause.Stalled ? $"lost the connection to {name ?? remote}: {why.Message}"
             : why.ByPeer ? $"{other} refuses this process: {why.Message}" : $"{other} refused: {why.Message}";
         string key = $"{(peer is null ? remote[..Math.Max(remote.LastIndexOf(':'), 0)] : remote)} {why.Cause} {why.ByPeer}";
-        long now = platform.Milliseconds;
+        long now = clock.Milliseconds;
         lock (_gate)
         {
             if (_told.TryGetValue(key, out long last) && now - last < Quiet) return;

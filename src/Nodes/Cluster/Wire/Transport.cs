@@ -39,9 +39,9 @@ internal sealed class Transport : ITransport
         (_links, Options, _version) = (links, options, version);
         _chunks = new ChunkPool(64 + (int)(options.MaxQueuedBytes / Frame.MaxSize));
         _own = HandshakePayload.Of(options, links.Address);
-        _log = new RefusalLog(refusal => Refused?.Invoke(refusal), Platform);
+        _log = new RefusalLog(refusal => Refused?.Invoke(refusal), Clock);
         TimeSpan tick = TimeSpan.FromMilliseconds(Math.Clamp(options.Heartbeat.TotalMilliseconds / 4, 5, 1000));
-        _timer = Platform.CreateTimer(_ => Tick(), null, tick, tick);
+        _timer = Clock.CreateTimer(_ => Tick(), null, tick, tick);
         _accepting = Task.Run(AcceptAsync);
     }
 
@@ -51,7 +51,7 @@ internal sealed class Transport : ITransport
 
     public TransportOptions Options { get; }
 
-    public Platform Platform => Options.Platform;
+    public WireClock Clock => Options.Clock;
 
     /// <summary>Lends the buffers into which the messages of exchanges are read, where their receivers need a kind of their own.</summary>
     public MessagePool? ExchangeBuffers { get; set; }
@@ -62,7 +62,7 @@ internal sealed class Transport : ITransport
     public IReadOnlyList<RelayedLink> Relayed => _links.Relayed;
 
     /// <summary>The address changes when a process finds that it can only dial out.</summary>
-    private Handshake Handshake => new(_own with { Address = Address }, Platform, _version);
+    private Handshake Handshake => new(_own with { Address = Address }, Clock, _version);
 
     public EdgeReceiver? Received
     {
@@ -147,7 +147,8 @@ internal sealed class Transport : ITransport
         await _accepting.ConfigureAwait(false);
         Connection[] connections = [.. _connections.Keys];
         foreach (Connection connection in connections) connection.Retire(RefusalCause.Leaving, "the process leaves");
-        await Task.WhenAny(Task.WhenAll(connections.Select(c => c.Finished)), Task.Delay(TimeSpan.FromMilliseconds(1000), Platform)).ConfigureAwait(false);
+        await Task.WhenAny(Task.WhenAll(connections.Select(c => c.Finished)), Task.Delay(TimeSpan.FromSeconds(1), Clock))
+            .ConfigureAwait(false);
         foreach (Connection connection in connections) connection.Abort(connection.End);
         await Task.WhenAll(connections.Select(c => c.Finished)).ConfigureAwait(false);
         foreach (Peer peer in _peers.Values) peer.Queue.Close();
@@ -253,7 +254,9 @@ internal sealed class Transport : ITransport
         {
             while (true)
             {
-                if (pause) await Task.Delay(BackOff.Pause(Address, peer.Address, peer.Attempts, Options.MaxBackOff), Platform, _stop.Token).ConfigureAwait(false);
+                if (pause)
+                    await Task.Delay(BackOff.Pause(Address, peer.Address, peer.Attempts, Options.MaxBackOff), Clock, _stop.Token)
+                        .ConfigureAwait(false);
                 lock (peer.Gate)
                 {
                     if (peer.Current is not null || !peer.Wanted)
@@ -293,7 +296,7 @@ internal sealed class Transport : ITransport
         RefusalCause cause;
         try
         {
-            using Deadline deadline = new(Options.HandshakeDeadline, Platform, _stop.Token);
+            using Deadline deadline = new(Options.HandshakeDeadline, Clock, _stop.Token);
             stream = await _links.DialAsync(peer.Address, deadline.Token).ConfigureAwait(false);
             HandshakePayload theirs = await Handshake.DialAsync(stream, peer.Address, deadline.Token).ConfigureAwait(false);
             if (!Install(new Connection(this, peer, stream, theirs, dialledHere: true))) stream.Dispose();
@@ -336,7 +339,7 @@ internal sealed class Transport : ITransport
             }
             catch (Exception e) when (e is IOException or SocketException)
             {
-                await Task.Delay(TimeSpan.FromMilliseconds(50), Platform).ConfigureAwait(false);
+                await Task.Delay(TimeSpan.FromMilliseconds(50), Clock).ConfigureAwait(false);
             }
         }
     }
@@ -345,7 +348,7 @@ internal sealed class Transport : ITransport
     {
         try
         {
-            using Deadline deadline = new(Options.HandshakeDeadline, Platform, _stop.Token);
+            using Deadline deadline = new(Options.HandshakeDeadline, Clock, _stop.Token);
             Stream stream = await incoming.SecureAsync(deadline.Token).ConfigureAwait(false);
             HandshakePayload theirs = await Handshake.AnswerAsync(stream, hello => Judge(hello, incoming.Caller), deadline.Token).ConfigureAwait(false);
             while (true)
@@ -466,7 +469,7 @@ internal sealed class Transport : ITransport
 
     private void Tick()
     {
-        long now = Platform.Milliseconds;
+        long now = Clock.Milliseconds;
         foreach (KeyValuePair<Connection, byte> pair in _connections) pair.Key.Tick(now);
         foreach (KeyValuePair<PeerAddress, Peer> pair in _peers)
         {

@@ -48,7 +48,7 @@ internal sealed record TransportOptions
 
     /// <summary>
     /// Sends vectors as 32-bit floats: half the bytes, each entry rounded by at most 2^-24 of itself. Both ends of an exchange must apply
-    /// the same numbers, so what is also applied at home goes through <see cref="Methods.Messages.SinglePrecision.Round"/> first.
+    /// the same numbers, so what is also applied at home goes through <c>SinglePrecision.Round</c> first.
     /// </summary>
     public bool Float32 { get; init; }
 
@@ -85,8 +85,8 @@ internal sealed record TransportOptions
     /// <summary>Longest pause between two attempts to reach a peer; the first is 20 ms and each is twice the one before, less some jitter.</summary>
     public TimeSpan MaxBackOff { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>The machine, with the clock of all deadlines.</summary>
-    internal Platform Platform { get; init; } = Platform.Real;
+    /// <summary>The clock of all deadlines.</summary>
+    internal WireClock Clock { get; init; } = new();
 
     internal Reach Reach { get; init; }
 

@@ -11,7 +11,7 @@ using YamlDotNet.RepresentationModel;
 namespace Gossip.Experiments.Inputs;
 
 /// <summary>The sites of an experiment by name, so that weights, times and speeds need not rely on the order of files.</summary>
-internal static class Sites
+internal static class SiteNames
 {
     /// <summary>What stands in the place of the data in an invitation: each site names its own table.</summary>
     public const string OwnTable = "own-table";

@@ -1,0 +1,17 @@
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+
+namespace Gossip.Experiments.Products.Peers;
+
+/// <summary>Builds the nodes of <c>method: peers</c>.</summary>
+internal sealed class PeerBuilder : IFamilyBuilder
+{
+    public Setup InOneProcess(Experiment experiment, SetupOptions? options) => PeerSetup.Of(experiment, options);
+
+    public NodeSetup InCluster(Experiment experiment, NodeSetup.OwnOf ownOf, SetupOptions options)
+    {
+        PeerSetup peers = PeerSetup.Of(experiment, options, all => ownOf(all, null));
+        return new(peers, peers.Own);
+    }
+}
