@@ -24,7 +24,7 @@ public class Long_reports
         await using Transport lane = StartLane();
         TaskCompletionSource<ProcessReport> made = new();
         TaskCompletionSource askedAgain = new();
-        ReportHandler desk = new(lane, Make, () => Task.CompletedTask, _ => { });
+        ReportHandler desk = new(lane, Make, _ => { });
         lane.ControlReceived = (PeerAddress from, in EdgeHeader _, ReadOnlySpan<byte> bytes) =>
         {
             bool isRepeated = copies > 0;
