@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.OnGraph;
 using Gossip.Objectives;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Benchmarks.Cluster;
 

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Benchmarks.Engine;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Gossip.Nodes.Virtual;
+using Gossip.Nodes.Engines.Events;
 
 namespace Gossip.Benchmarks.Engine;
 

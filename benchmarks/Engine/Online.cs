@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Methods.Online;
+using Gossip.Methods.Online.Domains;
 
 namespace Gossip.Benchmarks.Engine;
 

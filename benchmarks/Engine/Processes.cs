@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using Gossip.Nodes;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.VirtualTime;
+using Gossip.Nodes.Engines.State;
 using Gossip.Nodes.Virtual;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Benchmarks.Engine;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Gossip.Core;
-using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Programs;
 
 namespace Gossip.Benchmarks.Engine;

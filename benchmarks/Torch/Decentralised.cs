@@ -1,8 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Running;
-using Gossip.Nodes.Virtual;
+using Gossip.Nodes.Engines.Events;
 using Gossip.Objectives;
+using Gossip.Runs.Families.Graphs;
 
 namespace Gossip.Benchmarks.Torch;
 

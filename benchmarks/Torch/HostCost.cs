@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
-using Gossip.Experiments.Products.Peers;
-using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
+using Gossip.Peers;
 using Gossip.Torch;
 using Gossip.Torch.Tests;
 using TorchSharp;

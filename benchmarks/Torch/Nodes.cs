@@ -1,9 +1,8 @@
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Running;
-using Gossip.Nodes.Virtual;
-using Gossip.Objectives;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Runs.Families.Graphs;
 
 namespace Gossip.Benchmarks.Torch;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Gossip.Core;
-using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Objectives;
 using Gossip.Torch;
 using TorchSharp;

@@ -1,7 +1,7 @@
 """Lets a PyTorch training loop train one model with its peers (docs/how-to/join-with-your-loop.md). Use it as `gossip.join`.
 
 The loop keeps its model, optimizer and data. A child process, `gossip peer`, holds the rule, the clocks and the connections.
-Between two steps, this driver copies fragments out and adds corrections (src/Experiments/Products/Peers/README.md).
+Between two steps, this driver copies fragments out and adds corrections (src/Peers/README.md).
 """
 
 from __future__ import annotations

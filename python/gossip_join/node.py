@@ -1,6 +1,6 @@
 """The child process `gossip peer`, and the lines and the mirror that it shares with the loop.
 
-src/Experiments/Products/Peers/README.md has the protocol.
+src/Peers/README.md has the protocol.
 """
 
 from __future__ import annotations

@@ -4,7 +4,7 @@ using System.CommandLine.Parsing;
 using Gossip.Cli.Commands;
 using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Experiments.Plugins;
+using Gossip.Runs.Config.Yaml;
 
 namespace Gossip.Cli;
 

@@ -1,9 +1,9 @@
 using Gossip.Core;
 using Gossip.Dashboard.Operation;
 using Gossip.Dashboard.Serving;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Products.Serving;
-using Gossip.Experiments.Running;
+using Gossip.Hosting.Monitoring;
+using Gossip.Runs.Results;
+using Gossip.Serving;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

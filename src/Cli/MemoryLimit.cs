@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
 using Gossip.Core;
-using Gossip.Experiments.Inputs;
+using Gossip.Runs.Inputs;
 
 namespace Gossip.Cli;
 

@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Gossip.Core;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Node;
+using Gossip.Wire;
 
 namespace Gossip.Cli;
 

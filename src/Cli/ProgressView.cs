@@ -1,8 +1,8 @@
-using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Experiments.Report;
-using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Running;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 using Progress = Gossip.Experiments.Running.Progress;

@@ -1,8 +1,8 @@
 using System.Formats.Tar;
 using Gossip.Core;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Results;
-using Gossip.Experiments.Running;
+using Gossip.Hosting.Node;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
 
 namespace Gossip.Cli;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using Gossip.Core;
 using Gossip.Core.Texts;
 
 namespace Gossip.Cli;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Dashboard.Serving;
 using Gossip.Dashboard.Views;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

@@ -1,6 +1,6 @@
 using System.Text;
 using Gossip.Core;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Sdp;
 using Gossip.Topology;
 using Microsoft.AspNetCore.Http;

@@ -3,6 +3,7 @@ using Gossip.Sdp.Algebra;
 using Gossip.Sdp.FirstOrder;
 using Gossip.Sdp.InteriorPoint;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Sdp;
 

@@ -1,6 +1,7 @@
 using Gossip.Sdp.FirstOrder;
 using Gossip.Sdp.Saddle;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Sdp;
 

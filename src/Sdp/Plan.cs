@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Gossip.Sdp.Proof;
 using Gossip.Topology;
 
 namespace Gossip.Sdp;

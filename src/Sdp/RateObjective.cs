@@ -1,3 +1,5 @@
+using Gossip.Sdp.Mixing;
+
 namespace Gossip.Sdp;
 
 /// <summary>What the best rates are best for.</summary>

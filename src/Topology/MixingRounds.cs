@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Topology;
 

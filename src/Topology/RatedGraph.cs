@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Topology;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Core;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Topology;
 

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
 using TorchSharp;
 
 namespace Gossip.Torch;

@@ -4,8 +4,10 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Programs;
 using Gossip.Torch.Devices;
+using Gossip.Torch.Networks;
 using TorchSharp;
 
 namespace Gossip.Torch;

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Torch.Networks;
 
 namespace Gossip.Torch;
 

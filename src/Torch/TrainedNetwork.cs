@@ -1,6 +1,8 @@
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
+using Gossip.Torch.Networks;
 using TorchSharp;
 
 namespace Gossip.Torch;

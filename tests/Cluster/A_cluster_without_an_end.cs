@@ -1,6 +1,6 @@
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Cluster.Tests;
 

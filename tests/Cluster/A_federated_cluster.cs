@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Cluster.Tests;
 
@@ -171,7 +172,7 @@ public sealed class A_federated_cluster : IDisposable
         }
         string lane = JsonNode.Parse(nodes[0].Prints("^{"))!["endpoint"]!.GetValue<string>();
         _lab.Write("look.yaml", File.ReadAllText(_lab["fed.yaml"]).Replace("data: shards, l2: 4, mu: 4, l: 10", "data: machine-0, l2: 4", StringComparison.Ordinal).Replace("clients: { ", "clients: { count: 8, ", StringComparison.Ordinal));
-        await using Gossip.Nodes.Live.ClusterClient client = Observer.Of(_lab, "apart", "look.yaml");
+        await using ClusterClient client = Observer.Of(_lab, "apart", "look.yaml");
         await Observer.ServerShouldReachOptimum(client, lane, [0, 1, 2, 3, 4, 5, 6, 7]);
     }
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Gossip.Cluster.Tests.Simulated;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Cluster.Tests;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Monitoring;
+using Gossip.Runs.Config;
 using MathNet.Numerics.Distributions;
 
 namespace Gossip.Cluster.Tests;

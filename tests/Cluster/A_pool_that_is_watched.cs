@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Gossip.Cluster.Tests.Simulated;
-using Gossip.Experiments.Results;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cluster.Tests;
 

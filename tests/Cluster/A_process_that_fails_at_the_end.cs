@@ -3,6 +3,7 @@ using Gossip.Cli.Commands;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
+using Gossip.Hosting.Launch;
 
 namespace Gossip.Cluster.Tests;
 

@@ -1,8 +1,9 @@
 using Gossip.Experiments;
-using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Server;
-using Gossip.Nodes.Federated.Live;
-using Gossip.Nodes.Live;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Cluster.Tests;
 

@@ -1,7 +1,8 @@
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Core;
-using Gossip.Experiments.Outside;
-using Gossip.Nodes.Live;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Cluster.Tests;
 

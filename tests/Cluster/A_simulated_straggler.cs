@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
 using Gossip.Experiments;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Running;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Virtual;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Monitoring;
+using Gossip.Hosting.Node;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Wire;
 
 namespace Gossip.Cluster.Tests;
 

@@ -1,6 +1,7 @@
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Runs.Config.Yaml;
 
 namespace Gossip.Cluster.Tests;
 
@@ -87,7 +88,7 @@ public class A_site_loses_nothing
             sites.TheModel("bern", "graz").ShouldContain("lacks_data_of");
             bern.Said.ShouldContain("to go on with all rows, start a new study with a new invitation");
             await world.ShouldAllEndWithout("node 2", sites.Join("bern"));
-            await world.ShouldAllEndWell(sites.Join("bern", new() { Changes = [Experiments.Yaml.Change.OfOption("cluster.exclude=2")] }));
+            await world.ShouldAllEndWell(sites.Join("bern", new() { Changes = [Change.OfOption("cluster.exclude=2")] }));
         });
 
     [Fact]

@@ -4,11 +4,9 @@ using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Remote;
 using Akka.Remote.Transport.DotNetty;
-using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Cluster.Tests;
 

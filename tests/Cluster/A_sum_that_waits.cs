@@ -1,7 +1,7 @@
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Cluster.Tests;
 

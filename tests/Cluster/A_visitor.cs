@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Outside;
+using Gossip.Hosting.Monitoring;
 using Gossip.Nodes.Cluster.Pacing;
 
 namespace Gossip.Cluster.Tests;

@@ -2,7 +2,7 @@ using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
 using Gossip.Methods.Linear;
 using Gossip.Nodes;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Simulated;
 using Gossip.Nodes.Virtual;
 using Gossip.Topology;
 

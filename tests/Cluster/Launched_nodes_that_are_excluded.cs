@@ -2,7 +2,7 @@ using Gossip.Cli.Commands;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Cluster.Tests;
 

@@ -2,9 +2,10 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Nodes.Live;
+using Gossip.Hosting.Members;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Cluster.Tests;
 

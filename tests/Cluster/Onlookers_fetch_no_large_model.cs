@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using Gossip.Dashboard.Feeds;
 using Gossip.Dashboard.Views;
-using Gossip.Experiments.Outside;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Cluster.Tests;
 

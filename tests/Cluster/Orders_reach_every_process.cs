@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Outside;
-using Gossip.Nodes.Live;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Topology;
 
 namespace Gossip.Cluster.Tests;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Inspection;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Cluster.Tests;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Gossip.Core;
-using Gossip.Experiments.Outside;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Cluster.Tests;
 

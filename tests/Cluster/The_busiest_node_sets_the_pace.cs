@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Monitoring;
+using Gossip.Hosting.Node;
+using Gossip.Wire;
 
 namespace Gossip.Cluster.Tests;
 

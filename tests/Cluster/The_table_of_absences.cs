@@ -1,6 +1,6 @@
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Node;
 using Gossip.Nodes.Cluster.Churn;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Cluster.Tests;
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Results;
 
 namespace Gossip.Conformance.Tests;
 

@@ -1,9 +1,8 @@
 using System.Text.Json;
 using Gossip.Dashboard.Feeds;
 using Gossip.Dashboard.Views;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
 namespace Gossip.Dashboard.Tests;
 

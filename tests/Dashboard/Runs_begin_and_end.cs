@@ -1,12 +1,13 @@
 using Gossip.Core;
 using Gossip.Dashboard.Feeds;
 using Gossip.Dashboard.Views;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Results;
+using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Hosting.Members;
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Live;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
 
 namespace Gossip.Dashboard.Tests;
 

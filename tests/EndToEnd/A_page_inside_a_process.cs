@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Node;
 
 namespace Gossip.EndToEnd.Tests;
 

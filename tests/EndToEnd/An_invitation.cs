@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text;
-using Gossip.Experiments.Products.Studies;
-using Gossip.Experiments.Yaml;
 using Gossip.Objectives.Programs;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Sites;
 
 namespace Gossip.EndToEnd.Tests;
 

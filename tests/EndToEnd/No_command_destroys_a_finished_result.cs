@@ -1,5 +1,6 @@
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Running;
 
 namespace Gossip.EndToEnd.Tests;
 

@@ -1,9 +1,10 @@
 using System.Numerics;
 using Gossip.Experiments;
-using Gossip.Experiments.Products.Studies;
-using Gossip.Objectives;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
-using Gossip.Objectives.Shares;
+using Gossip.Objectives.Problems;
+using Gossip.Runs.Families.Fits;
+using Gossip.Sites;
 
 namespace Gossip.EndToEnd.Tests;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Launch;
 
 namespace Gossip.EndToEnd.Tests;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.Versioning;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Node;
 
 namespace Gossip.EndToEnd.Tests;
 

@@ -7,7 +7,7 @@ using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Experiments;
-using Gossip.Experiments.Running;
+using Gossip.Runs.Running;
 
 namespace Gossip.EndToEnd.Tests;
 

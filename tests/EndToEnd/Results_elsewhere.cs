@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using Gossip.Core;
+using Gossip.Runs.Drawing;
 
 namespace Gossip.EndToEnd.Tests;
 
@@ -119,7 +119,7 @@ public sealed class Results_elsewhere : IDisposable
         sweep.Out.TrimEnd().Split('\n')[^1].ShouldBe($"best: graph {best["values"]!["graph"]}, method {best["values"]!["method"]}: {best["why"]}");
         // nobody needs fewer gradients
         double[] needed = [.. JsonNode.Parse(_shell.Read("s/summary.json"))!["groups"]!.AsArray().Select(group => (double?)group!["to_target"]!["gradients"]!["center"] ?? double.PositiveInfinity)];
-        ((string)best["why"]!).ShouldStartWith($"{Gossip.Experiments.Report.Display.Number(needed.Min())} gradients to ");
+        ((string)best["why"]!).ShouldStartWith($"{Display.Number(needed.Min())} gradients to ");
         foreach (string file in (string[])["convergence.svg", "comparison.svg", "map.svg"]) XElement.Parse(_shell.Read($"s/{file}")).Name.LocalName.ShouldBe("svg");
         Finished plot = _shell.Inside("plot", "s", "--grid", "graph", "--x", "messages", "--width", "double");
         plot.Code.ShouldBe(0, plot.Error);
@@ -135,7 +135,7 @@ public sealed class Results_elsewhere : IDisposable
         _shell.Inside("sweep", "sweep.yaml", "--out", "s").Code.ShouldBe(0);
         JsonNode summary = JsonNode.Parse(_shell.Read("s/summary.json"))!;
         double[] needed = [.. summary["groups"]!.AsArray().Select(group => (double)group!["to_target"]!["exchanges"]!["center"]!)];
-        ((string)summary["best"]!["why"]!).ShouldStartWith($"{Gossip.Experiments.Report.Display.Number(needed.Min())} exchanges to ");
+        ((string)summary["best"]!["why"]!).ShouldStartWith($"{Display.Number(needed.Min())} exchanges to ");
     }
 
     [FullTheory]

@@ -9,14 +9,20 @@ public class Rooms
     private static readonly Dictionary<string, string[]> Doors = new()
     {
         ["Core"] = [],
+        ["Wire"] = ["Core"],
         ["Topology"] = ["Core"],
         ["Sdp"] = ["Topology"],
         ["Objectives"] = ["Core"],
         ["Methods"] = ["Topology", "Objectives"],
         ["Papers"] = ["Methods"],
-        ["Nodes"] = ["Methods", "Objectives", "Sdp"],
+        ["Nodes"] = ["Methods", "Objectives", "Sdp", "Wire"],
         ["Torch"] = ["Objectives", "Methods"],
-        ["Experiments"] = ["Nodes", "Torch"],
+        ["Runs"] = ["Nodes", "Torch"],
+        ["Hosting"] = ["Runs"],
+        ["Sites"] = ["Hosting"],
+        ["Peers"] = ["Sites"],
+        ["Serving"] = ["Hosting"],
+        ["Experiments"] = ["Peers", "Serving"],
         ["Dashboard"] = ["Experiments"],
         ["Cli"] = ["Experiments", "Dashboard", "Papers"],
     };

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text;
 using System.Text.RegularExpressions;
-using Gossip.Experiments.Plugins;
+using Gossip.Runs.Config.Yaml;
 
 namespace Gossip.EndToEnd.Tests;
 

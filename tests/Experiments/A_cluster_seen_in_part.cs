@@ -1,7 +1,7 @@
-using Gossip.Experiments.Outside;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Vitals;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Diagnostics;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,5 +1,4 @@
-using Gossip.Core;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Launch;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,4 +1,5 @@
-using Gossip.Experiments.Running;
+using Gossip.Runs.Running;
+using Gossip.Runs.Stored;
 
 namespace Gossip.Experiments.Tests;
 
@@ -48,7 +49,7 @@ public sealed class A_default_that_is_written_out : IDisposable
         string[] plain = keys.Split(' ');
 
         IdentityOf([.. plain, usual])
-            .ChangesFrom(Stored.StoredIdentity.For(_bench.Read([.. plain, usual]), IdentityOf(plain)))
+            .ChangesFrom(StoredIdentity.For(_bench.Read([.. plain, usual]), IdentityOf(plain)))
             .ShouldBeEmpty();
         IdentityOf([.. plain, other]).ChangesFrom(IdentityOf(plain)).ShouldNotBeEmpty();
         _bench.Run([.. plain, usual]).Digest.ShouldBe(_bench.Run(plain).Digest);
@@ -68,7 +69,7 @@ public sealed class A_default_that_is_written_out : IDisposable
             .. parts.Select(part => lines.Contains($"{part.Key}={part.Value}") ? part with { IsDefault = false } : part),
         ]);
 
-        IdentityOf(plain).ChangesFrom(Stored.StoredIdentity.For(now, stored)).ShouldBeEmpty();
+        IdentityOf(plain).ChangesFrom(StoredIdentity.For(now, stored)).ShouldBeEmpty();
     }
 
     private RunIdentity IdentityOf(string[] keys) => new([.. IdentityParts.OfInputs(_bench.Read(keys), new())]);

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
+using Gossip.Runs.Results;
 
 namespace Gossip.Experiments.Tests;
 
@@ -59,9 +60,9 @@ public sealed class A_folder_in_use : IDisposable
     public void Stays_with_a_job_that_gives_signs_of_life()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
-        using FolderLock first = FolderLock.Take(_temp["out"], null, Results.LockKind.Lease, stop: stop);
+        using FolderLock first = FolderLock.Take(_temp["out"], null, LockKind.Lease, stop: stop);
 
-        Refused(() => FolderLock.Take(_temp["out"], null, Results.LockKind.Lease, stop: stop));
+        Refused(() => FolderLock.Take(_temp["out"], null, LockKind.Lease, stop: stop));
         first.IsLost.ShouldBeFalse();
     }
 
@@ -73,7 +74,7 @@ public sealed class A_folder_in_use : IDisposable
         File.WriteAllText(_temp["out/.lock"], "\n");
         using FolderLock run = FolderLock.Take(_temp["out"], stop: stop);
 
-        Refused(() => FolderLock.Take(_temp["out"], null, Results.LockKind.Lease, stop: stop));
+        Refused(() => FolderLock.Take(_temp["out"], null, LockKind.Lease, stop: stop));
     }
 
     private static void Refused(Action write) => Should.Throw<InputException>(write).Message.ShouldEndWith("another process writes to this folder; wait until it ends, or choose another folder");

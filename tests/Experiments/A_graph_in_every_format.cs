@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Inputs;
+using Gossip.Runs.Running;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tests;

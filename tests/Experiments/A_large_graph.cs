@@ -1,4 +1,6 @@
 using Gossip.Experiments.Running;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

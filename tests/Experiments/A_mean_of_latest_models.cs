@@ -1,8 +1,9 @@
 using System.Diagnostics;
-using Gossip.Experiments.Federated;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Support;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Runs.Families.Federated;
+using Gossip.Runs.Running;
+using Gossip.Runs.Support;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,4 +1,5 @@
 using Gossip.Experiments.Running;
+using Gossip.Runs.Results;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,6 +1,7 @@
 using Gossip.Core;
-using Gossip.Experiments.Running;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Building;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

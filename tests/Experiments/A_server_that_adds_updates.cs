@@ -1,5 +1,6 @@
-using Gossip.Experiments.Federated;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Families.Federated;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

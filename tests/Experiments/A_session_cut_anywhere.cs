@@ -1,5 +1,8 @@
 using CsCheck;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

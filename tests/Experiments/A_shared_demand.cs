@@ -1,7 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
-using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Objectives.Dispatch;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Experiments.Building;
-using Gossip.Experiments.Config;
 using Gossip.Objectives;
+using Gossip.Runs.Building;
+using Gossip.Runs.Config;
 
 namespace Gossip.Experiments.Tests;
 

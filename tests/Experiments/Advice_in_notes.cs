@@ -3,6 +3,8 @@ using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 using Gossip.Objectives.Streams;
+using Gossip.Runs.Features.Constraints;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 
@@ -201,8 +203,8 @@ public sealed class Advice_in_notes : IDisposable
     public void Suits_secure_sums()
     {
         string[] changes = $"{Server}method=fedavg;method.local.steps=3;exchange.secure=true;{Lasso}".Split(';');
-        string steps = Advised([.. Constraints.Terms.Notes(_bench.Read(changes))], "beside the optimum", "method.local.steps");
-        Constraints.Terms.Notes(_bench.Read([.. changes, $"method.local.steps={steps}"])).ShouldBeEmpty();
+        string steps = Advised([.. Terms.Notes(_bench.Read(changes))], "beside the optimum", "method.local.steps");
+        Terms.Notes(_bench.Read([.. changes, $"method.local.steps={steps}"])).ShouldBeEmpty();
     }
 
     /// <summary>On a ring of 16, the least total is 16 √(2 χ₁χ₂)/0.7² = 81.02, with χ₁ = 1/(2 − 2 cos(π/8)) and χ₂ = 15/32.</summary>

@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
-using Gossip.Experiments.Running;
-using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Online;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,5 +1,6 @@
-using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Results;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,6 +1,7 @@
 using CsCheck;
 using Gossip.Core;
-using Gossip.Experiments.Running;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

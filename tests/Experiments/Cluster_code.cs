@@ -1,20 +1,31 @@
 using System.Diagnostics;
 using System.Reflection;
 using Gossip.Core;
-using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Cluster;
 
 namespace Gossip.Experiments.Tests;
 
 /// <summary>A simulation replaces the <see cref="TimeProvider"/> of a process, so the code of a cluster may know no other time.</summary>
 public class Cluster_code
 {
-    private static readonly string[] s_folders = ["Actors", "Cluster", "Products"];
+    private static readonly string[] s_folders =
+    [
+        "Wire",
+        "Nodes/Actors",
+        "Nodes/Cluster",
+        "Runs/Families/Fits",
+        "Runs/Families/InCluster",
+        "Hosting",
+        "Sites",
+        "Peers",
+        "Serving",
+    ];
 
     /// <summary>The only types that use the real clock, since no simulation runs them or lacks another clock for them.</summary>
     private static readonly string[] s_exceptions =
     [
         // The defaults of options, and what stands in for them where a caller has none.
-        "GossipNodeOptions HostOptions MemberRequest Platform TransportOptions RemoteEdges ServedNodes ServiceSetup PeerStart",
+        "GossipNodeOptions HostOptions MemberRequest Platform RemoteEdges ServedNodes ServiceSetup PeerStart",
         // Sockets and TLS, which lie below the simulated network.
         "Acceptor ClusterCertificate MutualTls PortListener Probe Relay RelayReservation RelayReservations ServiceConnection SiteKey",
         "Switchboard SwitchboardTransport",
@@ -27,19 +38,20 @@ public class Cluster_code
     [Fact]
     public void Never_uses_the_real_clock()
     {
-        string[] users = [.. UsersIn("Nodes").Concat(UsersIn("Experiments")).Distinct()];
+        string[] users = [.. s_folders.SelectMany(UsersIn).Distinct()];
         string[] allowed = [.. s_exceptions.SelectMany(line => line.Split(' '))];
 
         users.Except(allowed).ShouldBeEmpty("these must take their time from a TimeProvider");
         allowed.Except(users).ShouldBeEmpty("these exceptions are no longer needed");
     }
 
-    private static IEnumerable<string> UsersIn(string project)
+    private static IEnumerable<string> UsersIn(string folder)
     {
+        string project = folder.Split('/')[0];
         Dictionary<string, string> folders = Folders_in_layers.FoldersOfTypes(project);
         return from call in TypeUses.Calls(Assembly.Load($"Gossip.{project}"))
             let name = Folders_in_layers.NameOf(call.User)
-            where s_folders.Contains(folders.GetValueOrDefault($"{call.User.Namespace}.{name}")?.Split('/')[0])
+            where folders.GetValueOrDefault($"{call.User.Namespace}.{name}") is { } own && $"{project}/{own}".StartsWith(folder)
             where UsesRealClock(call.Called)
             select name;
     }

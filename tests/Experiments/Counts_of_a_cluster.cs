@@ -1,6 +1,6 @@
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Live;
+using Gossip.Hosting.Launch;
+using Gossip.Hosting.Members;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Experiments.Tests;
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
+using Gossip.Runs.Features.Privacy;
 
 namespace Gossip.Experiments.Tests;
 
@@ -84,7 +85,7 @@ public sealed class D_SGD_beside_numpy : IDisposable
         Summary summary = Run("privacy={ epsilon: 2, clip: 1 }", "problem.classes=3", "method.local-steps=4", "record.measures=[]");
 
         summary.MeasureOf("epsilon")!.Value.ShouldBe(2, 1e-3);
-        File.ReadAllText(_temp["out/report.html"]).ShouldNotContain(Trust.PrivacyAccount.Overdrawn);
+        File.ReadAllText(_temp["out/report.html"]).ShouldNotContain(PrivacyAccount.Overdrawn);
     }
 
     [Fact]

@@ -1,4 +1,6 @@
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Runs.Families.Graphs;
 
 namespace Gossip.Experiments.Tests;
 
@@ -66,8 +68,8 @@ public sealed class Dadao_with_a_falling_mu : IDisposable
     public void Goes_on_from_a_checkpoint_within_a_stage_or_at_its_end(double time)
     {
         using GossipSetup setup = GossipSetup.Of(_bench.Read(Falling));
-        using Nodes.Virtual.IRuntime whole = setup.Runtime();
-        using Nodes.Virtual.IRuntime resumed = setup.Runtime();
+        using IRuntime whole = setup.Runtime();
+        using IRuntime resumed = setup.Runtime();
         using MemoryStream checkpoint = new();
         whole.Advance(time);
         whole.Save(new(checkpoint));

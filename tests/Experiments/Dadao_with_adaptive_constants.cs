@@ -1,6 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Experiments.Tests;

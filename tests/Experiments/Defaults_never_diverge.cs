@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text;
-using Gossip.Experiments.Federated;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Families.Federated;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

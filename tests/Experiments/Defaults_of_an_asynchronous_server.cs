@@ -1,8 +1,3 @@
-using Gossip.Core;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Federated;
-using Gossip.Nodes.Federated.Live;
-
 namespace Gossip.Experiments.Tests;
 
 /// <summary>In real time, round times are measured and weights estimated, unless the file says otherwise.</summary>

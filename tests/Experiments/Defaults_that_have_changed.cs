@@ -1,8 +1,10 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Support;
 using Gossip.Experiments.Sweeps;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
+using Gossip.Runs.Support;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Runtime.InteropServices;
 using Gossip.Core;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Tests.Drawn;
 using Gossip.Objectives;
@@ -9,7 +8,11 @@ using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
+using Gossip.Runs.Building;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Runs.Running;
 using ParquetSharp;
+using Problems = Gossip.Runs.Building.Problems;
 
 namespace Gossip.Experiments.Tests;
 
@@ -298,7 +301,7 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
     }
 
     private PreparedTables TablesOf(int[] held, params string[] keys) =>
-        (Running.Problems.Options(_bench.Read(keys), nodes: 4) with { Needs = RowNeeds.None, Held = held }).ReadTables();
+        (Problems.Options(_bench.Read(keys), nodes: 4) with { Needs = RowNeeds.None, Held = held }).ReadTables();
 
     private void Write(string name, float[][] rows, int classes = 3)
     {

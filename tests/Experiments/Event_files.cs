@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Gossip.Experiments.Exports;
+using Gossip.Runs.Results;
 
 namespace Gossip.Experiments.Tests;
 

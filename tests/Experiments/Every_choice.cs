@@ -1,8 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments.Listing;
-using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Methods.Online;
 using Gossip.Objectives.Measures;
 

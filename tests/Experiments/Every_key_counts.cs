@@ -1,9 +1,12 @@
 using Gossip.Core;
-using Gossip.Experiments.Measures;
-using Gossip.Experiments.Products.Studies;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Support.Contracts;
-using Gossip.Experiments.Yaml;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Families.Fits;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
+using Gossip.Runs.Support;
+using Gossip.Runs.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 
@@ -224,7 +227,7 @@ public sealed class Every_key_counts : IDisposable
     private static Summary Summarised(Experiment experiment)
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
-        Support.SupportTable.Require(experiment, RunsOn.OneProcess);
+        SupportTable.Require(experiment, RunsOn.OneProcess);
         using Setup setup = Setup.Of(experiment, new() { Predicts = false });
         using Session session = new(setup);
         Summary summary = Summaries.Of(setup, session.Outcome(session.Run(stop), stop), "", stop);

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
-using Gossip.Experiments.Products.Studies;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Cluster.Wire;
+using Gossip.Runs.Families.Fits;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Reports;
 using Gossip.Experiments.Running;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Building;
+using Gossip.Runs.Reports;
 
 namespace Gossip.Experiments.Tests;
 

@@ -2,6 +2,8 @@ using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Building;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,13 +1,13 @@
 using System.ComponentModel;
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Gossip.Experiments.Running;
-using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
+using Gossip.Runs.Running;
+using Gossip.Runs.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 
-/// <summary>The order of the folders in the three large projects. docs/architecture.md says what each folder holds.</summary>
+/// <summary>The order of the folders in the two largest libraries. Between projects, their references hold it.</summary>
 public partial class Folders_in_layers
 {
     /// <summary>A folder may use the folders before it.</summary>
@@ -35,7 +35,7 @@ public partial class Folders_in_layers
         ],
         ["Nodes"] =
         [
-            "Engines/Machines",
+            "Engines/Simulated",
             "Engines/Clocks",
             "Engines/State",
             "Engines/Events",
@@ -44,8 +44,7 @@ public partial class Folders_in_layers
             "Engines/Federated/Secure",
             "Engines/Federated",
             "Engines/Online",
-            "Cluster/Wire",
-            "Cluster/Connections",
+            "Cluster",
             "Cluster/Sums",
             "Cluster/Churn",
             "Cluster/Agreements",
@@ -55,77 +54,17 @@ public partial class Folders_in_layers
             "Cluster/Membership",
             "Cluster/Pacing",
             "Cluster/Process",
-            "Cluster/Gossip",
+            "Cluster/OnGraph",
             "Cluster/Server",
             "Cluster/VirtualTime",
             "Cluster/Diagnostics",
-        ],
-        ["Experiments"] =
-        [
-            "Cache",
-            "Config/Columns",
-            "Config/Yaml",
-            "Config",
-            "Support/Contracts",
-            "Drawing",
-            "Results",
-            "Inputs",
-            "Features/Privacy",
-            "Features/Robustness",
-            "Features/Constraints",
-            "Support",
-            "Building",
-            "Reports",
-            "Running",
-            "Families/Graphs",
-            "Families/Federated",
-            "Families/Online",
-            "Cluster/Node",
-            "Cluster/Members",
-            "Cluster/Pools",
-            "Cluster/Monitoring",
-            "Cluster/Launch",
-            "Cluster/Hosting",
-            "Products/Studies",
-            "Products/Peers",
-            "Products/Serving",
-            "Products",
-            "Tools",
-            "Tools/Sweeps",
-            "Tools/Listing",
-            "Tools/Figures",
-            "Tools/Worth",
-            "Tools/Doctor",
-            "Tools/Designs",
-            "Tools/Inspection",
-            "Tools/Hosting",
         ],
     };
 
     /// <summary>The only uses of later folders.</summary>
     private static readonly string[] s_exceptions =
     [
-        // Entry points hand over to the reader, and to the method's family.
-        "Experiment: ExperimentReader MethodProfile",
-        "ExperimentReader: FamilyList",
-        "SupportTable: FamilyList",
-        "Setup: Family FamilyList",
-        "NodeSetup: FamilyList",
-        // Advice names a method of another family.
-        "FarFromOptimum: FamilyList",
-        "GossipFacts: FamilyList",
-        "MemberDescription: FamilyList",
-        // The experiment lists the keys of the features, and the summary lists their results.
-        "Experiment: AuditOptions LocalSettings PrivacySettings",
-        "Summary: Dispatch OneProcess PrivacyFacts Sparsity",
-        // These look at the properties of the two records.
-        "SummaryJson: AuditFault AuditResult Dispatch NodePrice NodePrivacy OneProcess PrivacyFacts Sparsity",
-        "KnownKey: Experiment",
-        "Column: Summary",
         // Public signatures that a release has had.
-        "SetupOptions: Ledger",
-        "PrivacyFacts: Setup",
-        "Fingerprint: GossipSetup",
         "NodeStates: NodeReport",
         "ILayered: Minibatch Problem",
         "Minibatch: PrivateGradient",
@@ -159,35 +98,30 @@ public partial class Folders_in_layers
         int Layer(Type type) => Array.IndexOf(s_layers[project], folders.GetValueOrDefault($"{type.Namespace}.{NameOf(type)}"));
     }
 
-    /// <summary>The sources are read, since compiled code does not show where a constant came from.</summary>
-    [Theory]
-    [InlineData("Peers")]
-    [InlineData("Serving")]
-    // A training loop may join by an invitation.
-    [InlineData("Studies", "Products/Peers/PeerStart.cs")]
-    public void Let_only_the_list_of_families_and_the_tools_name_a_product(string product, params string[] others)
+    /// <summary>Public types keep the namespaces that users' programs name.</summary>
+    [Fact]
+    public void Give_their_name_to_the_namespace_of_internal_types()
     {
-        string root = Path.Combine(Repository.Root, "src", "Experiments");
-        IEnumerable<string> namers =
-            from file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
-            let path = Path.GetRelativePath(root, file).Replace('\\', '/')
-            where path.Split('/')[0] is not ("obj" or "bin" or "Tools") && !path.StartsWith($"Products/{product}/")
-            where File.ReadAllText(file).Contains($"Products.{product}")
-            select path;
-        namers.ShouldBe(["Products/FamilyList.cs", .. others], ignoreOrder: true);
+        IEnumerable<string> strays =
+            from file in Directory.EnumerateFiles(Repository.PathOf("src"), "*.cs", SearchOption.AllDirectories)
+            let path = Path.GetRelativePath(Repository.PathOf("src"), file).Split(Path.DirectorySeparatorChar)
+            where !path.Contains("obj") && !path.Contains("bin")
+            let text = File.ReadAllText(file)
+            where Namespace().Match(text) is { Success: true } own && own.Groups[1].Value != $"Gossip.{string.Join('.', path[..^1])}"
+            where !Declaration().Matches(text).Any(type => type.Value.StartsWith("public", StringComparison.Ordinal))
+            select string.Join('/', path);
+        strays.ShouldBeEmpty();
     }
 
     [Fact]
-    public void Leave_the_question_for_a_family_to_the_rules_the_families_and_the_entry_points()
+    public void Leave_the_question_for_a_family_to_the_rules_and_the_families()
     {
-        Dictionary<string, string> folders = FoldersOfTypes("Experiments");
-        IEnumerable<string> askers =
-            from test in TypeUses.Tests(typeof(Experiment).Assembly)
+        IEnumerable<string> askers = SharedTypesAmong(library =>
+            from test in TypeUses.Tests(library)
             where test.Tested.IsSubclassOf(typeof(Setup)) || (test.Tested.IsAbstract && test.Tested.IsSubclassOf(typeof(MethodOptions)))
-            let folder = folders.GetValueOrDefault($"{test.User.Namespace}.{NameOf(test.User)}")
-            where folder is not null && folder.Split('/')[0] is not ("Support" or "Families" or "Products")
-            select NameOf(test.User);
-        askers.Distinct().ShouldBe(["NodeSetup"], ignoreOrder: true);
+            select test.User
+        );
+        askers.ShouldBeEmpty();
     }
 
     /// <summary>The flags of a profile also name a family. This list may only get shorter.</summary>
@@ -195,16 +129,12 @@ public partial class Folders_in_layers
     public void Let_no_further_type_ask_the_flags_of_a_family()
     {
         const string Known =
-            "ClusterRunner Disclosure Experiment FarFromOptimum MemberCluster MemberMeter MemberRecord NetworkModels Networks NodeSetup "
+            "ClusterRunner Disclosure Experiment FarFromOptimum MemberCluster MemberMeter MemberRecord NetworkModels Networks "
             + "OneProcess ProcessPlan RunOutput RunTrials Runner Terms Tuning Valuation";
-        Dictionary<string, string> folders = FoldersOfTypes("Experiments");
-        IEnumerable<string> askers =
-            from type in TypeUses.Readers(typeof(MethodProfile), "IsFit", "IsOfPeers", "HasServer", "IsOnline")
-            let folder = folders.GetValueOrDefault($"{type.Namespace}.{NameOf(type)}")
-            where
-                folder is not null && folder.Split('/')[0] is not ("Support" or "Families" or "Products") && !NameOf(type).EndsWith("Rules")
-            select NameOf(type);
-        askers.Order(StringComparer.Ordinal).ShouldBe(Known.Split(' '));
+        IEnumerable<string> askers = SharedTypesAmong(library =>
+            TypeUses.Readers(library, typeof(MethodProfile), "IsFit", "IsOfPeers", "HasServer", "IsOnline")
+        );
+        askers.Where(name => !name.EndsWith("Rules")).ShouldBe(Known.Split(' '), ignoreOrder: true);
     }
 
     /// <summary>Shared code asks the contracts of a process instead. The page only shows the reports of other processes.</summary>
@@ -223,6 +153,14 @@ public partial class Folders_in_layers
         ];
         askers.Length.ShouldBeInRange(1, 25, string.Join('\n', askers));
     }
+
+    /// <summary>The names of the found types that all families share.</summary>
+    private static IEnumerable<string> SharedTypesAmong(Func<Assembly, IEnumerable<Type>> find) =>
+        from project in (string[])["Runs", "Hosting", "Experiments"]
+        let folders = FoldersOfTypes(project)
+        from type in find(Assembly.Load($"Gossip.{project}")).Distinct()
+        where folders.GetValueOrDefault($"{type.Namespace}.{NameOf(type)}")?.Split('/')[0] is not (null or "Support" or "Families")
+        select NameOf(type);
 
     private static IEnumerable<(string User, string Used)> Pairs() =>
         from line in s_exceptions

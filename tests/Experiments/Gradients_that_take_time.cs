@@ -1,5 +1,6 @@
-using Gossip.Experiments.Running;
-using Gossip.Nodes.Virtual;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Nodes.Engines.State;
+using Gossip.Runs.Families.Graphs;
 
 namespace Gossip.Experiments.Tests;
 
@@ -56,7 +57,7 @@ public sealed class Gradients_that_take_time : IDisposable
         double[] x = new double[4];
         double?[] started = new double?[4];
         int stale = 0;
-        foreach ((_, int i, int j) in Nodes.Clocks.EventLog.Of(setup.Definition, 50))
+        foreach ((_, int i, int j) in EventLog.Of(setup.Definition, 50))
         {
             if (j >= 0)
             {

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Families.Graphs;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tests;

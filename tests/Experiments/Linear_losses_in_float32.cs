@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Messages;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

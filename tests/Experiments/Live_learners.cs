@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
+using Gossip.Runs.Building;
 
 namespace Gossip.Experiments.Tests;
 

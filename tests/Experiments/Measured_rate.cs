@@ -1,5 +1,5 @@
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Running;
+using Gossip.Runs.Results;
 
 namespace Gossip.Experiments.Tests;
 

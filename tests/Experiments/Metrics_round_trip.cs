@@ -1,5 +1,6 @@
 using CsCheck;
 using Gossip.Experiments.Measures;
+using Gossip.Runs.Results;
 
 namespace Gossip.Experiments.Tests;
 

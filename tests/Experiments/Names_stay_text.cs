@@ -1,7 +1,8 @@
 using Gossip.Core;
-using Gossip.Experiments.Exports;
 using Gossip.Objectives;
+using Gossip.Runs.Results;
 using Gossip.Topology;
+using Gossip.Topology.Files;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Experiments.Running;
-using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Programs;
+using Gossip.Runs.Families.Graphs;
 
 namespace Gossip.Experiments.Tests;
 

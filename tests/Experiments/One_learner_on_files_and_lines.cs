@@ -7,6 +7,7 @@ using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Tests.Drawn;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

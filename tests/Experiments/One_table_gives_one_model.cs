@@ -2,14 +2,16 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
-using Gossip.Experiments.Products.Studies;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Support;
 using Gossip.Experiments.Tests.Drawn;
 using Gossip.Methods;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Families.Fits;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
+using Gossip.Runs.Support;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Experiments.Tests;

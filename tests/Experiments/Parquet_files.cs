@@ -1,4 +1,4 @@
-using Gossip.Experiments.Exports;
+using Gossip.Runs.Drawing;
 using Parquet;
 using Parquet.Schema;
 

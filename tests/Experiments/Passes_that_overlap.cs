@@ -1,6 +1,6 @@
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Products.Studies;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Runs.Families.Fits;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Experiments.Tests;
 

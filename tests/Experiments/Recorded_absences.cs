@@ -4,6 +4,7 @@ using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Tests.Drawn;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,8 +1,9 @@
 using Gossip.Core;
-using Gossip.Experiments.Online;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Runs.Families.Online;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tests;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Experiments.Tests;
 
@@ -48,7 +49,7 @@ public sealed class Rounds_of_a_program : IDisposable
     {
         Run($"runtime={runtime}").Rounds.ShouldBe(3);
         double left = Math.Pow(0.9, 15);
-        Gossip.Objectives.Safetensors.Read(_temp["out/model.safetensors"], [new("a", [1]), new("b", [1, 1])]).ShouldBe([1.5 * (1 - left), 3 * (1 - left)], 1e-14);
+        Safetensors.Read(_temp["out/model.safetensors"], [new("a", [1]), new("b", [1, 1])]).ShouldBe([1.5 * (1 - left), 3 * (1 - left)], 1e-14);
         double.Parse(File.ReadAllText(_temp["out/own.txt"]), System.Globalization.CultureInfo.InvariantCulture).ShouldBe(3 * (1 - left), 1e-14);
     }
 
@@ -75,7 +76,7 @@ public sealed class Rounds_of_a_program : IDisposable
         run.Rounds.ShouldBe(3);
         log.Distinct().Order().ShouldBe(expected);
         double left = Math.Pow(0.9, 15);
-        Gossip.Objectives.Safetensors.Read(_temp["out/model.safetensors"], [new("a", [1]), new("b", [1, 1])]).ShouldBe([1.5 * (1 - left), 3 * (1 - left)], 1e-14);
+        Safetensors.Read(_temp["out/model.safetensors"], [new("a", [1]), new("b", [1, 1])]).ShouldBe([1.5 * (1 - left), 3 * (1 - left)], 1e-14);
     }
 
     [Theory]

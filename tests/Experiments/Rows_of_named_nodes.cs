@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Experiments.Running;
+using Gossip.Runs.Building;
 
 namespace Gossip.Experiments.Tests;
 

@@ -2,11 +2,13 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Gossip.Core;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Products.Studies;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Support.Contracts;
 using Gossip.Objectives;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
+using Gossip.Runs.Support;
+using Gossip.Runs.Support.Contracts;
+using Gossip.Sites;
 
 namespace Gossip.Experiments.Tests;
 
@@ -138,7 +140,7 @@ public sealed class Second_runs : IDisposable
 
     private static IEnumerable<string> Changes(Way way, Place place)
     {
-        IReadOnlyDictionary<string, string> usual = Support.OpenKeys.AllValues(place.Read([]));
+        IReadOnlyDictionary<string, string> usual = OpenKeys.AllValues(place.Read([]));
         string[] keys = [.. Every_key_counts.s_all.Select(pair => $"{pair.Key}={pair.Value.Split('|')[0]}").Where(Applies)];
         keys.Length.ShouldBeGreaterThan(20);
         int every = Effort.IsLong || way == Way.Simulation ? 1 : 25;
@@ -155,10 +157,10 @@ public sealed class Second_runs : IDisposable
             try
             {
                 Experiment changed = place.Read([change]);
-                Support.SupportTable.Require(changed, way == Way.Sites ? RunsOn.Sites : Support.SupportTable.PlaceOf(changed), isNew: true);
+                SupportTable.Require(changed, way == Way.Sites ? RunsOn.Sites : SupportTable.PlaceOf(changed), isNew: true);
                 // Two sites would wait for the further ones of another graph, and their own tables replace problem.data.
                 bool isIdle = way == Way.Sites && (change.StartsWith("graph") || change.StartsWith("problem.data="));
-                return !isIdle && !Support.OpenKeys.AllValues(changed).SequenceEqual(usual);
+                return !isIdle && !OpenKeys.AllValues(changed).SequenceEqual(usual);
             }
             catch (InputException)
             {
@@ -392,7 +394,7 @@ public sealed class Second_runs : IDisposable
             using Setup setup = Setup.Of(Read([]));
             using Session session = new(setup, end: 1);
             RunOutput.Prepare(setup, folder, options, isNew: true);
-            using Measures.RowFile metrics = new(folder[RunFolder.Metrics], setup.Columns, []);
+            using RowFile metrics = new(folder[RunFolder.Metrics], setup.Columns, []);
             session.Run(metrics, folder, options);
             session.SaveTo(folder);
             throw new OperationCanceledException();
@@ -406,7 +408,7 @@ public sealed class Second_runs : IDisposable
             if (Way != Way.Sites)
                 return [new(Read(keys), options with { Nodes = [0, 1, 2, 3], Objectives = code })];
             int port = Ports.Reserve();
-            options = options with { Seeds = $"127.0.0.1:{port}", Changes = [.. keys.Select(Yaml.Change.OfOption)] };
+            options = options with { Seeds = $"127.0.0.1:{port}", Changes = [.. keys.Select(Runs.Config.Yaml.Change.OfOption)] };
             return [Site(0, port), Site(1, 0)];
 
             GossipNode Site(int k, int own) =>

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Experiments.Tests;
 
@@ -37,7 +38,7 @@ public sealed class Shortened_messages : IDisposable
     [InlineData(OnAGraph, "messages=dither", "messages: found 'dither', expected float32, or runtime.time: virtual")]
     [InlineData(AtAServer, "messages=float32", "messages does not apply: in real time, fedavg sends full vectors")]
     public void In_real_time_only_nodes_on_a_graph_send_floats(string text, string messages, string expected) =>
-        Should.Throw<InputException>(() => Processes.NodeSetup.Of(Experiment.Parse(text, _temp["run.yaml"], ["runtime=cluster", messages]), "0", "--nodes")).Message.ShouldContain(expected);
+        Should.Throw<InputException>(() => NodeSetup.Of(Experiment.Parse(text, _temp["run.yaml"], ["runtime=cluster", messages]), "0", "--nodes")).Message.ShouldContain(expected);
 
     public void Dispose() => _temp.Dispose();
 

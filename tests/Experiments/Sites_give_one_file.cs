@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Tests.Drawn;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 
@@ -134,7 +135,7 @@ public sealed class Sites_give_one_file : IDisposable
         string text = New("t", []);
 
         text.ShouldContain("missing: mean");
-        Running.Setup.Of(Experiment.Parse(text, _bench["t/new.yaml"])).Dispose();
+        Setup.Of(Experiment.Parse(text, _bench["t/new.yaml"])).Dispose();
     }
 
     [Fact]

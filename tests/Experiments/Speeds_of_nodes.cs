@@ -1,4 +1,5 @@
-using Gossip.Experiments.Running;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

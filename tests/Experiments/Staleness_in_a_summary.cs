@@ -1,8 +1,9 @@
 using Gossip.Core;
-using Gossip.Experiments.Federated;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Runs.Families.Federated;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

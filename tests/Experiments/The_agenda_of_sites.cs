@@ -1,4 +1,4 @@
-using Gossip.Experiments.Cluster.Members;
+using Gossip.Hosting.Members;
 
 namespace Gossip.Experiments.Tests;
 

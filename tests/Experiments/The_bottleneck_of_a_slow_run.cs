@@ -1,4 +1,4 @@
-using Gossip.Experiments.Running;
+using Gossip.Runs.Families.Graphs;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tests;

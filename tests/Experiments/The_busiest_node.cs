@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Experiments.Outside;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Live;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,4 +1,4 @@
-using Gossip.Experiments.Running;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

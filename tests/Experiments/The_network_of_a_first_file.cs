@@ -1,10 +1,11 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
-using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Support;
-using Gossip.Experiments.Support.Contracts;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Runs.Running;
+using Gossip.Runs.Support;
+using Gossip.Runs.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 

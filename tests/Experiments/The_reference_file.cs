@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Gossip.Experiments.Listing;
-using Gossip.Experiments.Yaml;
+using Gossip.Runs.Config.Yaml;
 
 namespace Gossip.Experiments.Tests;
 

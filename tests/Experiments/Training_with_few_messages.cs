@@ -1,6 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Federated;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

@@ -34,10 +34,10 @@ internal static class TypeUses
             )
             .Distinct();
 
-    /// <summary>The types whose code reads one of some properties of a type.</summary>
-    public static IEnumerable<Type> Readers(Type owner, params string[] properties) =>
-        owner
-            .Assembly.GetTypes()
+    /// <summary>The types of an assembly whose code reads one of some properties of a type.</summary>
+    public static IEnumerable<Type> Readers(Assembly assembly, Type owner, params string[] properties) =>
+        assembly
+            .GetTypes()
             .SelectMany(Methods)
             .Where(method =>
                 Operands(method)

@@ -1,5 +1,6 @@
-using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

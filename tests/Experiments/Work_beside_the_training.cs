@@ -1,4 +1,6 @@
 using Gossip.Experiments.Running;
+using Gossip.Runs.Building;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,7 +1,8 @@
 using CsCheck;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Servers;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
 

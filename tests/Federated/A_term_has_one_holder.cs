@@ -1,5 +1,5 @@
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Federated.Tests;
 

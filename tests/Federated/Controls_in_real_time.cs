@@ -1,4 +1,5 @@
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Corrections;
 using Gossip.Methods.Proximal;
 
 namespace Gossip.Federated.Tests;

@@ -1,6 +1,6 @@
 using CsCheck;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Federated.Tests;
 

@@ -1,8 +1,10 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Corrections;
 using Gossip.Methods.Proximal;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Objectives;
+using Gossip.Objectives.Programs;
 
 namespace Gossip.Federated.Tests;
 

@@ -1,7 +1,7 @@
 using CsCheck;
-using Gossip.Core;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Methods.Federated.Optimizers;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Objectives;
 
 namespace Gossip.Federated.Tests;

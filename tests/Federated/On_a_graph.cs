@@ -1,6 +1,6 @@
 using CsCheck;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Topology;
 
 namespace Gossip.Federated.Tests;

@@ -1,12 +1,11 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Proximal;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Server;
-using Gossip.Nodes.Federated;
-using Gossip.Nodes.Federated.Live;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Federated.Tests;
 

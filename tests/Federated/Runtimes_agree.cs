@@ -1,5 +1,7 @@
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Methods.Federated.Corrections;
+using Gossip.Methods.Federated.Optimizers;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
 using Gossip.Topology;

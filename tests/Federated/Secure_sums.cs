@@ -1,8 +1,8 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
 using Gossip.Methods.Federated;
-using Gossip.Methods.Trust;
-using Gossip.Nodes.Federated.Secure;
+using Gossip.Methods.Trust.Aggregators;
+using Gossip.Nodes.Engines.Federated.Secure;
 
 namespace Gossip.Federated.Tests;
 

@@ -1,6 +1,6 @@
 using Gossip.Methods.Federated;
-using Gossip.Methods.Online;
-using Gossip.Nodes.Federated.Live;
+using Gossip.Methods.Federated.Servers;
+using Gossip.Nodes.Cluster.Server;
 
 namespace Gossip.Federated.Tests;
 

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
-using Gossip.Nodes.Federated.Live;
+using Gossip.Nodes.Cluster.Server;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Federated.Tests;
 

@@ -1,5 +1,5 @@
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Federated.Tests;
 

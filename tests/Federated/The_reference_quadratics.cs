@@ -1,6 +1,5 @@
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
-using Gossip.Objectives;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Federated.Tests;
 

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Objectives;
 
 namespace Gossip.Federated.Tests;

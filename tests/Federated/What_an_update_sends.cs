@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Servers;
 using Gossip.Nodes.Cluster.Server;
-using Gossip.Nodes.Federated.Live;
-using Gossip.Nodes.Wire;
 using Gossip.Objectives;
+using Gossip.Wire;
 
 namespace Gossip.Federated.Tests;
 

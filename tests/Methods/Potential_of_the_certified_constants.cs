@@ -4,6 +4,7 @@ using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
 using Gossip.Tests;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Methods.Tests;

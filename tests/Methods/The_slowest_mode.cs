@@ -3,6 +3,7 @@ using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
 using Gossip.Methods.Rounds;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Methods.Tests;

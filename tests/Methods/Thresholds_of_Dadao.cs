@@ -1,6 +1,7 @@
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Methods.Tests;

@@ -1,4 +1,4 @@
-using Gossip.Nodes.Cluster.Connections;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,5 +1,6 @@
 using Gossip.Core;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,4 +1,4 @@
-using Gossip.Methods.Linear;
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Nodes.Virtual;
 using Gossip.Topology;
 
@@ -58,7 +58,7 @@ public class Cluster_virtual_agrees
     [Fact]
     public async Task Recorded_clocks_run_on_processes_too()
     {
-        RunDefinition definition = Swarms.Dadao("ring:16") with { Recorded = Clocks.RecordedClocks.From(ReferenceProblem.Events.Take(2000)) };
+        RunDefinition definition = Swarms.Dadao("ring:16") with { Recorded = RecordedClocks.From(ReferenceProblem.Events.Take(2000)) };
         await using Processes divided = new(definition, Processes.Even(16, 2), options: new(1));
         await Agree(definition, divided, 1e9);
     }

@@ -1,5 +1,7 @@
 using Gossip.Core;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.VirtualTime;
 using Gossip.Nodes.Virtual;
 
 namespace Gossip.Nodes.Tests;

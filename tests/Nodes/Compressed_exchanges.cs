@@ -3,9 +3,9 @@ using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
 using Gossip.Methods.Rounds;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Rounds;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Rounds;
 using Gossip.Nodes.Virtual;
 using Gossip.Topology;
 

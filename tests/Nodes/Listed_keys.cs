@@ -1,6 +1,5 @@
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

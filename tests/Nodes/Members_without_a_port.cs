@@ -1,8 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,4 +1,4 @@
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests;

@@ -1,9 +1,9 @@
-using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Nodes.Tests;

@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using Gossip.Core;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,5 +1,5 @@
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Nodes.Virtual;
 using Gossip.Topology;
 

@@ -1,5 +1,6 @@
 using Gossip.Methods.Rounds;
-using Gossip.Nodes.Rounds;
+using Gossip.Nodes.Cluster.VirtualTime;
+using Gossip.Nodes.Engines.Rounds;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests;

@@ -1,4 +1,5 @@
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Nodes.Virtual;
 using Gossip.Topology;
 
@@ -83,7 +84,7 @@ public class Runtimes_agree
     [Fact]
     public void Recorded_clocks_run_on_actors_too()
     {
-        RunDefinition drawn = Swarms.Dadao("ring:16") with { Recorded = Clocks.RecordedClocks.From(ReferenceProblem.Events) };
+        RunDefinition drawn = Swarms.Dadao("ring:16") with { Recorded = RecordedClocks.From(ReferenceProblem.Events) };
         using SequentialRuntime sequential = new(drawn, drawn.Start());
         using ActorRuntime actors = new(drawn, drawn.Start(), new(Threads: 2, NodesEach: 3));
         sequential.Advance(1e9);

@@ -1,5 +1,5 @@
 using CsCheck;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

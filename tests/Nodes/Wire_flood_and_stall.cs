@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using Gossip.Core.Messages;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

@@ -2,8 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Gossip.Core;
 using Gossip.Core.Messages;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

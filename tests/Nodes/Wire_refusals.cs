@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

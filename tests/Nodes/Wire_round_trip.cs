@@ -1,6 +1,6 @@
 using CsCheck;
 using Gossip.Core;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,5 +1,3 @@
-using Gossip.Nodes.Wire;
-
 namespace Gossip.Nodes.Tests;
 
 public class Wire_two_dial_at_once

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Formulas;
 
 namespace Gossip.Objectives.Tests;

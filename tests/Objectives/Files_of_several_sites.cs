@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives.Tests;
 

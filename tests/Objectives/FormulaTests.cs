@@ -1,5 +1,5 @@
 using CsCheck;
-using Gossip.Core;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Tests;
 

@@ -2,6 +2,8 @@ using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Text;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Problems;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Objectives.Tests;

@@ -1,3 +1,5 @@
+using Gossip.Objectives.Data.Formats;
+
 namespace Gossip.Objectives.Tests;
 
 /// <summary>The forms in which json.dumps, pandas and LEAF store a table.</summary>

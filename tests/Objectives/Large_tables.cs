@@ -3,6 +3,8 @@ using System.IO.Compression;
 using System.Text;
 using Gossip.Core;
 using Gossip.Core.Tables;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Tests;
 

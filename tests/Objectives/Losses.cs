@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Tests;
 

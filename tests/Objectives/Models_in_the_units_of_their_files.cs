@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Gossip.Core;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 using Microsoft.ML.OnnxRuntime;
 using Microsoft.ML.OnnxRuntime.Tensors;

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Gossip.Objectives.Data.Preparation;
 
 namespace Gossip.Objectives.Tests;
 

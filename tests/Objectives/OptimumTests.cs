@@ -1,3 +1,5 @@
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives.Tests;
 
 public class OptimumTests

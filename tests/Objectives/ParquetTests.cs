@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 using Parquet;
 using Parquet.Schema;
 

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Tests;
 

@@ -1,8 +1,10 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
-using Gossip.Objectives.Privacy;
+using Gossip.Objectives.Problems;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Tests;

@@ -1,3 +1,6 @@
+using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives.Tests;
 
 public class SpectrumTests

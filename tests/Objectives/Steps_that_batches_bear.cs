@@ -1,3 +1,5 @@
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives.Tests;
 
 /// <summary>Against an independent implementation on the bundled data (tests/data/README.md), and closed forms.</summary>

@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Tests;
 

@@ -1,5 +1,7 @@
 using System.Text;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Tests;
 

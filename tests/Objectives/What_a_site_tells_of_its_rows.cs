@@ -1,5 +1,6 @@
 using System.Text.Json;
-using Gossip.Objectives.Shares;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Tests;
 

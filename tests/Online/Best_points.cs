@@ -1,7 +1,8 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Online;
+using Gossip.Methods.Online.Domains;
+using Gossip.Nodes.Engines.Online;
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 

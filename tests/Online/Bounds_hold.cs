@@ -1,6 +1,7 @@
 using CsCheck;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Online;
+using Gossip.Methods.Online.Domains;
+using Gossip.Nodes.Engines.Online;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Online.Tests;

@@ -1,7 +1,9 @@
 using Gossip.Methods.Online;
-using Gossip.Nodes.Online;
+using Gossip.Methods.Online.Domains;
+using Gossip.Nodes.Engines.Online;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
+using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
 using Gossip.Topology;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Methods.Online;
-using Gossip.Nodes.Online;
+using Gossip.Methods.Online.Domains;
+using Gossip.Nodes.Engines.Online;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Online.Tests;

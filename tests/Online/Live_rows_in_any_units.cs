@@ -1,5 +1,7 @@
 using Gossip.Methods.Online;
+using Gossip.Methods.Online.Learners;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
 

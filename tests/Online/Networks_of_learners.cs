@@ -1,5 +1,5 @@
 using Gossip.Methods.Online;
-using Gossip.Nodes.Online;
+using Gossip.Nodes.Engines.Online;
 using Gossip.Objectives.Streams;
 using Gossip.Topology;
 

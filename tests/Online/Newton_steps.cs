@@ -1,6 +1,8 @@
 using CsCheck;
 using Gossip.Core;
 using Gossip.Methods.Online;
+using Gossip.Methods.Online.Domains;
+using Gossip.Methods.Online.Maps;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Online.Tests;

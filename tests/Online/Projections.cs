@@ -1,5 +1,6 @@
 using CsCheck;
 using Gossip.Methods.Online;
+using Gossip.Methods.Online.Domains;
 
 namespace Gossip.Online.Tests;
 

@@ -1,8 +1,10 @@
 using CsCheck;
 using Gossip.Core;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Online;
+using Gossip.Nodes.Engines.Online;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
+using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Online.Tests;

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Sweeps;
+using Gossip.Runs.Config.Metrics;
 
 namespace Gossip.Papers.Tests;
 
@@ -72,7 +73,7 @@ public sealed class Bilevel_methods : IDisposable
     {
         Run("linear", $"method={method}", "problem.l2=0.1", "stop.time=40");
         string outcome = Experiments.Running.Summary.FromJson(File.ReadAllText(_bench["out/summary.json"])).Outcome;
-        outcome.ShouldContain($"learned-l2 {Experiments.Running.NumberFormat.Number(State("l2")[0])}; the loss has the initial problem.l2");
+        outcome.ShouldContain($"learned-l2 {NumberFormat.Number(State("l2")[0])}; the loss has the initial problem.l2");
         outcome.ShouldEndWith(ending);
     }
 

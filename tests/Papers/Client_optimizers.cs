@@ -1,6 +1,8 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Objectives;
+using Gossip.Runs.Running;
 
 namespace Gossip.Papers.Tests;
 
@@ -130,7 +132,7 @@ public sealed class Client_optimizers : IDisposable
     public void Privacy_says_that_it_does_not_cover_a_shape()
     {
         _bench.Write("norms.csv", "gradient_norm\n3\n2\n1");
-        using var setup = Experiments.Running.Setup.Of(_bench.Read("method.local={ step-size: 0.2, shape: { kind: refined, norms: norms.csv } }", "privacy={ epsilon: 1 }"));
+        using var setup = Setup.Of(_bench.Read("method.local={ step-size: 0.2, shape: { kind: refined, norms: norms.csv } }", "privacy={ epsilon: 1 }"));
         setup.Warnings.ShouldContain(note => note.Contains("does not cover the shape"));
     }
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Runs.Building;
 
 namespace Gossip.Papers.Tests;
 

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Runs.Running;
 
 namespace Gossip.Papers.Tests;
 
@@ -37,7 +38,7 @@ public sealed class Learned_codebooks
         summary.BytesSent.ShouldBe(summary.Communications * 2 * (8 * 4 + (3 * summary.Dimension + 7) / 8));
         foreach (int bits in (int[])[3, 8])
         {
-            using var setup = Experiments.Running.Setup.Of(bench.Read($"messages={{ name: codebook, bits: {bits} }}"));
+            using var setup = Setup.Of(bench.Read($"messages={{ name: codebook, bits: {bits} }}"));
             setup.Warnings.Any(note => note.Contains("as they are", StringComparison.Ordinal)).ShouldBe(bits == 8);
         }
     }

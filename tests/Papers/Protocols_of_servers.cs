@@ -1,9 +1,11 @@
 using Gossip.Core;
-using Gossip.Experiments.Federated;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Papers.Curricula;
+using Gossip.Runs.Families.Federated;
+using Gossip.Runs.Running;
 using static Gossip.Tests.Reference;
 
 namespace Gossip.Papers.Tests;

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Methods.Proximal;
+using Gossip.Papers.Equalities;
 
 namespace Gossip.Papers.Tests;
 

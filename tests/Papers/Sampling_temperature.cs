@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Experiments.Federated;
+using Gossip.Runs.Families.Federated;
 
 namespace Gossip.Papers.Tests;
 

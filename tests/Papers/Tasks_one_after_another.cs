@@ -3,6 +3,8 @@ using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 using Gossip.Objectives;
+using Gossip.Runs.Building;
+using Gossip.Runs.Running;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Papers.Tests;

@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Experiments.Federated;
 using Gossip.Experiments.Running;
-using Gossip.Objectives;
+using Gossip.Papers.Sharpness;
+using Gossip.Runs.Families.Federated;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Papers.Tests;

@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Experiments.Federated;
 using Gossip.Experiments.Worth;
 using Gossip.Objectives;
+using Gossip.Runs.Families.Federated;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.Statistics;
 

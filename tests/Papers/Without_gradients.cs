@@ -1,6 +1,9 @@
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Papers.ValuesOnly;
+using Gossip.Runs.Families.Graphs;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Papers.Tests;
@@ -101,7 +104,7 @@ public sealed class Without_gradients : IDisposable
         string Digest(int pause, int end, params string[] changes)
         {
             using GossipSetup before = GossipSetup.Of(_bench.Read([$"method={method}", .. changes])), after = GossipSetup.Of(before.Experiment);
-            using Nodes.Virtual.IRuntime first = before.Runtime(), second = after.Runtime();
+            using IRuntime first = before.Runtime(), second = after.Runtime();
             using MemoryStream saved = new();
             first.Advance(pause);
             first.Save(new(saved));

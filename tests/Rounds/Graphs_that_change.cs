@@ -1,4 +1,4 @@
-using Gossip.Nodes.Rounds;
+using Gossip.Nodes.Engines.Rounds;
 using Gossip.Objectives;
 using Gossip.Topology;
 

@@ -1,6 +1,6 @@
 using Gossip.Methods.Linear;
 using Gossip.Nodes;
-using Gossip.Nodes.Rounds;
+using Gossip.Nodes.Engines.Rounds;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
 using Gossip.Topology;

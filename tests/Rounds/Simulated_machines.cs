@@ -1,9 +1,11 @@
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Nodes;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Rounds;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Rounds;
+using Gossip.Nodes.Engines.Simulated;
+using Gossip.Nodes.Engines.State;
+using Gossip.Nodes.Engines.Timing;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
 using Gossip.Topology;

@@ -1,5 +1,5 @@
 using Gossip.Methods.Rounds;
-using Gossip.Nodes.Rounds;
+using Gossip.Nodes.Engines.Rounds;
 using Gossip.Objectives;
 using Gossip.Topology;
 using MathNet.Numerics.LinearAlgebra;

@@ -1,5 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Sdp.Design;
+using Gossip.Sdp.Proof;
 using Gossip.Topology;
 
 namespace Gossip.Sdp.Tests;

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Sdp.Files;
 
 namespace Gossip.Sdp.Tests;
 

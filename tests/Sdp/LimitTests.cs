@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Sdp.Tests;
 

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Sdp.FirstOrder;
 using Gossip.Sdp.Saddle;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Sdp.Tests;
 

@@ -1,6 +1,7 @@
 using CsCheck;
 using Gossip.Core;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Sdp.Tests;
 

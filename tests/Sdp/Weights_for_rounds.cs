@@ -1,4 +1,7 @@
 using Gossip.Core;
+using Gossip.Sdp.Files;
+using Gossip.Sdp.Mixing;
+using Gossip.Sdp.Proof;
 using Gossip.Topology;
 
 namespace Gossip.Sdp.Tests;

@@ -1,3 +1,5 @@
+using Gossip.Topology.Spectra;
+
 namespace Gossip.Topology.Tests;
 
 /// <summary>Resistances without a factorisation: never too small, near, and exact at the top.</summary>

@@ -1,3 +1,5 @@
+using Gossip.Topology.Spectra;
+
 namespace Gossip.Topology.Tests;
 
 internal static class Check

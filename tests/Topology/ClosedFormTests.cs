@@ -1,3 +1,5 @@
+using Gossip.Topology.Spectra;
+
 namespace Gossip.Topology.Tests;
 
 /// <summary>Graphs whose spectra are known on paper. At unit total rate χ₂ = (n−1)/2 on each of them (Foster's theorem and symmetry; on trees R_e = 1/λ_e).</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Topology.Generators;
+using Gossip.Topology.Spectra;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Topology.Tests;

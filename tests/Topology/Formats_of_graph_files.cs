@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Topology.Files;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Topology.Tests;
 

@@ -1,4 +1,5 @@
 using CsCheck;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Topology.Tests;
 

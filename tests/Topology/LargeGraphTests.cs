@@ -1,3 +1,5 @@
+using Gossip.Topology.Spectra;
+
 namespace Gossip.Topology.Tests;
 
 /// <summary>Ten thousand nodes and more. Circulant graphs have eigenvalues Σ_steps 2(1 − cos 2πjs/n), which also give every resistance.</summary>

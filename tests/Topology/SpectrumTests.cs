@@ -1,5 +1,6 @@
 using CsCheck;
 using Gossip.Core;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Topology.Tests;
 

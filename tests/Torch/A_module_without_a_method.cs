@@ -1,7 +1,7 @@
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Hosting;
-using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Running;
+using Gossip.Hosting;
+using Gossip.Objectives.Data.Formats;
 using TorchSharp;
 
 namespace Gossip.Torch.Tests;
@@ -44,7 +44,7 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
         Summary run = Runner.Run(Read("stop.time=300"), new() { Folder = _lab["out"], Notice = notes.Add }).Summary;
 
         run.Accuracy!.Value.ShouldBeGreaterThan(0.95);
-        Objectives.Safetensors.Read(_lab["out/model.safetensors"], [new("norm.running_var", [40])]).ShouldAllBe(variance => variance < 0.9);
+        Safetensors.Read(_lab["out/model.safetensors"], [new("norm.running_var", [40])]).ShouldAllBe(variance => variance < 0.9);
         notes.ShouldContain(note => note.StartsWith("no method is given: peers"));
         Experiment.Read(_lab["out/experiment.yaml"]).Method.Name.ShouldBe("peers");
     }

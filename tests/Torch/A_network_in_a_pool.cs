@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Launch;
 using static TorchSharp.torch;
 
 namespace Gossip.Torch.Tests;

@@ -2,9 +2,9 @@ using System.Text.RegularExpressions;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
-using Gossip.Experiments.Training;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
+using Gossip.Runs.Running;
 
 namespace Gossip.Torch.Tests;
 

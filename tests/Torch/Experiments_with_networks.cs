@@ -2,6 +2,8 @@ using System.Globalization;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Runs.Families.Graphs;
 
 namespace Gossip.Torch.Tests;
 

@@ -1,5 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;
 
 namespace Gossip.Torch.Tests;

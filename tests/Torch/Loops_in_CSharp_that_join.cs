@@ -1,7 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Launch;
 using TorchSharp;
 using TorchSharp.Modules;
 using static TorchSharp.torch;

@@ -1,5 +1,6 @@
-using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Runs.Results;
 
 namespace Gossip.Torch.Tests;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
-using Gossip.Experiments;
-using Gossip.Experiments.Products.Peers;
 using Gossip.Experiments.Running;
-using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Peers;
+using Gossip.Runs.Building;
 using TorchSharp;
 
 namespace Gossip.Torch.Tests;

@@ -3,6 +3,7 @@ using System.Text.Json;
 using CsCheck;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Torch.Tests;
 

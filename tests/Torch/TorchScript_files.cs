@@ -3,6 +3,8 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Torch.Tests;
 

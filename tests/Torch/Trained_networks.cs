@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Building;
 using Microsoft.ML.OnnxRuntime;
 using Microsoft.ML.OnnxRuntime.Tensors;
 

@@ -3,6 +3,7 @@ using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Torch.Tests;
 

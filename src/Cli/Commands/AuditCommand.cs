@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
+using Gossip.Runs.Features.Privacy;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Sdp;
+using Gossip.Sdp.Files;
+using Gossip.Sdp.Proof;
 
 namespace Gossip.Cli.Commands;
 

@@ -9,7 +9,7 @@ using Gossip.Dashboard.Views;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Settings;
-using Gossip.Experiments.Yaml;
+using Gossip.Runs.Config.Yaml;
 
 namespace Gossip.Cli.Commands;
 

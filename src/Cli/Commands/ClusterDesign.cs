@@ -1,11 +1,13 @@
 using System.CommandLine;
 using Gossip.Core;
-using Gossip.Experiments.Inputs;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Running;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Engines.Simulated;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Inputs;
 using Gossip.Sdp;
+using Gossip.Sdp.Design;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Cli.Commands;
 

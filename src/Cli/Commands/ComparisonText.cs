@@ -1,5 +1,6 @@
-using Gossip.Experiments.Online;
-using Gossip.Experiments.Running;
+using Gossip.Experiments;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 

@@ -3,11 +3,10 @@ using Gossip.Core;
 using Gossip.Dashboard;
 using Gossip.Dashboard.Feeds;
 using Gossip.Dashboard.Views;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Monitoring;
+using Gossip.Hosting.Node;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
 namespace Gossip.Cli.Commands;
 

@@ -4,8 +4,8 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Figures;
 using Gossip.Experiments.Inspection;
-using Gossip.Experiments.Results;
-using Gossip.Experiments.Yaml;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments.Designs;
-using Gossip.Experiments.Results;
+using Gossip.Runs.Results;
 using Gossip.Sdp;
+using Gossip.Sdp.Design;
 
 namespace Gossip.Cli.Commands;
 

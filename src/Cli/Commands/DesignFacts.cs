@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Gossip.Experiments.Designs;
 using Gossip.Sdp;
+using Gossip.Sdp.Design;
 using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;

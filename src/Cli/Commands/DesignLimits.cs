@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Sdp;
+using Gossip.Sdp.Design;
 using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;

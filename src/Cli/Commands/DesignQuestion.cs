@@ -2,8 +2,9 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Inputs;
+using Gossip.Runs.Inputs;
 using Gossip.Sdp;
+using Gossip.Sdp.Design;
 using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;

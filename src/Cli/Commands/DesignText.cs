@@ -1,7 +1,8 @@
 using System.Globalization;
 using Gossip.Experiments.Designs;
-using Gossip.Experiments.Report;
+using Gossip.Runs.Drawing;
 using Gossip.Sdp;
+using Gossip.Sdp.Design;
 using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;

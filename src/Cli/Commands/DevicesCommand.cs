@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Gossip.Experiments.Cluster.Launch;
+using Gossip.Hosting.Launch;
 
 namespace Gossip.Cli.Commands;
 

@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Gossip.Experiments;
-using Gossip.Experiments.Tools.Doctor;
+using Gossip.Experiments.Doctor;
 
 namespace Gossip.Cli.Commands;
 

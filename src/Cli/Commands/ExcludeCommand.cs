@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Config;
 
 namespace Gossip.Cli.Commands;
 

@@ -2,14 +2,17 @@ using System.CommandLine;
 using Gossip.Core;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments;
-using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Products.Serving;
-using Gossip.Experiments.Products.Studies;
-using Gossip.Experiments.Report;
-using Gossip.Experiments.Reports;
 using Gossip.Experiments.Running;
 using Gossip.Objectives.Measures;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Families.Fits;
+using Gossip.Runs.Reports;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
+using Gossip.Runs.Support;
+using Gossip.Serving;
 
 namespace Gossip.Cli.Commands;
 
@@ -170,7 +173,7 @@ internal static class Execution
         if (summary.Cluster is { } c)
             Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted");
         if (summary.Cluster is { } pace && !experiment.Profile.EndsByItself) Console.Out.WriteLine($"  unit of time    {ProgressView.Unit(pace.Unit, pace.Margin)}");
-        if (Experiments.Support.AutoConstants.AreAsked(experiment))
+        if (AutoConstants.AreAsked(experiment))
             Console.Out.WriteLine($"  constants       {summary.Constants}");
         if (verbose) Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
         foreach (string line in summary.Fit is { } fit ? CoefficientText.Lines(fit) : []) Console.Out.WriteLine(line);

@@ -2,9 +2,10 @@ using System.CommandLine;
 using Gossip.Core;
 using Gossip.Dashboard.Operation;
 using Gossip.Experiments;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Results;
-using Gossip.Experiments.Running;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Diagnostics;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 
@@ -107,7 +108,7 @@ internal static class ExportCommand
     private static int Offer(ParseResult parsed)
     {
         using Signals signals = new();
-        using Nodes.Vitals.Health health = new();
+        using Health health = new();
         health.Trust();
         Lock asking = new();
         ExportRoom download = new() { Prepare = (scratch, stop) => Task.Run(() => Finished(parsed) ?? Running(scratch, stop), stop) };

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Gossip.Core;
-using Gossip.Experiments.Running;
 using Gossip.Experiments;
 using Gossip.Methods;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Gossip.Core;
-using Gossip.Experiments.Report;
-using Gossip.Experiments.Running;
 using Gossip.Methods.Predictions;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Timing;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 

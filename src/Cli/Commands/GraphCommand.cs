@@ -1,9 +1,8 @@
 using System.CommandLine;
 using Gossip.Core;
-using Gossip.Experiments.Exports;
-using Gossip.Experiments.Report;
-using Gossip.Experiments.Results;
-using Gossip.Experiments.Running;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Inputs;
+using Gossip.Runs.Results;
 using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Gossip.Experiments.Report;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Cli.Commands;
 
@@ -81,7 +81,7 @@ internal sealed record GraphFacts
             TUniform = areEqual ? t : UniformT(graph),
             SmallestTotalRate = t / Math.Sqrt(RateValidator.Kappa),
             BusiestNode = load.Max() * Math.Sqrt(spectrum.Chi1 * spectrum.Chi2 / RateValidator.Kappa),
-            Busiest = $"node {graph.NameOf(Experiments.Running.BusiestNode.Of(load).Node)}; {exchanges.Words}",
+            Busiest = $"node {graph.NameOf(Runs.Results.BusiestNode.Of(load).Node)}; {exchanges.Words}",
         };
     }
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Objectives.Shares;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Products.Studies;
-using Gossip.Experiments.Yaml;
-using Gossip.Nodes.Wire;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Sites;
+using Gossip.Wire;
 
 namespace Gossip.Cli.Commands;
 

@@ -2,12 +2,11 @@ using System.CommandLine;
 using Gossip.Core;
 using Gossip.Core.Texts;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Plugins;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Products.Studies;
-using Gossip.Experiments.Yaml;
+using Gossip.Hosting.Members;
+using Gossip.Hosting.Node;
 using Gossip.Objectives.Programs;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Sites;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Security.Cryptography.X509Certificates;
 using Gossip.Core;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Products.Studies;
-using Gossip.Nodes.Cluster.Wire;
+using Gossip.Hosting.Node;
+using Gossip.Sites;
+using Gossip.Wire;
 
 namespace Gossip.Cli.Commands;
 

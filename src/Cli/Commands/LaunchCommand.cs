@@ -3,10 +3,10 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Launch;
+using Gossip.Hosting.Node;
 using Gossip.Objectives.Programs;
+using Gossip.Wire;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
-using Gossip.Sdp;
+using Gossip.Sdp.Files;
+using Gossip.Sdp.Mixing;
 
 namespace Gossip.Cli.Commands;
 

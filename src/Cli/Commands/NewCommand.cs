@@ -2,9 +2,10 @@ using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
-using Gossip.Experiments.Support;
-using Gossip.Experiments.Yaml;
-using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Support;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,12 +1,13 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Hosting;
-using Gossip.Experiments.Cluster.Launch;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Yaml;
-using Gossip.Nodes.Live;
+using Gossip.Hosting;
+using Gossip.Hosting.Launch;
+using Gossip.Hosting.Members;
+using Gossip.Hosting.Node;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 
@@ -41,7 +42,7 @@ internal static class NodeCommand
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         NodeAssignment? layout = NodeOptions.LayoutOf(parsed);
         bool isOfPool = NodeOptions.Nodes.Of(parsed) == "any";
-        if (!isOfPool && parsed.GetValue(Out) is { } output) Experiments.Results.RunFiles.KeepPool(output);
+        if (!isOfPool && parsed.GetValue(Out) is { } output) RunFiles.KeepPool(output);
         // A pool's other members may have written its result already.
         if (!isOfPool) ResultFiles.Withdraw(parsed.GetValue(Out), isReplica: layout is not null);
         Experiment experiment = Experiment.Read(file, [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption), ProcessPlan.ToCluster("gossip node")]);
@@ -49,7 +50,7 @@ internal static class NodeCommand
         if (layout is not null && isVirtual) throw InputException.At(NodeOptions.Replicas.Place(parsed), "a number of processes", "--nodes, as required in virtual time");
         string? events = NodeOptions.Events.Of(parsed), folder = parsed.GetValue(Out);
         if (isVirtual && events is not null) throw InputException.At(NodeOptions.Events.Place(parsed), "a file", "none: in virtual time, the seed fixes all events");
-        if (events is not null) OutputFile.Of(parsed, NodeOptions.Events.Place(parsed), events, Experiments.Results.FileMark.Events);
+        if (events is not null) OutputFile.Of(parsed, NodeOptions.Events.Place(parsed), events, FileMark.Events);
         if (isVirtual && folder is not null) throw InputException.At(Out.Name, "a folder", "none: in virtual time, 'gossip cluster' writes the results");
         bool hasPage = SiteSettings.Of(parsed) is not null;
         bool withParent = parsed.GetValue(WithParent), measuresPage = parsed.GetValue(Measure) && !withParent;
@@ -84,5 +85,5 @@ internal static class NodeCommand
 
     /// <summary>A service saves even where nobody has named a folder. The processes of one machine can share this one.</summary>
     private static string? UsualCheckpoints(Experiment experiment, string? folder) =>
-        experiment is { Serves: true, Cluster.Checkpoint: null } && folder is null ? Path.Combine("runs", experiment.Name, Experiments.Running.RunFolder.Checkpoints) : null;
+        experiment is { Serves: true, Cluster.Checkpoint: null } && folder is null ? Path.Combine("runs", experiment.Name, RunFolder.Checkpoints) : null;
 }

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Gossip.Experiments.Cluster.Node;
+using Gossip.Hosting.Node;
 
 namespace Gossip.Cli.Commands;
 

@@ -2,10 +2,10 @@ using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Node;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Wire;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Gossip.Core;
-using Gossip.Experiments.Results;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 
@@ -25,7 +25,7 @@ internal sealed class OutputFile
         file.Try(() =>
         {
             if (!mark.Admits(path) || IsInput(parsed, path)) throw InputException.At(option, $"'{path}', which would be replaced, and is {(mark.Admits(path) ? "named twice" : $"no {mark.Kind} of Gossip's")}", "another name");
-            if (new Experiments.Running.RunFolder(folder).Written.Names.Contains(Path.GetFileName(path))) RunFiles.KeepPool(folder);
+            if (new RunFolder(folder).Written.Names.Contains(Path.GetFileName(path))) RunFiles.KeepPool(folder);
             // a file where a folder should be comes to light here
             if (File.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))) throw new IOException("the folder is a file");
             DiskFile.RequireClosed([path]);

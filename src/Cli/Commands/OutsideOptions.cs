@@ -2,12 +2,11 @@ using System.CommandLine;
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Monitoring;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Products.Studies;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Monitoring;
+using Gossip.Hosting.Node;
+using Gossip.Sites;
+using Gossip.Wire;
 
 namespace Gossip.Cli.Commands;
 

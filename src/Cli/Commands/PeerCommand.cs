@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text;
-using Gossip.Experiments.Products.Peers;
+using Gossip.Peers;
 
 namespace Gossip.Cli.Commands;
 

@@ -2,10 +2,11 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Inputs;
-using Gossip.Experiments.Results;
-using Gossip.Experiments.Running;
+using Gossip.Runs.Inputs;
+using Gossip.Runs.Results;
 using Gossip.Sdp;
+using Gossip.Sdp.Files;
+using Gossip.Sdp.Mixing;
 using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments.Figures;
-using Gossip.Experiments.Results;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 

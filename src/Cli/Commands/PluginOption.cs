@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Gossip.Experiments.Plugins;
+using Gossip.Runs.Config.Yaml;
 
 namespace Gossip.Cli.Commands;
 

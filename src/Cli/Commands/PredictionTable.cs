@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
-using Gossip.Core;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
-using Gossip.Topology;
+using Gossip.Topology.Files;
 
 namespace Gossip.Cli.Commands;
 
@@ -18,7 +18,7 @@ internal static class PredictionTable
         IReadOnlyList<string> targets = model.Outputs, classes = model.Features.Classes;
         string[] predicted = model.IsClassifier || targets.Count == 1 ? ["prediction"] : [.. targets.Select(name => $"prediction_{name}")];
         string[] scores = !model.IsClassifier ? [] : targets.Count == 1 ? ["score"] : [.. classes.Select(name => $"score_{name}")];
-        string[] known = !rows.IsLabelled ? [] : model.Loss is Objectives.CoxLoss ? ["target", "time"] : predicted.Length == 1 ? ["target"] : [.. targets.Select(name => $"target_{name}")];
+        string[] known = !rows.IsLabelled ? [] : model.Loss is CoxLoss ? ["target", "time"] : predicted.Length == 1 ? ["target"] : [.. targets.Select(name => $"target_{name}")];
         string[] ofModel = [.. predicted, .. scores, .. known];
         bool isNumbered = rows.IsKept.Contains(false);
         string[] own = isNumbered ? [.. ofModel, "row"] : ofModel;

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Gossip.Experiments.Running;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Building;
 
 namespace Gossip.Cli.Commands;
 

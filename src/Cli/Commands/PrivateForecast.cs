@@ -1,8 +1,10 @@
 using System.Text.Json;
-using Gossip.Experiments.Report;
-using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Predictions;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Products.Peers;
+using Gossip.Hosting.Members;
+using Gossip.Hosting.Node;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
-using Gossip.Nodes.Live;
+using Gossip.Peers;
 
 namespace Gossip.Cli.Commands;
 

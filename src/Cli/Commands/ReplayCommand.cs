@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Gossip.Experiments.Running;
+using Gossip.Experiments;
 
 namespace Gossip.Cli.Commands;
 

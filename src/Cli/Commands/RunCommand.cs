@@ -1,9 +1,8 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Online;
-using Gossip.Experiments.Running;
-using Gossip.Experiments.Settings;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 
@@ -44,7 +43,7 @@ internal static class RunCommand
         string? resume = parsed.GetValue(Resume), file = parsed.GetValue(File), output = parsed.GetValue(Execution.Out);
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         if (file is null && resume is null) throw InputException.At("gossip run", "no file", "an experiment file, such as examples/quickstart.yaml");
-        if (file is not null && Objectives.FileKind.OfName(file) is not null)
+        if (file is not null && FileKind.OfName(file) is not null)
             throw InputException.At(file, "a table", $"an experiment file; 'gossip new {file}' writes one for it");
         if (resume is not null && output is not null && Path.GetFullPath(resume) != Path.GetFullPath(output))
             throw InputException.At("--out", $"'{output}' with --resume {resume}", "one of them: a run resumes in its own folder");

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
-using Gossip.Experiments.Results;
-using Gossip.Experiments.Running;
-using Gossip.Experiments.Yaml;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Building;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Gossip.Experiments.Running;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Config.Metrics;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using Gossip.Core;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 using Microsoft.Win32.SafeHandles;
 
 namespace Gossip.Cli.Commands;

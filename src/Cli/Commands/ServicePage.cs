@@ -3,8 +3,8 @@ using Gossip.Dashboard.Operation;
 using Gossip.Dashboard.Serving;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments;
-using Gossip.Experiments.Products.Serving;
-using Gossip.Nodes.Vitals;
+using Gossip.Nodes.Cluster.Diagnostics;
+using Gossip.Serving;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Gossip.Dashboard.Serving;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Node;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Gossip.Experiments;
-using Gossip.Experiments.Outside;
+using Gossip.Hosting.Monitoring;
 
 namespace Gossip.Cli.Commands;
 

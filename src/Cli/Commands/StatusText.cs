@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Running;
+using Gossip.Hosting.Monitoring;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 
@@ -58,7 +60,7 @@ internal static class StatusText
 
     private static string MeasuredText(IReadOnlyDictionary<string, double>? measured) => string.Join(", ", ((string[])["loss", "accuracy", "r2", "test_loss", "test_accuracy", "gradient_norm"])
         .Where(name => measured?.ContainsKey(name) == true)
-        .Select(name => $"{(name == "accuracy" ? "node-weighted " : "")}{Experiments.Measures.Column.Of(name).Title} "
+        .Select(name => $"{(name == "accuracy" ? "node-weighted " : "")}{Column.Of(name).Title} "
             + $"{NumberFormat.Number(measured![name])}"));
 
     private static void Table(StringBuilder text, string[] head, IEnumerable<string[]> body, int all = 0)

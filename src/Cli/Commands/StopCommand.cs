@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,10 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Report;
-using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
-using Gossip.Experiments.Sweeps.Page;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 

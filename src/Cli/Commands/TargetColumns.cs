@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Running;
+using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
 

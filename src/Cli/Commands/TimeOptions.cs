@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Report;
+using Gossip.Runs.Drawing;
 using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;

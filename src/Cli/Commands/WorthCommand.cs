@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Gossip.Experiments.Running;
 using Gossip.Experiments.Worth;
+using Gossip.Runs.Config.Metrics;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,7 +1,6 @@
 using System.Buffers;
-using Gossip.Core.Tables;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>How a table is written as text: what separates its fields, and its numbers' decimal mark.</summary>
 /// <param name="Separator">Between two fields; a blank stands for any number of blanks and tabs.</param>

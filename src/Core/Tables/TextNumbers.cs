@@ -1,7 +1,7 @@
 using System.Globalization;
 using Gossip.Core.Texts;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>Numbers in text, with a decimal point or comma and maybe with separated thousands: 1,234.5 or 1.234,5.</summary>
 internal static class TextNumbers

@@ -1,6 +1,5 @@
-using Gossip.Experiments.Processes;
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Live;
+using Gossip.Runs.Config;
 
 namespace Gossip.Dashboard.Feeds;
 

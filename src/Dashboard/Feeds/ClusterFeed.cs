@@ -1,16 +1,16 @@
 using System.Globalization;
-using Gossip.Dashboard.Views;
 using Gossip.Core;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Cluster.Monitoring;
+using Gossip.Dashboard.Views;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Report;
-using Gossip.Nodes.Cluster.Churn;
+using Gossip.Hosting.Members;
+using Gossip.Hosting.Monitoring;
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Runs.Config;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Running;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Dashboard.Feeds;
 

@@ -1,12 +1,10 @@
-using Gossip.Dashboard.Views;
-using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Outside;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Members;
+using Gossip.Hosting.Monitoring;
+using Gossip.Hosting.Node;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Dashboard.Feeds;
 

@@ -1,13 +1,14 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Dashboard.Views;
-using Gossip.Experiments.Measures;
-using Gossip.Experiments.Report;
-using Gossip.Experiments.Results;
-using Gossip.Experiments.Running;
 using Gossip.Experiments;
-using Gossip.Methods;
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Inputs;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
 using Gossip.Topology;
 
 namespace Gossip.Dashboard.Feeds;

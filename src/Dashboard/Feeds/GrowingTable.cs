@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Gossip.Core;
-using Gossip.Experiments.Stored;
+using Gossip.Runs.Stored;
 
 namespace Gossip.Dashboard.Feeds;
 

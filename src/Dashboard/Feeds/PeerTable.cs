@@ -1,6 +1,6 @@
 using Gossip.Dashboard.Views;
-using Gossip.Experiments.Report;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Drawing;
 
 namespace Gossip.Dashboard.Feeds;
 

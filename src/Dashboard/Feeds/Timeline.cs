@@ -1,9 +1,8 @@
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Drawing;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Running;
+using Gossip.Hosting.Members;
 using Gossip.Nodes.Cluster.Churn;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Running;
 
 namespace Gossip.Dashboard.Feeds;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Gossip.Experiments.Measures;
-using Gossip.Nodes.Vitals;
+using Gossip.Nodes.Cluster.Diagnostics;
+using Gossip.Runs.Config.Metrics;
 
 namespace Gossip.Dashboard.Operation;
 

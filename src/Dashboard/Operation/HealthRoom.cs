@@ -1,5 +1,5 @@
 using Gossip.Dashboard.Serving;
-using Gossip.Nodes.Vitals;
+using Gossip.Nodes.Cluster.Diagnostics;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

@@ -1,9 +1,9 @@
 using System.Diagnostics.Metrics;
 using System.Globalization;
 using Gossip.Dashboard.Views;
-using Gossip.Experiments.Products.Serving;
-using Gossip.Experiments.Report;
-using Gossip.Nodes.Vitals;
+using Gossip.Nodes.Cluster.Diagnostics;
+using Gossip.Runs.Drawing;
+using Gossip.Serving;
 
 namespace Gossip.Dashboard.Operation;
 

@@ -4,7 +4,7 @@ using System.Globalization;
 using System.IO.Compression;
 using Gossip.Core;
 using Gossip.Dashboard.Serving;
-using Gossip.Experiments.Products.Serving;
+using Gossip.Serving;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

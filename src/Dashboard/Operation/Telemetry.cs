@@ -1,7 +1,8 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Dashboard.Serving;
-using Gossip.Nodes.Vitals;
+using Gossip.Nodes.Cluster.Diagnostics;
+using Gossip.Nodes.Cluster.Node;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using OpenTelemetry;

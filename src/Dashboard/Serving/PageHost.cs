@@ -1,7 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using Gossip.Core;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -45,7 +46,7 @@ internal sealed class PageHost : IAsyncDisposable
             kestrel.Limits.MaxRequestBodySize = LargestRequest;
             // strangers must not use up the files that the process may open
             kestrel.Limits.MaxConcurrentConnections = OpenFiles.Allowed() / 8;
-            kestrel.Listen(Nodes.Cluster.Connections.PortListener.Available(listen), address.Port);
+            kestrel.Listen(PortListener.Available(listen), address.Port);
         });
         builder.Services.AddRoutingCore().AddSingleton<IHostLifetime, NoSignals>();
         WebApplication app = builder.Build();

@@ -1,5 +1,6 @@
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Report;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Drawing;
 
 namespace Gossip.Dashboard.Views;
 

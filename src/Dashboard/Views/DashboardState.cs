@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Live;
 using Gossip.Topology;
 
 namespace Gossip.Dashboard.Views;

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Sweeps;
+using Gossip.Runs.Stored;
 
 namespace Gossip.Experiments.Stored;
 

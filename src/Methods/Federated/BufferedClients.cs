@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Methods.Federated;
 
 /// <summary>What FedBuff's clients do until a round ends.</summary>

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods.Federated.Servers;
 using Gossip.Methods.Trust;
 
 

@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Core.Randomness;
+using Gossip.Methods.Federated.Sums;
 
 namespace Gossip.Methods.Federated;
 

@@ -1,3 +1,5 @@
+using Gossip.Methods.Federated.Corrections;
+
 namespace Gossip.Methods.Federated;
 
 /// <summary>

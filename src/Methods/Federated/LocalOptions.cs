@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Methods.Federated.Corrections;
+using Gossip.Methods.Federated.Optimizers;
 
 namespace Gossip.Methods.Federated;
 

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods.Federated.Optimizers;
 
 namespace Gossip.Methods.Federated;
 

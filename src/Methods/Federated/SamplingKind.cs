@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Methods.Federated;
 
 /// <summary>Ways to choose the clients of a round.</summary>

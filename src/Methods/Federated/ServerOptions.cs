@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Methods.Federated.Corrections;
+using Gossip.Methods.Federated.Servers;
 using Gossip.Methods.Trust;
 
 namespace Gossip.Methods.Federated;

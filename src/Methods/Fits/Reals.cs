@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Methods.Fits;
 
@@ -15,7 +16,7 @@ internal static class Reals
         Vector512<double> sums = default;
         for (int k = 0; k < left.Length; k++)
             sums = Vector512.FusedMultiplyAdd(left[k], right[k], sums);
-        double sum = Objectives.Lanes.Sum(sums);
+        double sum = Lanes.Sum(sums);
         for (int k = 8 * left.Length; k < a.Length; k++)
             sum += a[k] * b[k];
         return sum;

@@ -3,6 +3,7 @@ using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Methods.Linear;

@@ -1,4 +1,4 @@
-using Gossip.Objectives.Streams;
+using Gossip.Objectives.Programs;
 
 namespace Gossip.Methods.Online;
 

@@ -1,3 +1,8 @@
+using Gossip.Methods.Online.Domains;
+using Gossip.Methods.Online.Ensembles;
+using Gossip.Methods.Online.Maps;
+using Gossip.Methods.Online.Steps;
+
 namespace Gossip.Methods.Online;
 
 /// <summary>

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Methods.Online;

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Methods.Online;

@@ -1,4 +1,5 @@
 using Gossip.Objectives;
+using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
 using MathNet.Numerics.Statistics;
 

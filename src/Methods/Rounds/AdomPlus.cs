@@ -1,5 +1,5 @@
-using Gossip.Core;
 using System.Collections.Immutable;
+using Gossip.Core;
 
 namespace Gossip.Methods.Rounds;
 

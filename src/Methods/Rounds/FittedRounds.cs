@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Methods.Predictions;
 using Gossip.Objectives;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Methods.Rounds;
 

@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Actors;
 
 /// <summary>
 /// Tells a node to look whether a message is overdue. One at most is in the node's mailbox, and how long it has

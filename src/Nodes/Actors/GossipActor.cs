@@ -32,7 +32,7 @@ internal sealed class GossipActor : UntypedActor
 internal sealed record ActorPlan(
     string Name,
     IReadOnlyList<int> Nodes,
-    Live.Inbox Inbox,
+    Inbox Inbox,
     Func<Action<Work>, NodeBehaviour> Behave,
     int Workers = 1
 )

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Actors;
 
 /// <summary>Counts what waits in a node's mailbox; beyond a limit further messages are dropped, which the protocol takes like loss.</summary>
 internal sealed class Inbox(int limit)

@@ -1,4 +1,5 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Nodes.Actors;
 

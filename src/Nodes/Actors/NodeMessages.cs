@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Reports;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Actors;
 
 /// <summary>Go over to an epoch.</summary>
 internal sealed record SwitchTo(MembershipView Epoch);

@@ -1,4 +1,4 @@
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster;
 

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives.Privacy;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>Rows whose gradients can be shortened one by one.</summary>
 internal interface IClippedRows

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>An objective that may say in a hash what it is, without a pass over its data.</summary>
 internal interface IContentHashed

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>An objective that knows more of a point than its value.</summary>
 internal interface IMeasured : IObjective

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>An objective whose gradient reads one block of memory, so that an engine can fetch it into cache ahead of time.</summary>
 internal interface IPrefetchable

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>An objective that may save a model in a form of its own.</summary>
 internal interface ISaver : IObjective

@@ -1,5 +1,3 @@
-using Gossip.Objectives.Shares;
-
 namespace Gossip.Objectives.Contracts;
 
 /// <summary>The other processes of a run, as a process sees them that builds its own nodes from its own data.</summary>

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>An objective that may have an optimizer of its own.</summary>
 internal interface ITrainer : IObjective

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>What a node says on a topic of the set-up.</summary>
 /// <param name="Site">The name of the node's process.</param>

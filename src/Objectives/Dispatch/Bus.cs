@@ -1,6 +1,6 @@
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Dispatch;
 
 /// <summary>
 /// A node's part of the dual of economic dispatch, min Σ c(p) with Σ p = Σ demand. At the price λ it is f(λ) = Σ max (λp − c(p)) − λ·demand

@@ -1,7 +1,8 @@
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Dispatch;
 
 /// <summary>A table <c>node,demand,min,max,quadratic,linear</c>. A node has any number of rows: their demands add up, and each with limits is a generator.</summary>
 internal static class DispatchFile

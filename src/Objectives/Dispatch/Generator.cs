@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Dispatch;
 
 /// <summary>Makes an amount p from <paramref name="Min"/> to <paramref name="Max"/> at the cost ap² + bp.</summary>
 /// <param name="A">a, above zero.</param>

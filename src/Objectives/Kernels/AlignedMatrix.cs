@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>
 /// A row-major matrix at a fixed address: rows start on 64-byte boundaries and are padded with zeros to whole

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>The two passes over eight rows of data that every row-major gradient consists of.</summary>
 internal static unsafe class EightRows

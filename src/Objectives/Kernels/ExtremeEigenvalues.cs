@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>Extreme eigenvalues, of AᵀA and others, by Lanczos' method with full reorthogonalisation.</summary>
 internal static unsafe class ExtremeEigenvalues

@@ -3,7 +3,7 @@ using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>
 /// The data by features, in blocks of samples: a block holds, feature after feature, that feature of all its samples. Predictions

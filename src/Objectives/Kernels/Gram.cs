@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
-using Gossip.Objectives.Kernels;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>Products of a data matrix with itself.</summary>
 internal static unsafe class Gram

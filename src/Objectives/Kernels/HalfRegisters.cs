@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using static System.Runtime.Intrinsics.Vector256;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>
 /// The passes of <see cref="FeatureBlocks"/> for processors without registers of eight numbers, with the same bits. In one long method,

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>The padded-vector contract of <see cref="IObjective"/>, checked once at the edge because kernels read whole registers.</summary>
 internal static unsafe class PaddedLayout

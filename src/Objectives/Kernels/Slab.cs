@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>
 /// Memory aligned to 64 bytes. Small requests are cut one after another from shared blocks, because a block for each

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>
 /// The affine map x ↦ Hx − h with a symmetric H. Up to 16 numbers H is stored whole, column after column; beyond, only

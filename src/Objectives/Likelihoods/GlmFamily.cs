@@ -1,3 +1,5 @@
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>A smooth loss of linear predictions, with the statistics that belong to it where it is a likelihood.</summary>

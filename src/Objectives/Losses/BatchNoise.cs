@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Objectives.Kernels;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// How much steeper than their sum some rows are. With H_r the Hessian of row r, H = mean H_r and p = 1/B the Hessian H_B of a batch of B rows,

@@ -1,8 +1,9 @@
 using Gossip.Core;
+using Gossip.Objectives.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// The largest step at which SGD with batches of B rows is stable near a point, in the mean square. With p = 1/B the deviations' moments S go to

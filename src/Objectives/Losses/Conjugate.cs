@@ -1,8 +1,9 @@
 using System.Runtime.CompilerServices;
 using Gossip.Core;
+using Gossip.Objectives.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// The conjugate f*(y) = max yᵀx − f(x) of a strongly convex quadratic f(x) = ½xᵀHx − hᵀx + c. Its gradient is the exact dual

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// Cox's partial likelihood. The target says whether a row ends with an event, and the model gives the logarithm of a relative hazard.

@@ -1,5 +1,5 @@
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Privacy;
+using Gossip.Objectives.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Losses;

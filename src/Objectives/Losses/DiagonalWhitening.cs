@@ -1,4 +1,5 @@
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
 

@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>With r = t − b: r²/2 up to δ, and δ(|r| − δ/2) beyond (Huber, 1964). Rows far out pull no harder than those at δ.</summary>
 /// <param name="Delta">δ.</param>

@@ -1,4 +1,6 @@
-namespace Gossip.Objectives;
+using Gossip.Objectives.Kernels;
+
+namespace Gossip.Objectives.Losses;
 
 /// <summary>A finite sum whose rows have Hessians H_r = Σ uuᵀ + l2·I with few vectors u, so that what a minibatch does is known without drawing any.</summary>
 internal interface IRowHessians : IFiniteSum, ITwiceDifferentiable

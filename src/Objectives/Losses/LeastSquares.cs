@@ -1,3 +1,5 @@
+using Gossip.Objectives.Kernels;
+
 namespace Gossip.Objectives;
 
 /// <summary>

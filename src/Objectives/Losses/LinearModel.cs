@@ -2,7 +2,8 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Privacy;
+using Gossip.Objectives.Kernels;
+using Gossip.Objectives.Losses;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives;

@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 

@@ -1,6 +1,7 @@
 using System.Runtime.Intrinsics;
+using Gossip.Objectives.Streams;
 
-namespace Gossip.Objectives.Streams;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>φ(⟨a, x⟩; y) of any φ.</summary>
 /// <param name="φ">The loss.</param>

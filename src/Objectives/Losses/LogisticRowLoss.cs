@@ -1,4 +1,6 @@
-namespace Gossip.Objectives.Streams;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Objectives.Losses;
 
 /// <summary>ln(1 + exp(−y⟨a, x⟩)), y = ±1.</summary>
 internal sealed class LogisticRowLoss : RowLoss

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives;

@@ -5,7 +5,7 @@ using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Streams;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// f(X) = (1/m) Σᵣ |Xᵀaᵣ − bᵣ|² + (l2/2)|X|² with several targets bᵣ a row, the parameters x_c of target c at x[c·p], …, x[c·p + p − 1] for

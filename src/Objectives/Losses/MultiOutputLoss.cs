@@ -1,8 +1,7 @@
 using Gossip.Core;
-using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary><see cref="MultiOutput"/> as a choice.</summary>
 /// <param name="Outputs">How many targets there are; null takes as many as a file has.</param>

@@ -1,4 +1,6 @@
-namespace Gossip.Objectives.Streams;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Objectives.Losses;
 
 /// <summary>|Xᵀa − y|², as <see cref="MultiOutput"/> has it; x holds the targets' weights one after another.</summary>
 /// <param name="outputs">How many targets there are.</param>

@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>exp(t) − b t: the likelihood of a count b whose mean is exp(t), but for what does not depend on t. It has no L: gradient methods need a step-size.</summary>
 [Choice("poisson", "exp(t) − b t for counts b with mean exp(t); methods need a step-size")]

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Objectives;

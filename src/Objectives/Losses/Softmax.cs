@@ -3,10 +3,9 @@ using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Kernels;
-using Gossip.Objectives.Privacy;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// Multinomial logistic regression: f(x) = (1/m) Σᵣ [log Σ_c exp(aᵣᵀx_c) − aᵣᵀx_{bᵣ}] + (l2/2)|x|², the parameters x_c

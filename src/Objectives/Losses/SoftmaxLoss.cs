@@ -1,8 +1,7 @@
 using Gossip.Core;
-using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary><see cref="Softmax"/> as a choice.</summary>
 [Choice("softmax", "multinomial logistic regression for any number of classes")]

@@ -1,4 +1,6 @@
-namespace Gossip.Objectives.Streams;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Objectives.Losses;
 
 /// <summary>−ln of the probability of class y, which is ∝ exp⟨a, x_y⟩; x holds the classes' weights one after another.</summary>
 /// <param name="classes">C.</param>

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>Products of compressed rows with dense vectors. Sums have one fixed order, so their bits do not depend on the processor.</summary>
 internal static unsafe class SparseKernels

@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Privacy;
+using Gossip.Objectives.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Losses;

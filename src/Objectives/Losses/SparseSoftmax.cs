@@ -1,3 +1,5 @@
+using Gossip.Objectives.Kernels;
+
 namespace Gossip.Objectives.Losses;
 
 /// <summary><see cref="Softmax"/> on compressed rows.</summary>

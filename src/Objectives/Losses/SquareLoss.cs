@@ -1,8 +1,7 @@
 using Gossip.Core;
-using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary><see cref="LeastSquares"/> as a choice.</summary>
 [Choice("least-squares", "(t − b)²")]

@@ -1,4 +1,6 @@
-namespace Gossip.Objectives.Streams;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Objectives.Losses;
 
 /// <summary>(⟨a, x⟩ − y)², as <see cref="LeastSquares"/> has it.</summary>
 internal sealed class SquareRowLoss : RowLoss

@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>max(0, 1 − b t)², b = ±1: rows beyond the margin count nothing.</summary>
 [Choice("squared-hinge", "max(0, 1 − b t)² for two classes: a support vector machine")]

@@ -1,7 +1,7 @@
-using Gossip.Objectives.Losses;
+using Gossip.Objectives.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// w(f(x) − (l2/2)|x|²) + (l2/2)|x|²: rows that count w times as much as those of other nodes, on a graph whose nodes count the same. Its sum

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
 

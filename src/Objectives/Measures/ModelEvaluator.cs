@@ -1,3 +1,5 @@
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Measures;

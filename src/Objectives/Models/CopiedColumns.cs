@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Models;
 

@@ -1,4 +1,6 @@
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Models;
 
@@ -48,7 +50,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     public ColumnOptions Reading { get; init; } = new();
 
     /// <summary>What has made <see cref="Columns"/> of the file's columns, where a formula has; else null.</summary>
-    internal Formulas.ModelMatrix? Matrix { get; init; }
+    internal ModelMatrix? Matrix { get; init; }
 
     /// <summary>Where <see cref="Columns"/> are the numbers of slots of a <see cref="FeatureHash"/>, its bits; else null.</summary>
     internal int? HashBits { get; init; }
@@ -113,7 +115,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     }
 
     /// <summary>The same map behind a formula, which takes over the texts and the gaps of the file's columns.</summary>
-    internal FeatureMap After(Formulas.ModelMatrix? matrix) => matrix is null ? this
+    internal FeatureMap After(ModelMatrix? matrix) => matrix is null ? this
         : this with { Matrix = matrix with { Fills = Fills }, Targets = [matrix.Formula.Response.Text], Categories = new Dictionary<string, IReadOnlyList<string>>(), Fills = new Dictionary<string, double>() };
 
     /// <summary>The same with the labels of its classes.</summary>

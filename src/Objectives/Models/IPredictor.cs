@@ -1,3 +1,5 @@
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives.Models;
 
 /// <summary>A trained model of rows. It takes columns as they are in files, whatever training did to them.</summary>

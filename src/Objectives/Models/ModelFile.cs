@@ -5,7 +5,8 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Formulas;
+using Gossip.Objectives.Data.Preparation;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Stored;
 
 namespace Gossip.Objectives.Models;

@@ -2,8 +2,10 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Formulas;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Models;
 

@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Preparation;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Models;
 

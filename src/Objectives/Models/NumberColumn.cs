@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;

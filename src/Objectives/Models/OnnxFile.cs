@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Models;
 

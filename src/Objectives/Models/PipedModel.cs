@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Models;
 

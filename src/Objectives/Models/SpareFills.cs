@@ -1,3 +1,5 @@
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using MathNet.Numerics.Statistics;
 

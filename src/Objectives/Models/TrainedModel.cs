@@ -1,3 +1,6 @@
+using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives.Models;
 
 /// <summary>A linear model of rows: coefficients by the names of columns, in the units of the file, whatever training did to the columns.</summary>

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 
 namespace Gossip.Objectives.Privacy;
 

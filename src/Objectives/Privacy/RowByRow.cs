@@ -1,5 +1,6 @@
 using System.Buffers;
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Privacy;

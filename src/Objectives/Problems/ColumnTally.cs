@@ -1,7 +1,7 @@
 using System.Globalization;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>How the values of a column are spread over the rows, for <see cref="SiteGuards"/>. It never leaves the site.</summary>
 /// <param name="Name">The column.</param>

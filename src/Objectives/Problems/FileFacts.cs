@@ -1,8 +1,10 @@
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>What is read of data files, for people who want to see it before a run.</summary>
 /// <param name="Columns">The columns of the first file.</param>

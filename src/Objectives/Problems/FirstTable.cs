@@ -3,7 +3,7 @@ using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>
 /// The sums behind a paper's first table: counts, means and squares of each column, over all training rows and for each class. They are
@@ -48,7 +48,7 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
     /// <param name="options">How the rows are used, and the site's guards. Only the rows of a fit are described; others are counted.</param>
     public static FirstTable Of(Table table, IReadOnlyDictionary<string, IReadOnlyList<string>> categories, ProblemOptions options)
     {
-        Table kept = table.HasGaps ? Objectives.Gaps.Usable(table, options.Table.Missing, options.Table.AdmitsNoRows) : table;
+        Table kept = table.HasGaps ? Data.Preparation.Gaps.Usable(table, options.Table.Missing, options.Table.AdmitsNoRows) : table;
         Dictionary<string, ColumnSums> sums = new() { [Unused] = Counted(table.Rows - kept.Rows) };
         int width = table.Width - categories.Values.Sum(texts => texts.Count - 1);
         if (!options.Table.IsOfFit || table.Columns is NumberedNames || options.Table.Shape is not null || width > MostColumns)

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Problems;

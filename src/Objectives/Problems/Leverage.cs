@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>
 /// Finds a row whose leverage is 1. Some combination of the features is then 0 in all other rows, as the difference of two columns that

@@ -1,6 +1,7 @@
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>What some nodes know of a problem: their own objectives, and the constants that all share.</summary>
 /// <param name="Objectives">One for each of the nodes asked for, in their order.</param>

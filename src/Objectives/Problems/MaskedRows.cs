@@ -1,6 +1,8 @@
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>
 /// The set-up of a study behind masks. Sites say openly how many rows, and which columns, categories and classes they have. Counts, means

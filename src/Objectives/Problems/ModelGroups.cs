@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>
 /// The groups of rows whose sums leave a site for one model. The first table and the gradient split the training rows by class, and by

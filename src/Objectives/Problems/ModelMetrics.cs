@@ -1,3 +1,5 @@
+using Gossip.Objectives.Contracts;
+
 namespace Gossip.Objectives.Measures;
 
 /// <summary>How good a model is, in loss and accuracy or R². Numbers that were not measured are NaN.</summary>

@@ -1,10 +1,9 @@
 using Gossip.Core;
-using Gossip.Objectives.Problems;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
-using static Gossip.Objectives.PaddedLayout;
+using static Gossip.Objectives.Kernels.PaddedLayout;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>
 /// Newton's method with steps shortened until F or |∇F| falls; it ends where rounding lets no step do that any more. For quadratics the

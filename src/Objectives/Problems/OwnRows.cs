@@ -2,7 +2,6 @@ using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
-using Gossip.Objectives.Shares;
 
 namespace Gossip.Objectives.Problems;
 

@@ -1,12 +1,12 @@
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Formulas;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
-using Gossip.Objectives.Problems;
-using Gossip.Objectives.Shares;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>The rows of every node, ready for objectives.</summary>
 /// <param name="Nodes">A table for each node.</param>

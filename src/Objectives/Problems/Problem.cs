@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Measures;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>What a file <c>problem.json</c> beside per-node data says of the problem; null where it is silent.</summary>
 internal sealed record ProblemFacts

@@ -1,10 +1,10 @@
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
-using Gossip.Objectives.Shares;
 
 namespace Gossip.Objectives;
 

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>
 /// The minimiser of F + r by accelerated proximal gradient steps (Beck and Teboulle, 2009), begun anew where they turn uphill (O'Donoghue and Candès, 2015).

@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>Some rows of a site's file whose sums leave it, as a bit for each row. A cell of two groups has no bits of its own.</summary>
 internal sealed class RowGroup

@@ -1,11 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
-using Gossip.Objectives.Problems;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>What a node tells the others of its training rows, so that all can prepare theirs alike while data stay where they are.</summary>
 /// <param name="Settings">What the numbers depend on.</param>

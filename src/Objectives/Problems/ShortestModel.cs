@@ -1,3 +1,4 @@
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Problems;

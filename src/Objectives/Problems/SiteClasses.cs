@@ -1,8 +1,9 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Objectives.Contracts;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>The values that a site tells of the outcome's column.</summary>
 /// <param name="Values">The values; none for a column of measurements.</param>

@@ -1,10 +1,11 @@
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>The names of the columns that a site uses: the first thing that it tells the others of its table.</summary>
 /// <param name="Features">The feature columns, in the order of the site's file.</param>

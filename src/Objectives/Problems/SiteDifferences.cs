@@ -1,7 +1,9 @@
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Formulas;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>Notes on sites whose columns seem to mean something else: another unit, a code for gaps, or other words for the levels.</summary>
 internal static class SiteDifferences

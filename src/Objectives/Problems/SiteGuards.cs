@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Core.Tables;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>
 /// A site's own limits on what leaves it. They come from its command line, so no invitation can lift them. Each check returns its refusal

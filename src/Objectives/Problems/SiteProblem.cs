@@ -2,8 +2,9 @@ using Gossip.Core;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Losses;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>Builds the nodes of a process that has only their data. All that depends on other nodes' rows is gathered from their processes.</summary>
 internal static class SiteProblem

@@ -2,9 +2,11 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
 using Gossip.Core;
-using Gossip.Objectives.Problems;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>What a site tells the others of its rows, so that all prepare their tables alike. A private run tells none of it.</summary>
 /// <param name="Rows">The number of training rows.</param>

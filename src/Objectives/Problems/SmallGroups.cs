@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives.Shares;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>
 /// Finds the few rows that the sums of a study would single out: a small cell, or a small difference of groups. The sum over such rows

@@ -1,3 +1,5 @@
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives.Measures;
 
 /// <summary>The models of a run at one moment. What several measures need is worked out once.</summary>

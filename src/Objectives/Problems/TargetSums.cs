@@ -1,4 +1,6 @@
 using System.Globalization;
+using Gossip.Objectives.Data.Preparation;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Problems;
 

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Problems;
 
 /// <summary>The loss of the rows that no node learns from, also without those that were held out at some nodes.</summary>
 internal sealed class TestSet

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives.Streams;
+namespace Gossip.Objectives.Programs;
 
 /// <summary>The distribution D_t behind the present round's loss, where it is known: F_t = E f_t.</summary>
 internal interface IEnvironment

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives.Streams;
+namespace Gossip.Objectives.Programs;
 
 /// <summary>
 /// One loss a round, f₁, f₂, …: what an online learner meets. Vectors are padded (<see cref="Core.Padding"/>); nothing is allocated

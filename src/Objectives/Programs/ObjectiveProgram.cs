@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Streams;
 
 namespace Gossip.Objectives.Programs;
 

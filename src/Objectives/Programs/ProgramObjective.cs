@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Privacy;
 
 namespace Gossip.Objectives.Programs;
 

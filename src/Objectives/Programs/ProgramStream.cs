@@ -1,5 +1,3 @@
-using Gossip.Objectives.Streams;
-
 namespace Gossip.Objectives.Programs;
 
 /// <summary>The losses of a node's draws, as a program serves them: round t has draw t − 1. Rounds can be returned to, as answers depend on the draw alone.</summary>

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Programs;
 
 /// <summary>The objective of a node that another process holds: here no more is known than that it has d parameters, as all have.</summary>
 internal sealed class RemoteObjective(int dimension) : IObjective

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Streams;

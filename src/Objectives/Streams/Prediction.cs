@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Streams;
 

@@ -1,3 +1,5 @@
+using Gossip.Objectives.Programs;
+
 namespace Gossip.Objectives.Streams;
 
 /// <summary>The stream of a node that another process holds. Here no more is known than its dimension and its length.</summary>

@@ -1,5 +1,7 @@
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Privacy;
+using Gossip.Objectives.Programs;
 
 namespace Gossip.Objectives.Streams;
 

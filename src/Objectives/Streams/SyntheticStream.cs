@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Programs;
 
 namespace Gossip.Objectives.Streams;
 

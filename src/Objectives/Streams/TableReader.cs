@@ -1,4 +1,8 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
+using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
 
@@ -27,7 +31,7 @@ internal sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<stri
         (IReadOnlyList<Table> tables, Table? none, List<string> notes) = (read.Tables, null, [.. read.Notes]);
         IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref none, columns.Missing, notes);
         Dictionary<string, double> spare = SpareFills.Of(tables, read, fills, columns);
-        Formulas.ModelMatrix? matrix = read.Formula is { } formula ? Formulas.ModelMatrix.Of(formula, tables, read.Categories, areAgreed: false) : null;
+        ModelMatrix? matrix = read.Formula is { } formula ? ModelMatrix.Of(formula, tables, read.Categories, areAgreed: false) : null;
         Table table = matrix?.Apply(tables[0]) ?? tables[0];
         if (scale != 1) Preparation.Divide([table], scale);
         Standardisation? standard = standardise ? Preparation.Standardise([table], test: null) : null;

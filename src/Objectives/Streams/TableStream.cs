@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Objectives.Privacy;
+using Gossip.Objectives.Contracts;
 
 namespace Gossip.Objectives.Streams;
 

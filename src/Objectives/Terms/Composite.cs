@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Terms;
 
 /// <summary>f + r, as runtimes take it: they follow each gradient of f by a proximal step of r.</summary>
 /// <param name="smooth">f.</param>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Terms;
 
 /// <summary>The points in all of some sets. Its projection takes many of theirs (Boyle and Dykstra, 1986), so it serves measurements and not nodes.</summary>
 /// <param name="sets">The sets.</param>

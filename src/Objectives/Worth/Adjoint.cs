@@ -1,7 +1,8 @@
-using Gossip.Core;
+using Gossip.Objectives.Kernels;
+using Gossip.Objectives.Losses;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Worth;
 
 /// <summary>pᵀHp/2 − pᵀb, with the Hessian H of a node's objective at w. It has that objective's μ and L, so the same method minimises it.</summary>
 internal sealed unsafe class Adjoint(IRowHessians f, double[] w, double[] b) : ITwiceDifferentiable

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Worth;
 
 /// <summary>H ≈ I: a row is worth what its gradient has in common with that of the validation loss.</summary>
 [Choice("identity", "no curvature, for any network: only the signs and the order of its estimates mean something")]

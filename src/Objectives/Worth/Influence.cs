@@ -1,7 +1,7 @@
 using Gossip.Objectives.Losses;
-using static Gossip.Objectives.PaddedLayout;
+using static Gossip.Objectives.Kernels.PaddedLayout;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Worth;
 
 /// <summary>
 /// How the validation loss V changes without a node or a row, to first order (Koh and Liang, 2017). All follows from p = H⁻¹∇V(w), H the Hessian of F at

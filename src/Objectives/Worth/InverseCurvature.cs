@@ -1,3 +1,5 @@
+using Gossip.Objectives.Worth;
+
 namespace Gossip.Objectives;
 
 /// <summary>What stands for H⁻¹ in the <see cref="Influence"/> of a network's rows, whose Hessian is too large and not positive.</summary>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.AdAdaGrad;
 
 /// <summary>v ← v + ḡ², x ← x − ηḡ/(√v + 10⁻¹⁰) in each coordinate, on batches that grow.</summary>
 /// <param name="Initial">v before the first step.</param>

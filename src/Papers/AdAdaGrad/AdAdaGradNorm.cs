@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.AdAdaGrad;
 
 /// <summary>b² ← b² + |ḡ|², x ← x − ηḡ/b, on batches that grow.</summary>
 /// <param name="Initial">b² before the first step.</param>

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.AdAdaGrad;
 
 /// <summary>
 /// Batches that grow until the noise of the server's gradient is at most θ times its length (Lau, Liu and Kolar,

@@ -1,4 +1,4 @@
-namespace Gossip.Papers;
+namespace Gossip.Papers.AdAdaGrad;
 
 /// <summary>Which part of the noise of a gradient makes batches grow.</summary>
 internal enum BatchTest

@@ -2,7 +2,7 @@ using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.AdAdaGrad;
 
 /// <summary>
 /// With ḡ = Σ ωᵢḡᵢ and variances over the rows of client i's batch: B ← max(B, ⌈noise/(θ²|ḡ|²)⌉). The norm test takes the noise Σ ωᵢ² var(gᵣ),

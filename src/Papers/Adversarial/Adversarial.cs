@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Adversarial;
 
 /// <summary>
 /// Federated adversarial learning (Li, Song and Yang, ICML 2023) as an objective: each row counts with its worst input,

@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Adversarial;
 
 /// <summary>The share of rows that x̄ classifies rightly after the attack: exact for linear models, an upper bound for networks.</summary>
 [Choice("attacked-accuracy", "accuracy under problem.perturbation: on the test rows, or else on the nodes' rows")]

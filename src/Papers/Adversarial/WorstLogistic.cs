@@ -1,6 +1,6 @@
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Adversarial;
 
 /// <summary>
 /// A linear model needs no inner steps: φ = log(1 + exp(−b aᵀx + ε|x|₁)), and ε|x|₂ for a ball of the 2-norm. The intercept is left out of

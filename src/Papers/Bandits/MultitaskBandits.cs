@@ -3,8 +3,9 @@ using Gossip.Methods;
 using Gossip.Methods.Rounds;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
+using Gossip.Papers.ValuesOnly;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Bandits;
 
 /// <summary>
 /// Bandits that learn one representation together, after GFUCB (Lu, Zhao, Du and Huang, 2022). Each node is a task: its rows are arms, and

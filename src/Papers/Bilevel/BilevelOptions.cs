@@ -3,7 +3,7 @@ using Gossip.Methods;
 using Gossip.Methods.Rounds;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Bilevel;
 
 /// <summary>
 /// A method that learns how much to shrink a model. Each node trains on its first rows, the lower problem, and validates on its last, the upper one.

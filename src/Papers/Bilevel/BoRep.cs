@@ -3,7 +3,7 @@ using Gossip.Methods;
 using Gossip.Methods.Rounds;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Bilevel;
 
 /// <summary>
 /// BO-REP (Hao, Gong and Liu, ICLR 2024) for t = log l2. With g(t, y) = training loss + eᵗ|y|²/2 and the validation loss f,

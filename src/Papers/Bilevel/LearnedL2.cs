@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Bilevel;
 
 /// <summary>The row <c>l2</c> of a method of <see cref="BilevelOptions"/>; before its first round, the given weight.</summary>
 [Choice(Key, "the l2 weight that bo-rep or lv-hba has learned; these always record it")]

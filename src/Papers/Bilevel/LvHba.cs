@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Rounds;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Bilevel;
 
 /// <summary>
 /// LV-HBA (Yao, Yu, Zeng and Zhang, ICLR 2024). The lower problem is min f(y) with |y| ≤ r, and the upper one chooses r for the validation loss F:

@@ -1,8 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
-using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Curricula;
 
 /// <summary>
 /// Rows and clients in the order of their losses under the server's model (Vahidian et al., <i>When do curricula work in federated learning?</i>, ICCV 2023).

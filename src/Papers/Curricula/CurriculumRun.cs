@@ -3,7 +3,7 @@ using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Curricula;
 
 /// <summary>A <see cref="Curriculum"/> at work. Clients in play share the weight of all.</summary>
 internal sealed class CurriculumRun : ProtocolRun

@@ -1,4 +1,4 @@
-namespace Gossip.Papers;
+namespace Gossip.Papers.Curricula;
 
 /// <summary>How the share of items in play rises with u, from 0 to 1.</summary>
 internal enum Pacing

@@ -1,4 +1,4 @@
-namespace Gossip.Papers;
+namespace Gossip.Papers.Curricula;
 
 /// <summary>Which rows or clients come into play first.</summary>
 internal enum Ranking

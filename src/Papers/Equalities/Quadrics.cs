@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Methods.Proximal;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Equalities;
 
 /// <summary>Equations xᵀQx + aᵀx = b, such as a sphere or a fixed variance. A node projects onto them with <see cref="SketchedNewton"/>.</summary>
 /// <param name="File">A table with a row per equation: Q row by row or only its diagonal, then a, then b.</param>

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Equalities;
 
 /// <summary>
 /// AdaSketch-Newton (Hong, Na, Mahoney and Kolar, ICML 2023) for min |x − v|²/2 with cⱼ(x) = xᵀHⱼx/2 + aⱼᵀx − bⱼ = 0. With ℒ = |x − v|²/2 + λᵀc and G = ∇c,

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Equalities;
 
 /// <summary>The linear algebra of <see cref="SketchedNewton"/>.</summary>
 internal static class Sketches

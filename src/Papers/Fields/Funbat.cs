@@ -1,10 +1,11 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Rounds;
+using Gossip.Papers.ValuesOnly;
 using Matrix = MathNet.Numerics.LinearAlgebra.Matrix<double>;
 using Vector = MathNet.Numerics.LinearAlgebra.Vector<double>;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Fields;
 
 /// <summary>
 /// FunBaT (Fang et al., 2024): the posterior of a <see cref="FunctionalTucker"/> field, whose functions are Gaussian processes.

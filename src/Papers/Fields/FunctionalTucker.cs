@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Fields;
 
 /// <summary>
 /// The squared error of a field y = mean + vec(W)ᵀ(U¹(t₁) ⊗ … ⊗ Uᴷ(t_K)), where a row's K features are its coordinates t.

@@ -1,7 +1,7 @@
 using Matrix = MathNet.Numerics.LinearAlgebra.Matrix<double>;
 using Vector = MathNet.Numerics.LinearAlgebra.Vector<double>;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Fields;
 
 /// <summary>A normal distribution.</summary>
 internal sealed record Gaussian(Vector Mean, Matrix Covariance)

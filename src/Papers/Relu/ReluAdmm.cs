@@ -1,9 +1,10 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Rounds;
+using Gossip.Papers.ValuesOnly;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Relu;
 
 /// <summary>
 /// A <see cref="ReluNetwork"/> as a convex program (Pilanci and Ergen, 2020), by the ADMM of Bai, Gautam and Sojoudi (2023):

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Relu;
 
 /// <summary>The squared error of a two-layer network Σⱼ αⱼ max(0, ⟨a, Uⱼ⟩). x holds the H rows Uⱼ and then α; <c>l2</c> is its weight decay.</summary>
 [Choice("relu-network", "the squared error of a network with one hidden layer of ReLUs")]

@@ -4,7 +4,7 @@ using Gossip.Objectives;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Sharpness;
 
 /// <summary>H = ∇²F(x) on the rows of all nodes, known by exact products alone. Vectors are padded; all numbers are NaN where there are no such products.</summary>
 /// <param name="problem">F.</param>

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Measures;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Sharpness;
 
 /// <summary>tr H. With the squared loss and batches of one row, a minimum that fits all rows is stable only if tr H ≤ 2/η (Wu and Su, ICML 2023).</summary>
 [Choice("hessian-trace", "the trace of the Hessian of F, estimated from 32 products with it (Wu and Su, 2023)")]

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Measures;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Sharpness;
 
 /// <summary>λ₁ of H. Gradient descent is stable only if λ₁ ≤ 2/η, and small batches ask for less (Granziol, Zohren and Roberts, JMLR 2022).</summary>
 [Choice("sharpness", "the largest eigenvalue of the Hessian of F (Granziol et al., 2022)")]

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Measures;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.Sharpness;
 
 /// <summary>2/η, to be read beside <see cref="Sharpness"/> and <see cref="HessianTrace"/>.</summary>
 [Choice("stability-edge", "2 divided by the step size: the largest sharpness that plain gradient steps bear")]

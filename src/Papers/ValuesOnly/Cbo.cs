@@ -4,7 +4,7 @@ using Gossip.Methods;
 using Gossip.Methods.Rounds;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.ValuesOnly;
 
 /// <summary>
 /// Consensus-based optimisation (Pinnau, Totzeck, Tse and Martin, 2017; Riedl, Klock, Geldhauser and Fornasier, 2023): particles drift to

@@ -3,7 +3,7 @@ using Gossip.Methods;
 using Gossip.Methods.Rounds;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.ValuesOnly;
 
 /// <summary>
 /// FZooS (Shu, Lin, Dai and Low, 2023): local step t = 0, 1, … is x ← x − η(∇μᵢ(x) + γₜ(∇μ̄(x) − ∇μ̃ᵢ(x))) with γₜ = 1/(t + 1). μᵢ is the <see cref="Surrogate"/>

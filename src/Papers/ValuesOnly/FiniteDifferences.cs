@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Rounds;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.ValuesOnly;
 
 /// <summary>
 /// Local steps x ← x − η g from values alone, then the mean of all nodes' x. g = Σ u (f(x + hu) − f(x − hu))/2h over the d axes u,

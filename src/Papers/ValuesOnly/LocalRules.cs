@@ -3,7 +3,7 @@ using Gossip.Methods;
 using Gossip.Methods.Rounds;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.ValuesOnly;
 
 /// <summary>What methods made of local steps share.</summary>
 internal static class LocalRules

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.ValuesOnly;
 
 /// <summary>A test function with a local minimum near every whole step from a centre (Rastrigin, 1974). A row holds a centre c, and as its target the height y of the ripples.</summary>
 [Choice("rastrigin", "a test function with many minima: Σ (x − c)² + y(1 − cos 2π(x − c)) for each row c1..cd,y")]

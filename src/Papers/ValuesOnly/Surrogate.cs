@@ -1,6 +1,6 @@
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Papers;
+namespace Gossip.Papers.ValuesOnly;
 
 /// <summary>The mean μ of a Gaussian process through some queries, with the kernel k(a, b) = exp(−|a − b|²/2ℓ²) and the least value as its prior.</summary>
 /// <param name="points">The queries xⱼ, N × d.</param>

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Topology;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Design;
 
 /// <summary>The links that could be built, each with the time of an exchange and a price: those of a list, or all pairs of nodes.</summary>
 internal sealed class Candidates

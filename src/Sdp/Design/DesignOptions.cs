@@ -1,4 +1,4 @@
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Design;
 
 /// <summary>How long to search for links. The same seed and steps give the same links on any number of cores.</summary>
 /// <param name="Steps">The most networks with rates that are evaluated; see <see cref="StepsIn"/>.</param>

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Topology;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Design;
 
 /// <summary>The question: which links to build, and at which rates.</summary>
 /// <param name="Candidates">What could be built.</param>

@@ -1,4 +1,4 @@
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Design;
 
 /// <summary>The links that were found.</summary>
 /// <param name="Plan">The links with their best rates, and both proofs.</param>

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Sdp.Design;
+using Gossip.Sdp.Proof;
 using Gossip.Topology;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Design;
 
 /// <summary>
 /// Chooses links and their rates. The best of some starts are annealed side by side, small problems are searched completely, and the

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Sdp.Algebra;
 using Gossip.Sdp.FirstOrder;
-using Gossip.Topology;
+using Gossip.Sdp.Proof;
 
 namespace Gossip.Sdp.Design;
 

@@ -1,6 +1,6 @@
 using Gossip.Topology;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Design;
 
 /// <summary>A network to compare a design with.</summary>
 /// <param name="Rated">Its links with their best rates, scaled to χ₁χ₂ = ½. The graph's name says what it is.</param>

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using Gossip.Core;
+using Gossip.Sdp.Design;
+using Gossip.Sdp.Proof;
 using Gossip.Topology;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Files;
 
 /// <summary>A <see cref="DesignProof"/> as it stands in a plan's JSON. The candidates are listed, or they are all pairs with a rule for their times.</summary>
 internal sealed record DesignDocument

@@ -1,4 +1,6 @@
-namespace Gossip.Sdp;
+using Gossip.Sdp.Mixing;
+
+namespace Gossip.Sdp.Files;
 
 /// <summary>A <see cref="MixingPlan"/> as it stands in JSON, keys in snake case. What is null is left out.</summary>
 internal sealed record MixingDocument

@@ -3,9 +3,11 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Sdp.Mixing;
 using Gossip.Topology;
+using Gossip.Topology.Files;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Files;
 
 /// <summary>Plans of weights as JSON files, and their weights as a table. Numbers read back to the same bits.</summary>
 internal static class MixingFile

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Files;
 
 /// <summary>A plan as it stands in JSON, keys in snake case. What is null is left out.</summary>
 internal sealed record PlanDocument

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Sdp.Files;
 using Gossip.Topology;
 
 namespace Gossip.Sdp;

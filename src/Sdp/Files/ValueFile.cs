@@ -2,8 +2,9 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Topology;
+using Gossip.Topology.Files;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Files;
 
 /// <summary>
 /// Costs, caps and budgets from text files: lines <c>i j value</c> for edges, <c>i value</c> for nodes, blanks, tabs or

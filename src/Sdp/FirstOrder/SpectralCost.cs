@@ -1,5 +1,3 @@
-using Gossip.Sdp.InteriorPoint;
-
 namespace Gossip.Sdp.FirstOrder;
 
 /// <summary>

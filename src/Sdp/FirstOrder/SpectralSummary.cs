@@ -1,5 +1,6 @@
 using Gossip.Sdp.Algebra;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Sdp.FirstOrder;
 

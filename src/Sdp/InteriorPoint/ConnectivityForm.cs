@@ -1,5 +1,3 @@
-using Gossip.Sdp.Algebra;
-
 namespace Gossip.Sdp.InteriorPoint;
 
 /// <summary>max a subject to Λ ⪰ aΠ, cᵀλ ≤ 1, caps and budgets; variables (λ, a).</summary>

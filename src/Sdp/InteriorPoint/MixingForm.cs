@@ -1,4 +1,5 @@
 using Gossip.Sdp.Algebra;
+using Gossip.Sdp.Mixing;
 using Gossip.Topology;
 
 namespace Gossip.Sdp.InteriorPoint;

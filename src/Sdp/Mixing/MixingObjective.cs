@@ -1,4 +1,4 @@
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Mixing;
 
 /// <summary>Which symmetric weights W may be chosen to make ρ = ‖W − 11ᵀ/n‖ small, for rounds x ← Wx.</summary>
 internal enum MixingObjective

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Topology;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Mixing;
 
 /// <summary>
 /// Weights for rounds x ← Wx with W = I − Σ w_e eeᵀ, and the proof that no weights are much better. With d_e = eᵀ(Z₁ − Z₂)e all weights have

@@ -4,7 +4,7 @@ using Gossip.Sdp.Algebra;
 using Gossip.Sdp.InteriorPoint;
 using Gossip.Topology;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Mixing;
 
 /// <summary>Finds the weights with which rounds of averaging converge fastest, with the proof that they do.</summary>
 internal static class MixingPlanner

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Gossip.Sdp.Proof;
+using Gossip.Sdp.Design;
 using Gossip.Topology;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Proof;
 
 /// <summary>
 /// A dual point that bounds every choice of candidates, with any rates. Let Z ⪰ 0 have trace 1 on the vectors of sum zero, z = eᵀZe,

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Gossip.Sdp.Proof;
+using Gossip.Sdp.Mixing;
 using Gossip.Topology;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Sdp;
+namespace Gossip.Sdp.Proof;
 
 /// <summary>Checks a <see cref="MixingPlan"/> from its edges, all eigenvalues of its W and its dual point, without code of the solver.</summary>
 internal static class MixingCertificate

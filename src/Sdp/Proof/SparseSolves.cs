@@ -1,4 +1,5 @@
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Sdp.Proof;
 

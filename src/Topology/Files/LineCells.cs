@@ -1,9 +1,8 @@
 using System.Buffers;
-using Gossip.Core;
 using Gossip.Core.Tables;
 using Gossip.Core.Texts;
 
-namespace Gossip.Topology;
+namespace Gossip.Topology.Files;
 
 /// <summary>Lines of tables that people write: with tabs, semicolons, commas or blanks between the cells, and quotes around some.</summary>
 internal static class LineCells

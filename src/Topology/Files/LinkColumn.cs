@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Gossip.Core;
 
 namespace Gossip.Topology.Files;
 

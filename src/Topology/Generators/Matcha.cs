@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Topology.Generators;
 

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// Conjugate gradients on Λ with the weighted degrees as preconditioner, for graphs whose elimination fills too much:

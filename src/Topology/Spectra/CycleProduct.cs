@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>The product P = W_r ⋯ W₁ of one cycle of rounds, on vectors that sum to zero. It is never formed.</summary>
 internal static class CycleProduct

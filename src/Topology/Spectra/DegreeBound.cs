@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// The linear programming bound on λ₂ of all graphs with n nodes and degrees up to d, at rate 1 on every edge. Moore graphs and projective planes attain it.

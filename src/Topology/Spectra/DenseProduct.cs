@@ -1,6 +1,6 @@
 using System.Runtime.Intrinsics;
 
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>C += A·B on row-major blocks, four rows by four registers of columns at a time.</summary>
 internal static unsafe class DenseProduct

@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// The part of a Laplacian's elimination that is treated as a full matrix. Row k holds, right of the diagonal, the

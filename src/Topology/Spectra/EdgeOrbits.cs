@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// Edges that a symmetry carries into each other have the same resistance, so one of each orbit is enough. The symmetry

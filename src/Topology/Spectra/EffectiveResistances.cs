@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>R_e = (e_i − e_j)ᵀΛ⁺(e_i − e_j): what a circuit of conductances λ_e offers between the ends of edge e.</summary>
 internal static class EffectiveResistances

@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// The order in which Gaussian elimination removes the nodes of a Laplacian, and the entries that it fills. Always a

@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>Solves Λx = b for a connected rate matrix.</summary>
 internal interface ILaplacianSolver

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>y = Mx, M symmetric.</summary>
 internal delegate void LinearMap(ReadOnlySpan<double> x, Span<double> y);

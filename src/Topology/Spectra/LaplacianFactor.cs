@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// The elimination of a connected Laplacian, Λ = LDLᵀ with L = I − Pᵀ: sparse columns in the order of an

@@ -1,3 +1,5 @@
+using Gossip.Topology.Spectra;
+
 namespace Gossip.Topology;
 
 /// <summary>The least eigenvalue above zero and the greatest of the Laplacian of a connected graph with weights.</summary>

@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>Chooses how to solve Λx = b.</summary>
 internal static class LaplacianSolver

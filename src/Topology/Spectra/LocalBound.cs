@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// A cheap upper bound on one edge's effective resistance: a few steps of conjugate gradients from f = e_i − e_j, which

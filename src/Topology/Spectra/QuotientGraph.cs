@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// A graph under elimination: a removed node becomes an element, the clique of its neighbours, kept as one list.

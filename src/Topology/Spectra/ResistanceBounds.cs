@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// Effective resistances without a factorisation: upper bounds from each edge's neighbourhood, made exact where it

@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// What convergence knows of a rated graph: λ₂ of Λ = Σ λ_e (e_i − e_j)(e_i − e_j)ᵀ, χ₁ = 1/λ₂ and

@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// A graph that looks the same from every node: its nodes are the elements of ℤ_a × ℤ_b × …, numbered row by row, and each is joined to those that lie some

@@ -1,4 +1,4 @@
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>Symmetric tridiagonal matrices: diagonal α₀…α_{k−1}, beside it β₀…β_{k−2}.</summary>
 internal static class Tridiagonal

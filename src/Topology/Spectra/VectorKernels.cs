@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>Vector steps in registers of eight; sums run in one fixed order, so results do not vary.</summary>
 internal static class VectorKernels

@@ -1,4 +1,5 @@
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using TorchSharp;
 
 namespace Gossip.Torch.Devices;

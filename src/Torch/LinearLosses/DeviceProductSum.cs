@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Kernels;
 using Gossip.Torch.Devices;
 using TorchSharp;
 
@@ -38,9 +39,9 @@ internal sealed class DeviceProductSum(torch.Device device, int width) : IProduc
     {
         using DisposeScope scope = torch.NewDisposeScope();
         Span<double> square = _sum!.Download();
-        double[] triangle = new double[Objectives.Gram.PlaceOf(width, 0)];
+        double[] triangle = new double[Gram.PlaceOf(width, 0)];
         for (int i = 0; i < width; i++)
-            square.Slice(i * width, i + 1).CopyTo(triangle.AsSpan(Objectives.Gram.PlaceOf(i, 0)));
+            square.Slice(i * width, i + 1).CopyTo(triangle.AsSpan(Gram.PlaceOf(i, 0)));
         return triangle;
     }
 }

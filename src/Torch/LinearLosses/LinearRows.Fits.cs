@@ -2,10 +2,9 @@ using System.Runtime.InteropServices;
 using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Torch.Devices;
-using Gossip.Torch.LinearLosses;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>The sums of <c>newton</c> and <c>lbfgs</c>, as <see cref="RowPass"/> takes them on the CPU.</summary>
 internal sealed partial class LinearRows

@@ -1,7 +1,7 @@
 using Gossip.Torch.Rows;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>Gradients for a node whose rows live on the same device.</summary>
 internal sealed partial class LinearRows : ITensorLoss

@@ -4,7 +4,7 @@ using Gossip.Objectives.Contracts;
 using Gossip.Torch.Devices;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>The measures of a model. Only sums come back, and the host adds those of the stretches in float64.</summary>
 internal sealed partial class LinearRows

@@ -3,11 +3,10 @@ using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Torch.Devices;
-using Gossip.Torch.LinearLosses;
 using Gossip.Torch.Rows;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>
 /// The rows of a linear loss on a device. A gradient is φ′(Axᵀ)ᵀA, without automatic differentiation. The rows are uploaded at their

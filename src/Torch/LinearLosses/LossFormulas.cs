@@ -1,4 +1,5 @@
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using TorchSharp;
 using Formula = System.Func<TorchSharp.torch.Tensor, TorchSharp.torch.Tensor, TorchSharp.torch.Tensor>;
 

@@ -3,8 +3,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Cluster.Tests.Simulated;
 

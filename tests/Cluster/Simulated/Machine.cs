@@ -1,7 +1,7 @@
+using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Cluster.Tests.Simulated;
 

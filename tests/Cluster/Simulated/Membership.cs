@@ -4,7 +4,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Util;
 using Gossip.Nodes.Cluster.Churn;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Membership;
 using Roll = System.Collections.Generic.Dictionary<Gossip.Cluster.Tests.Simulated.Life, Akka.Cluster.Member>;
 
 namespace Gossip.Cluster.Tests.Simulated;

@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Cluster.Tests.Simulated;
 

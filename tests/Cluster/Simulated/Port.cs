@@ -1,11 +1,9 @@
 using System.Net.Sockets;
 using System.Threading.Channels;
 using Gossip.Nodes.Cluster;
-using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Cluster.Tests.Simulated;
 

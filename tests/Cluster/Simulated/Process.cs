@@ -3,10 +3,11 @@ using Gossip.Cli;
 using Gossip.Cli.Commands;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Hosting;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Live;
+using Gossip.Hosting;
+using Gossip.Hosting.Members;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Cluster.Tests.Simulated;
 

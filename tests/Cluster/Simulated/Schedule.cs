@@ -1,4 +1,5 @@
-using Gossip.Nodes.Live;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Cluster.Tests.Simulated;
 
@@ -206,7 +207,7 @@ internal sealed class Schedule
             while (play.ExcludedAt is null)
             {
                 if (
-                    await Experiments.Outside.ClusterInspector.Begin(world.Command(survivor), TimeSpan.FromSeconds(30), default) is
+                    await ClusterInspector.Begin(world.Command(survivor), TimeSpan.FromSeconds(30), default) is
                     { } visit
                 )
                     play.ExcludedAt = await visit.Tell(OperatorCommand.Exclude([.. play.Fleet.NodesOf(accident.Victim)]))

@@ -1,4 +1,4 @@
-using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Cluster;
 
 namespace Gossip.Cluster.Tests.Simulated;
 

@@ -1,5 +1,5 @@
-using Gossip.Experiments.Outside;
-using Gossip.Nodes.Live;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Cluster.Tests.Simulated;
 

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Gossip.Experiments;
-using Gossip.Experiments.Outside;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Hosting.Monitoring;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Wire;
 
 namespace Gossip.Cluster.Tests.Simulated;
 

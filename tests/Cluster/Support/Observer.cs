@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Gossip.Experiments;
-using Gossip.Experiments.Processes;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Wire;
 
 namespace Gossip.Cluster.Tests;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Gossip.Experiments.Processes;
+using Gossip.Hosting.Node;
 using k8s.Models;
 
 namespace Gossip.Deploy.Tests;

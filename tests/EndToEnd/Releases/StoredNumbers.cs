@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Gossip.Experiments.Stored;
+using Gossip.Runs.Stored;
 
 namespace Gossip.EndToEnd.Tests;
 

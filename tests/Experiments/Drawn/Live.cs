@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
+using Gossip.Hosting.Launch;
 
 namespace Gossip.Experiments.Tests.Drawn;
 

@@ -1,8 +1,10 @@
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Virtual;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.VirtualTime;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
+using Gossip.Wire;
 
 namespace Gossip.Experiments.Tests.Drawn;
 

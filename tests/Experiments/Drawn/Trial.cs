@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
+using Gossip.Runs.Results;
 
 namespace Gossip.Experiments.Tests.Drawn;
 

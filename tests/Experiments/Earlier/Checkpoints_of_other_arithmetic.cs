@@ -1,5 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Results;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

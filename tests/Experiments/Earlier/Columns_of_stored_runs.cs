@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using Gossip.Core;
-using Gossip.Experiments.Exports;
-using Gossip.Experiments.Measures;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Stored;
+using Gossip.Hosting.Launch;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Results;
+using Gossip.Runs.Stored;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,6 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Yaml;
+using Gossip.Runs.Config.Yaml;
 using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Experiments.Tests;

@@ -1,4 +1,4 @@
-using Gossip.Experiments.Products.Peers;
+using Gossip.Peers;
 using static Gossip.Experiments.Tests.Peers.SimulatedPeers;
 
 namespace Gossip.Experiments.Tests.Peers;

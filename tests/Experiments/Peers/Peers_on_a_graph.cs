@@ -1,4 +1,4 @@
-using Gossip.Experiments.Products.Peers;
+using Gossip.Peers;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tests.Peers;

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Experiments.Products.Peers;
+using Gossip.Peers;
 
 namespace Gossip.Experiments.Tests.Peers;
 

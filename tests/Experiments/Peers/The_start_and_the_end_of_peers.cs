@@ -1,4 +1,4 @@
-using Gossip.Experiments.Products.Peers;
+using Gossip.Peers;
 using static Gossip.Experiments.Tests.Peers.Peers_in_simulated_time;
 using static Gossip.Experiments.Tests.Peers.SimulatedPeers;
 

@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Online;
-using Gossip.Experiments.Report;
 using Gossip.Experiments.Sweeps;
-using Gossip.Experiments.Sweeps.Page;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Families.Online;
 
 namespace Gossip.Experiments.Tests.Report;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Gossip.Experiments.Report;
+using Gossip.Runs.Reports;
 
 namespace Gossip.Experiments.Tests.Report;
 

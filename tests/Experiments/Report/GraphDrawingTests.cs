@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using CsCheck;
-using Gossip.Experiments.Report;
+using Gossip.Runs.Drawing;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tests.Report;

@@ -1,8 +1,7 @@
 using System.Xml.Linq;
-using Gossip.Experiments.Drawing;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Report;
-using Gossip.Experiments.Running;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests.Report;
 

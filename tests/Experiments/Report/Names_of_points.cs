@@ -1,4 +1,4 @@
-using Gossip.Experiments.Report;
+using Gossip.Runs.Drawing;
 
 namespace Gossip.Experiments.Tests.Report;
 

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
-using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Reports;
 
 namespace Gossip.Experiments.Tests.Report;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Report;
 
 namespace Gossip.Experiments.Tests.Report;
 

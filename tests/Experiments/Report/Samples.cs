@@ -2,7 +2,8 @@ using System.Globalization;
 using System.Xml.Linq;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Report;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Reports;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tests.Report;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using Gossip.Experiments.Report;
+using Gossip.Runs.Drawing;
+using Gossip.Runs.Reports;
 
 namespace Gossip.Experiments.Tests.Report;
 

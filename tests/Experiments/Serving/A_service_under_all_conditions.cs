@@ -1,4 +1,4 @@
-using Gossip.Experiments.Products.Serving;
+using Gossip.Serving;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Tests.Serving;

@@ -1,10 +1,12 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json.Nodes;
-using Gossip.Experiments.Products.Serving;
 using Gossip.Methods.Online;
+using Gossip.Methods.Online.Learners;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
+using Gossip.Serving;
 
 namespace Gossip.Experiments.Tests.Serving;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Gossip.Core;
-using Gossip.Experiments.Products.Serving;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
+using Gossip.Serving;
 
 namespace Gossip.Experiments.Tests.Serving;
 

@@ -1,10 +1,10 @@
 using Gossip.Core;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Products.Studies;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Support;
-using Gossip.Experiments.Support.Contracts;
-using Gossip.Experiments.Yaml;
+using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Runs.Support;
+using Gossip.Runs.Support.Contracts;
+using Gossip.Sites;
 
 namespace Gossip.Experiments.Tests;
 

@@ -1,6 +1,6 @@
 using Gossip.Core;
-using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
+using Gossip.Runs.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 

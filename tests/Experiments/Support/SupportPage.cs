@@ -1,6 +1,5 @@
 using System.Text;
-using Gossip.Experiments.Support;
-using Gossip.Experiments.Support.Contracts;
+using Gossip.Runs.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 
@@ -10,7 +9,7 @@ internal sealed class SupportPage(Commands commands)
     private const string Introduction = """
         # What runs where
 
-        A test writes this page from the [rule table](../../src/Experiments/Support), which every command asks before it reads data.
+        A test writes this page from the [rule table](../../src/Runs/Support), which every command asks before it reads data.
         Checks that need the data come later. `peers` stands here with a neural network, and the other methods with a linear loss. [Further papers](../methods/papers.md) have their own limits.
 
         - **yes**: the combination runs.

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Gossip.Core;
-using Gossip.Experiments.Running;
-using Gossip.Experiments.Support;
-using Gossip.Experiments.Support.Contracts;
+using Gossip.Runs.Support;
+using Gossip.Runs.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Xml.Linq;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
+using Gossip.Runs.Families.Graphs;
 using Parquet;
 using Parquet.Schema;
 

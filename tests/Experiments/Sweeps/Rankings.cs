@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Gossip.Experiments.Sweeps;
-using Gossip.Experiments.Tools.Sweeps;
 
 namespace Gossip.Experiments.Tests.Sweeps;
 

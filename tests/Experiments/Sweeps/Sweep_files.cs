@@ -1,8 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Sweeps;
-using Gossip.Experiments.Yaml;
 using Gossip.Methods.Rounds;
+using Gossip.Runs.Config.Yaml;
 
 namespace Gossip.Experiments.Tests.Sweeps;
 

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Tests.Drawn;
 using Gossip.Methods.Trust;
+using Gossip.Methods.Trust.Aggregators;
 
 namespace Gossip.Experiments.Tests;
 

@@ -3,7 +3,9 @@ using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Trust;
+using Gossip.Methods.Trust.Aggregators;
 using Gossip.Objectives;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

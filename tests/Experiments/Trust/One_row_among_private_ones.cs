@@ -1,9 +1,11 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Core;
-using Gossip.Experiments.Processes;
+using Gossip.Core.Randomness;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Tests.Drawn;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 

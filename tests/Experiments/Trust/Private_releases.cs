@@ -1,8 +1,11 @@
 using Gossip.Core;
+using Gossip.Core.Randomness;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Trust;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;
 
 namespace Gossip.Experiments.Tests;

@@ -1,11 +1,17 @@
 using System.Text.Json.Nodes;
 using Gossip.Core;
+using Gossip.Core.Randomness;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
 using Gossip.Objectives.Privacy;
+using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Families.InCluster;
+using Gossip.Runs.Features.Privacy;
+using Gossip.Runs.Running;
 using Gossip.Topology;
 using MathNet.Numerics.LinearAlgebra;
 
@@ -284,7 +290,7 @@ public sealed class Private_runs : IDisposable
     [InlineData("problem.standardise=true", "exact means")]
     [InlineData("privacy.generator=seed", "subtract the noise")]
     public void Are_refused_by_a_process_whatever_their_runtime_says(string change, string reason) =>
-        Should.Throw<InputException>(() => Processes.NodeSetup.Of(_bench.Read(change), "0", "--nodes", new() { Ledger = new(_bench[""]) })).Message.ShouldContain(reason);
+        Should.Throw<InputException>(() => NodeSetup.Of(_bench.Read(change), "0", "--nodes", new() { Ledger = new(_bench[""]) })).Message.ShouldContain(reason);
 
     private JsonNode Stamp() => JsonNode.Parse(File.ReadAllText(_bench["out/model.json"]))!["privacy"]!;
 

@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Federated;
-using Gossip.Nodes.Federated.Live;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Server;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Nodes.Engines.Simulated;
 using Gossip.Objectives;
+using Gossip.Wire;
 
 namespace Gossip.Federated.Tests;
 
@@ -98,7 +98,7 @@ internal sealed class LiveSimulation : IDisposable
     public void FollowNeeds() => At(Now + 0.1, () =>
     {
         Life[] living = [.. _lives.Where(l => l.IsAlive)];
-        double need = Nodes.Engines.Machines.UnitRule.TypicalGradients * living.Max(l => l.Process.Need(_roundSeconds));
+        double need = UnitRule.TypicalGradients * living.Max(l => l.Process.Need(_roundSeconds));
         (_timeThen, _unitSince) = (Time, Now);
         _unit = Math.Clamp(need, _unit / 2, 4 * _unit);
         foreach (Life life in living) life.Process.Pace = _unit;

@@ -1,5 +1,5 @@
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 using Gossip.Objectives;
 
 namespace Gossip.Federated.Tests;
@@ -41,7 +41,7 @@ internal sealed class Toy
     }
 
     public Federation Federation(FederatedMethod method, ClientDurations times, double horizon, ulong seed = 1, double[]? importance = null) =>
-        Nodes.Federated.Federation.ForHorizon(method, Objectives, times, horizon, seed, importance);
+        Nodes.Engines.Federated.Federation.ForHorizon(method, Objectives, times, horizon, seed, importance);
 
     public static SequentialFederation Run(Federation federation) => new(federation, FederationState.Start(federation));
 }

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Gossip.Nodes.Actors;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Reports;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Gossip.Nodes.Tests;
@@ -38,7 +39,7 @@ public sealed class The_actor_skeleton
     [Fact]
     public void Frees_a_place_in_the_inbox_and_tells_how_long_a_check_has_waited()
     {
-        Live.Inbox inbox = new(1);
+        Actors.Inbox inbox = new(1);
         Diary nodes = new(inbox);
         (inbox.Admits(), inbox.Admits()).ShouldBe((true, false));
         nodes.Receive(new Arrival(Inbox.Header(), [1, 2]));
@@ -50,7 +51,7 @@ public sealed class The_actor_skeleton
         nodes.Heard.ShouldBe(["2 numbers", "check after 2 s"]);
     }
 
-    private sealed class Diary(Live.Inbox inbox) : NodeBehaviour(inbox)
+    private sealed class Diary(Actors.Inbox inbox) : NodeBehaviour(inbox)
     {
         public List<string> Heard { get; } = [];
 

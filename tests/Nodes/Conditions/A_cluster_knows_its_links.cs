@@ -1,10 +1,12 @@
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.Simulated;
+using Gossip.Nodes.Engines.State;
 using Gossip.Nodes.Engines.Timing;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests.Conditions;
 

@@ -1,5 +1,6 @@
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Engines.Simulated;
+using Gossip.Nodes.Engines.State;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests.Conditions;
@@ -149,7 +150,7 @@ public class A_cluster_watches_itself
         run.Run(19);
         double[] before = SimulatedCluster.EstimateOf(run.Alive.First());
         run.Run(20);
-        players.Nodes.ShouldAllBe(node => ((Live.ILiveState)node.Objective).RoundsLeft == 0);
+        players.Nodes.ShouldAllBe(node => ((ILiveState)node.Objective).RoundsLeft == 0);
         // Its own optimum has the intercept 2.5, and its old checkpoint is a quarter of the mean.
         SimulatedCluster.EstimateOf(run.Alive.First())[0].ShouldBe(0.75 * before[0] + 0.25 * checkpoint[0], 0.15);
         run.Underweighted.ShouldBe([3]);

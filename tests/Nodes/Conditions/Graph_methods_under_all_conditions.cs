@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.State;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests.Conditions;

@@ -4,13 +4,15 @@ using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.OnGraph;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
-using Gossip.Objectives;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.State;
 using Gossip.Sdp;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests.Conditions;
 

@@ -1,6 +1,6 @@
 using Gossip.Core;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Topology;
 

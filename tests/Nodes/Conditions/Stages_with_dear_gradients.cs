@@ -1,5 +1,6 @@
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Topology;
 

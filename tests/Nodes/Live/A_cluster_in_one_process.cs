@@ -1,5 +1,7 @@
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

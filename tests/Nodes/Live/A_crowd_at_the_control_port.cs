@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.OnGraph;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Engines.Simulated;
 
 namespace Gossip.Nodes.Tests;
 

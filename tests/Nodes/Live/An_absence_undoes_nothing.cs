@@ -2,8 +2,9 @@ using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
 using Gossip.Methods.Proximal;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Objectives;
+using Gossip.Objectives.Terms;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests;

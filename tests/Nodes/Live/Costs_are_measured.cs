@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Gossip.Cluster.Tests;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Sdp;
 using Gossip.Topology;
 

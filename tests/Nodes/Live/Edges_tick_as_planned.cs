@@ -1,4 +1,5 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Nodes.Cluster.Reports;
 using MathNet.Numerics.Distributions;
 
 namespace Gossip.Nodes.Tests;

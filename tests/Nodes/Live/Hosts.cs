@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
-using Gossip.Core;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

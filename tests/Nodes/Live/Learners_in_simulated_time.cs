@@ -1,8 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Online;
+using Gossip.Methods.Online.Domains;
+using Gossip.Nodes.Engines.Online;
+using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
 using Gossip.Topology;
 

@@ -4,9 +4,8 @@ using System.Net.Sockets;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Objectives.Programs;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 
@@ -93,7 +95,7 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
         foreach (int node in nodes)
         {
             ImmutableArray<uint> alone = [.. Enumerable.Range(0, Nodes).Select(each => each == node ? incarnation : 0)];
-            _nodes[node] = new(node, new Objectives.RemoteObjective(1), _planner.Of(alone), this) { SharesModel = adopts };
+            _nodes[node] = new(node, new RemoteObjective(1), _planner.Of(alone), this) { SharesModel = adopts };
         }
         MembershipView epoch = _planner.Of([.. _incarnations]);
         foreach (LiveNode node in _nodes.Values)

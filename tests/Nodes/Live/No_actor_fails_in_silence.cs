@@ -1,10 +1,11 @@
 using Akka.Actor;
 using Akka.Event;
 using Gossip.Nodes.Actors;
-using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.OnGraph;
 using Gossip.Objectives;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

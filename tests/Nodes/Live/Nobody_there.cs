@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

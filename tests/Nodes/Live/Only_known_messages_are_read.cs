@@ -3,7 +3,7 @@ using Akka.Configuration;
 using Akka.Dispatch.SysMsg;
 using Akka.Serialization;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 
@@ -13,7 +13,7 @@ public class Only_known_messages_are_read
     [Fact]
     public async Task Of_all_that_Akka_can_write()
     {
-        using Cluster.Connections.Switchboard board = new(new() { Identity = "own" });
+        using Switchboard board = new(new() { Identity = "own" });
         using ActorSystem own = new AkkaCluster(new() { Name = "own", Nodes = [0] }, new([0], 1), board).System;
         using ActorSystem other = ActorSystem.Create("other", ConfigurationFactory.ParseString("akka { stdout-loglevel = OFF, loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }"));
         IInternalActorRef somebody = (IInternalActorRef)other.DeadLetters;

@@ -2,10 +2,12 @@ using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
 using Gossip.Methods.Proximal;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
+using Gossip.Objectives.Terms;
 using Gossip.Topology;
+using Gossip.Topology.Spectra;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,5 +1,6 @@
 using CsCheck;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,9 +1,9 @@
 using System.Reflection;
 using Akka.Actor;
 using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.OnGraph;
 using Gossip.Nodes.Cluster.Process;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Nodes.Tests;
 

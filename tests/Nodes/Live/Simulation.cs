@@ -1,12 +1,17 @@
 using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.OnGraph;
 using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.State;
 using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
 using Gossip.Objectives;
+using Gossip.Objectives.Terms;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Tests;
 

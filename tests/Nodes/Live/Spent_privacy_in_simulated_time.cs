@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Nodes.Tests;
 

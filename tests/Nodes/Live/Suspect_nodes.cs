@@ -1,4 +1,7 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.State;
 
 namespace Gossip.Nodes.Tests;
 

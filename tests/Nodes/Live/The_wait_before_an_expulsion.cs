@@ -1,4 +1,4 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Membership;
 
 namespace Gossip.Nodes.Tests;
 

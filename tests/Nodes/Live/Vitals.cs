@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Vitals;
+using Gossip.Nodes.Cluster.Diagnostics;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Nodes.Tests;
 

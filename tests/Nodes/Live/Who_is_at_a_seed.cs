@@ -1,9 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

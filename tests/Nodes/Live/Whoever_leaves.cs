@@ -1,4 +1,4 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.OnGraph;
 using Gossip.Objectives;
 
 namespace Gossip.Nodes.Tests;

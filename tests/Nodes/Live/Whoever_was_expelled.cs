@@ -1,7 +1,7 @@
 using System.Reflection;
 using Akka.Remote;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.OnGraph;
 using Membership = Akka.Cluster.Cluster;
 
 namespace Gossip.Nodes.Tests;

@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,7 +1,9 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.VirtualTime;
+using Gossip.Nodes.Engines.State;
 using Gossip.Nodes.Virtual;
-using Gossip.Nodes.Wire;
 using Gossip.Objectives;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Virtual;
+using Gossip.Nodes.Cluster.VirtualTime;
+using Gossip.Nodes.Engines.State;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,5 +1,6 @@
 using Gossip.Methods.Online;
-using Gossip.Nodes.Online;
+using Gossip.Methods.Online.Domains;
+using Gossip.Nodes.Engines.Online;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Online.Tests;

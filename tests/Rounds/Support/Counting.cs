@@ -2,9 +2,10 @@ using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Rounds;
 using Gossip.Nodes;
-using Gossip.Nodes.Rounds;
+using Gossip.Nodes.Engines.Rounds;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Topology;
 
 namespace Gossip.Rounds.Tests;

@@ -1,9 +1,9 @@
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Members;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Families.Graphs;
+using Gossip.Hosting.Members;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Families.InCluster;
 
 namespace Gossip.Torch.Tests;
 

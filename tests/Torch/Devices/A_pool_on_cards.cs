@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
+using Gossip.Runs.Config;
 
 namespace Gossip.Torch.Tests;
 
@@ -94,7 +95,7 @@ public sealed class A_pool_on_cards : OnTheStandIn
         return least;
     }
 
-    private static int CountOf(string nodes) => Experiments.Processes.NodeList.Parse(nodes, Nodes, "the deal", null).Count;
+    private static int CountOf(string nodes) => NodeList.Parse(nodes, Nodes, "the deal", null).Count;
 
     private (long First, long Second) Held(char name) =>
         Processes.Counted.GetValueOrDefault(_members[name].Id) is var counters ? (counters.HeldFirst, counters.HeldSecond) : default;

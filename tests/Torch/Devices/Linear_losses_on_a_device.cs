@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Runs.Running;
 
 namespace Gossip.Torch.Tests;
 

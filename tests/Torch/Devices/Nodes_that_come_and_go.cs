@@ -1,10 +1,10 @@
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Processes;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Torch.Devices;
 using Gossip.Torch.LinearLosses;
 

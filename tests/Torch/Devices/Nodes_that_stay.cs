@@ -1,10 +1,11 @@
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Products.Studies;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Runs.Config;
+using Gossip.Runs.Families.Fits;
+using Gossip.Runs.Families.InCluster;
 using ParquetSharp;
 
 namespace Gossip.Torch.Tests;

@@ -1,10 +1,10 @@
 using System.Runtime.InteropServices;
 using Gossip.Core.Messages;
 using Gossip.Experiments;
-using Gossip.Experiments.Running;
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Objectives.Losses;
+using Gossip.Runs.Running;
 using Gossip.Torch.Devices;
 using Gossip.Torch.Rows;
 using TorchSharp;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using Gossip.Experiments;
-using Gossip.Experiments.Tools.Doctor;
+using Gossip.Experiments.Doctor;
 
 namespace Gossip.Torch.Tests;
 

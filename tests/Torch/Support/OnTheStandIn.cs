@@ -1,3 +1,5 @@
+using Gossip.Runs.Running;
+
 namespace Gossip.Torch.Tests;
 
 /// <summary>Tests that read this process's counters, and therefore run alone.</summary>
@@ -24,15 +26,15 @@ public abstract class OnTheStandIn : IDisposable
     }
 
     /// <summary>The model and the summary of an experiment on a device.</summary>
-    private protected (double[] Model, Experiments.Running.Setup Setup) Train(string yaml, string device, params string[] changes)
+    private protected (double[] Model, Setup Setup) Train(string yaml, string device, params string[] changes)
     {
         Experiments.Experiment experiment = Experiments.Experiment.Parse(
             yaml,
             Lab["experiment.yaml"],
             [$"problem.device={device}", .. changes]
         );
-        using Experiments.Running.Setup setup = Experiments.Running.Setup.Of(experiment, new() { Predicts = false });
-        using Experiments.Running.Runnable run = setup.Begin();
+        using Setup setup = Runs.Running.Setup.Of(experiment, new() { Predicts = false });
+        using Runnable run = setup.Begin();
         run.Advance(run.End);
         return ([.. run.Result], setup);
     }

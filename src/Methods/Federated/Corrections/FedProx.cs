@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Corrections;
 
 /// <summary>FedProx (Li et al., MLSys 2020).</summary>
 /// <param name="Proximal">μ; null takes 0.1.</param>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Corrections;
 
 /// <summary>FedSpeed (Sun et al., ICLR 2023).</summary>
 /// <param name="Proximal">1/λ; null takes 0.1, or as much more as stale models need.</param>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Corrections;
 
 /// <summary>The gradient as it is.</summary>
 [Choice("none", "the plain gradient")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Corrections;
 
 /// <summary>
 /// SCAFFOLD (Karimireddy et al., ICML 2020): a client goes along ∇fᵢ + c − cᵢ, where cᵢ is its mean gradient of its last local round and

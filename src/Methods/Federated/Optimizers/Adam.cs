@@ -1,5 +1,5 @@
-using Gossip.Core;
 using System.Runtime.Intrinsics;
+using Gossip.Core;
 
 namespace Gossip.Methods.Federated;
 

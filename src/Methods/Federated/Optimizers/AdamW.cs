@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Optimizers;
 
 /// <summary>AdamW (Loshchilov and Hutter, ICLR 2019): x ← (1 − ηλ)x, and then a step of <see cref="Adam"/>, as in PyTorch.</summary>
 /// <param name="WeightDecay">λ.</param>

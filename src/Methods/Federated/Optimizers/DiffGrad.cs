@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Optimizers;
 
 /// <summary>
 /// diffGrad (Dubey et al., IEEE TNNLS 2020): Adam whose step of each coordinate is multiplied by the friction

@@ -1,7 +1,7 @@
-using Gossip.Core;
 using System.Runtime.Intrinsics;
+using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Optimizers;
 
 /// <summary>v ← βv + g, x −= ηv.</summary>
 /// <param name="Beta">β.</param>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Optimizers;
 
 /// <summary>The program that serves the clients' objectives takes the steps of a local round itself.</summary>
 [Choice("program", "the steps of your own program (loss: process)")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Optimizers;
 
 /// <summary>x −= ηg.</summary>
 [Choice("sgd", "x −= ηg")]

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods.Trust;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Methods.Federated;
 

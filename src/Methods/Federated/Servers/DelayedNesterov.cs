@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Servers;
 
 /// <summary>
 /// Nesterov's momentum for asynchronous clients (Liu et al., "Asynchronous local-SGD training for language modeling", 2024):

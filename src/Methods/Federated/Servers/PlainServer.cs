@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Servers;
 
 /// <summary>x ← x + ηD.</summary>
 [Choice("plain", "adds server-step-size times the aggregated update")]

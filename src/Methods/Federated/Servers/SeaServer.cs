@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods.Online;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Servers;
 
 /// <summary>Optimistic mirror descent that plays the models: to it −D is the gradient of a round.</summary>
 [Choice("sea-omd", "optimistic mirror descent along the aggregated updates")]

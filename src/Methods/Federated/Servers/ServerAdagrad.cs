@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Servers;
 
 /// <summary>FedAdagrad: v ← v + D², β₁ = 0. Its steps become shorter for ever.</summary>
 [Choice("adagrad", "step sizes from the sum of squared updates (FedAdagrad, Reddi et al., 2021)")]

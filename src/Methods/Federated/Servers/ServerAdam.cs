@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Servers;
 
 /// <summary>FedAdam: v ← β₂v + (1 − β₂)D².</summary>
 /// <param name="Beta">β₁.</param>

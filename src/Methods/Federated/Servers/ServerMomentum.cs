@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Servers;
 
 /// <summary>FedAvgM (Hsu et al., 2019): b ← βb + D, x ← x + ηb.</summary>
 /// <param name="Beta">β.</param>

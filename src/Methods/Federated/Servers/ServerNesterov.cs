@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Servers;
 
 /// <summary>Nesterov's momentum, as in DiLoCo (Douillard et al., 2023): b ← βb + D, x ← x + η(D + βb).</summary>
 /// <param name="Beta">β.</param>

@@ -1,4 +1,5 @@
 using Gossip.Objectives;
+using Gossip.Objectives.Programs;
 
 namespace Gossip.Methods.Federated;
 

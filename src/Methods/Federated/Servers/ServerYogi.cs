@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Servers;
 
 /// <summary>FedYogi: v ← v − (1 − β₂)D² sign(v − D²), which follows smaller squares more slowly than FedAdam's.</summary>
 /// <param name="Beta">β₁.</param>

@@ -2,7 +2,7 @@ using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods.Trust;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Sums;
 
 /// <summary>The sum of <see cref="ClientPrivacy"/>. It keeps the releases of each client, the logarithm of the clip's growth, and the count of short updates.</summary>
 internal sealed class PrivateSum(ServerState state, ClientPrivacy privacy, Noise noise, double largestWeight, ClientSampling sampling) : RoundSum(state)

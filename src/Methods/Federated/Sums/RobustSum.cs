@@ -1,6 +1,6 @@
 using Gossip.Methods.Trust;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Sums;
 
 /// <summary>(Σω)·rule(δ). It keeps the last result, the updates of the open round, and the number of rounds below the rule's quorum, which change nothing.</summary>
 internal sealed class RobustSum(ServerState state, Aggregator rule, Func<double[]> importance) : RoundSum(state)

@@ -1,4 +1,4 @@
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Sums;
 
 /// <summary>How a round's updates become <see cref="ServerState.Sum"/>: here as Σ ωᵢδᵢ. Other sums keep what they need in <see cref="ServerState.Kept"/>.</summary>
 internal class RoundSum(ServerState state)

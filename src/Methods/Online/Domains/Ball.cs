@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Domains;
 
 /// <summary>|x| ≤ R.</summary>
 /// <param name="Radius">R.</param>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Domains;
 
 /// <summary>low ≤ xₖ ≤ high for every k.</summary>
 /// <param name="Low">The least of each coordinate.</param>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Domains;
 
 /// <summary>Σ bₖxₖ² ≤ R², the ball of a norm with weights b.</summary>
 [Choice("ellipsoid", "a ball in a weighted norm")]

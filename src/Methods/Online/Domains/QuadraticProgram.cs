@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Domains;
 
 /// <summary>
 /// The point of a domain where a quadratic is least. If the quadratic is least inside, one linear system finds it. Else Newton's method follows the

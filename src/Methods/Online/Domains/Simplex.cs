@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Domains;
 
 /// <summary>xₖ ≥ 0, Σ xₖ = s: probabilities, or shares of a budget.</summary>
 [Choice("simplex", "probabilities, or fractions of a budget")]

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
+using Gossip.Methods.Online.Domains;
 
 namespace Gossip.Methods.Online;
 

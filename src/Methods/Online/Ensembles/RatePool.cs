@@ -1,4 +1,4 @@
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Ensembles;
 
 /// <summary>The steps of an ensemble, each twice the one before.</summary>
 internal static class RatePool

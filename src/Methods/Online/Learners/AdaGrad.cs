@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Learners;
 
 /// <summary>AdaGrad (Duchi, Hazan and Singer, JMLR 2011).</summary>
 [Choice("adagrad", "step sizes from past gradients (Duchi et al., 2011)")]

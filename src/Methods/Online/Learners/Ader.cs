@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Learners;
 
 /// <summary>Two layers without hints, see <see cref="Sea.Ader"/>.</summary>
 [Choice("ader", "an ensemble without hints, for a moving optimum (Zhang, Lu and Zhou, 2018)")]

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods.Online.Domains;
 
 namespace Gossip.Methods.Online;
 

@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Methods.Online;
 
 /// <summary>When learners on a graph play and exchange.</summary>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Learners;
 
 /// <summary>The optimistic leader of strongly convex losses (Sachs et al., NeurIPS 2022).</summary>
 [Choice("oftl", "optimistic FTL for strongly convex losses (Sachs et al., 2022)")]

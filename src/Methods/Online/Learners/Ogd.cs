@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Learners;
 
 /// <summary>Online gradient descent (Zinkevich, ICML 2003).</summary>
 [Choice("ogd", "online gradient descent (Zinkevich, 2003)")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Learners;
 
 /// <summary>The optimistic regularised leader (Sachs et al., NeurIPS 2022).</summary>
 [Choice("optimistic-ftrl", "optimistic FTRL; on the simplex, optimistic Hedge (Sachs et al., 2022)")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Learners;
 
 /// <summary>The two-layer ensemble, see <see cref="Sea.TwoLayers"/>.</summary>
 [Choice("sea-ensemble", "an ensemble with hints, for a moving optimum (Chen et al., 2024)")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Learners;
 
 /// <summary>Optimistic online mirror descent (Chen et al., JMLR 2024), see <see cref="Sea"/>.</summary>
 [Choice("sea-omd", "optimistic mirror descent for stochastic to adversarial losses (Chen et al., 2024)")]

@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Methods.Online;
 
 /// <summary>What learners on a graph share.</summary>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Maps;
 
 /// <summary>Steps of their own for every coordinate, projected in the norm that they are steepest in.</summary>
 internal sealed class DiagonalGeometry(Domain domain, int dimension, double diameter) : Geometry

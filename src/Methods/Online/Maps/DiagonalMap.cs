@@ -1,4 +1,6 @@
-namespace Gossip.Methods.Online;
+using Gossip.Methods.Online.Domains;
+
+namespace Gossip.Methods.Online.Maps;
 
 /// <summary>
 /// ½ Σ aₖxₖ² with aₖ = √(2 Σ_s (g_s − M_s)ₖ²)/D, the present gradient counted: AdaGrad coordinate by coordinate (Duchi, Hazan and

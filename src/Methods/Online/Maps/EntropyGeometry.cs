@@ -1,7 +1,7 @@
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Maps;
 
 /// <summary>xₖ ∝ fromₖ exp(−η·directionₖ): exponentiated gradients, on the simplex.</summary>
 internal sealed class EntropyGeometry(int dimension) : Geometry

@@ -1,4 +1,4 @@
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Maps;
 
 /// <summary>Π(from − η·direction).</summary>
 internal sealed class EuclideanGeometry(Domain domain, int dimension) : Geometry

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Maps;
 
 /// <summary>Writes a matrix's product with x.</summary>
 internal delegate void Product(ReadOnlySpan<double> x, Span<double> to);

@@ -1,3 +1,6 @@
+using Gossip.Methods.Online.Domains;
+using Gossip.Methods.Online.Maps;
+
 namespace Gossip.Methods.Online;
 
 /// <summary>The distance that steps are measured in: what "near the anchor" means.</summary>

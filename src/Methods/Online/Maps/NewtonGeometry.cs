@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
 
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Maps;
 
 /// <summary>
 /// from − ηA⁻¹·direction, projected onto a ball in the norm of A. Only B = A⁻¹ is kept, changed by rank one a round (Sherman and

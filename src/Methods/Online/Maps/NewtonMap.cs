@@ -1,4 +1,6 @@
-namespace Gossip.Methods.Online;
+using Gossip.Methods.Online.Domains;
+
+namespace Gossip.Methods.Online.Maps;
 
 /// <summary>
 /// ½xᵀA_t x with A_t = εI + (β/2) Σ_{s&lt;t} g_s g_sᵀ: online Newton steps for exp-concave losses (Hazan, Agarwal and Kale, 2007).

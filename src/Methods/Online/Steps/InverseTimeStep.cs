@@ -1,4 +1,4 @@
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Steps;
 
 /// <summary>
 /// η_t = c/(t − s). For λ-strongly convex losses c = 2/λ with hints, 1/λ without; 1/(λ(t − 1)) makes <see cref="Centering.Mean"/> the

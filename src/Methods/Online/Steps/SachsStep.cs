@@ -1,4 +1,4 @@
-namespace Gossip.Methods.Online;
+namespace Gossip.Methods.Online.Steps;
 
 /// <summary>
 /// η_t/2 with η_t = D²/(ν + Σ_{s&lt;t} η_s‖g_s − M_s‖²): what the optimistic regularised leader of Sachs et al. (2022, theorem 5), whose

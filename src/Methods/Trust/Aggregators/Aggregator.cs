@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods.Trust.Aggregators;
 
 namespace Gossip.Methods.Trust;
 

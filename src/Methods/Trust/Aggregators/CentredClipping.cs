@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Aggregators;
 
 /// <summary>c ← c + mean shorten(vᵢ − c, τ), from the last round's c (Karimireddy, He and Jaggi, ICML 2021).</summary>
 [Choice("centred", "the mean of the updates, clipped around the last round's result (Karimireddy et al., 2021)")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Aggregators;
 
 /// <summary>argmin Σ wᵢ|z − vᵢ|, by Weiszfeld's iteration from the median of each coordinate.</summary>
 [Choice("geometric", "the point with the least sum of distances to the updates (Pillutla et al., 2022)")]

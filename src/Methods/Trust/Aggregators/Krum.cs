@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Aggregators;
 
 /// <summary>The update with the least weighted sum of squared distances to its n − f − 2 nearest others (Blanchard et al., NeurIPS 2017).</summary>
 [Choice("krum", "the update that is closest to its nearest others (Blanchard et al., 2017)")]

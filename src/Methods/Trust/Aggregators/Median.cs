@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Aggregators;
 
 /// <summary>Per coordinate, the value with at most half of the weight on either side, or the mean of two such values.</summary>
 [Choice("median", "the median of each coordinate (Yin et al., 2018)")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Aggregators;
 
 /// <summary>The mean of the n − f updates that <see cref="Krum"/> ranks best.</summary>
 [Choice("multi-krum", "the mean of the updates that krum ranks best (Blanchard et al., 2017)")]

@@ -1,4 +1,4 @@
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Aggregators;
 
 /// <summary>Each update becomes the mean of the n − f nearest, itself included (Allouah et al., AISTATS 2023).</summary>
 internal static class NearestNeighbours

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Aggregators;
 
 /// <summary>Per coordinate, the mean without the f least and the f greatest (Yin, Chen, Ramchandran and Bartlett, ICML 2018). With weights, each end loses the weight of the f heaviest.</summary>
 [Choice("trimmed", "per coordinate, the mean without the smallest and largest values (Yin et al., 2018)")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Attacks;
 
 /// <summary>An update of equal numbers, or the receiver's own message plus these.</summary>
 [Choice("constant", "the same number in every coordinate")]

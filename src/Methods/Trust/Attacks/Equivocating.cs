@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Attacks;
 
 /// <summary>±value in each coordinate, with signs that differ from receiver to receiver.</summary>
 [Choice("equivocating", "pulls each neighbour in another direction")]

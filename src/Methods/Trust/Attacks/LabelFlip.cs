@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Attacks;
 
 /// <summary>A node that follows the protocol with wrong data.</summary>
 [Choice("label-flip", "learns from turned labels")]

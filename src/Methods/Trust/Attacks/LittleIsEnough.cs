@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Attacks;
 
 /// <summary>mean − z·deviation (Baruch, Baruch and Goldberg, NeurIPS 2019). The paper's formula for z gives 0 for 2 liars of 10, so z is given.</summary>
 [Choice("little-is-enough", "the honest mean, shifted by a few standard deviations (Baruch et al., 2019)")]

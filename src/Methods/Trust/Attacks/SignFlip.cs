@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Attacks;
 
 /// <summary>−k times the honest mean. Below k = (n − f)/f it only shortens the step of a plain mean.</summary>
 [Choice("sign", "a multiple of the honest mean, turned around")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Attacks;
 
 /// <summary>A node that takes and never gives.</summary>
 [Choice("silent", "contributes nothing: an update of zeros, or the receiver's own message")]

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Attacks;
 
 /// <summary>A node that holds rounds up, or sends stale updates.</summary>
 [Choice("slow", "honest, but takes many times as long")]

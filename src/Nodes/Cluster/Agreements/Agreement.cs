@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Cluster.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Agreements;
 

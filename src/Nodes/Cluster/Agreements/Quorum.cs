@@ -1,5 +1,4 @@
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Nodes.Cluster.Agreements;
 

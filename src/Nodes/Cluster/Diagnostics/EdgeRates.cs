@@ -1,6 +1,6 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
-namespace Gossip.Nodes.Vitals;
+namespace Gossip.Nodes.Cluster.Diagnostics;
 
 /// <summary>How often edges really exchange, per unit of time, over the last <paramref name="looks"/> reports of their processes.</summary>
 internal sealed class EdgeRates(int looks)

@@ -1,6 +1,6 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Process;
 
-namespace Gossip.Nodes.Vitals;
+namespace Gossip.Nodes.Cluster.Diagnostics;
 
 /// <summary>
 /// The health of a process of a cluster, from before it has read its data until it ends, for probes: has it started, is it alive, and

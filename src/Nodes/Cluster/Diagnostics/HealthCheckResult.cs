@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Gossip.Nodes.Vitals;
+namespace Gossip.Nodes.Cluster.Diagnostics;
 
 /// <summary>What a probe of a process's health finds.</summary>
 /// <param name="IsOk">Whether all is well, as far as the probe looks.</param>

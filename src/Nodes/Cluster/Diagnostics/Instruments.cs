@@ -1,9 +1,9 @@
 using System.Diagnostics.Metrics;
 using System.Globalization;
-using Gossip.Core;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Nodes.Cluster.Reports;
 
-namespace Gossip.Nodes.Vitals;
+namespace Gossip.Nodes.Cluster.Diagnostics;
 
 /// <summary>
 /// The metrics of a process, read off its <see cref="StatusSampler"/> when somebody collects them: nothing is counted twice and an event costs

@@ -1,6 +1,8 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Vitals;
+namespace Gossip.Nodes.Cluster.Diagnostics;
 
 /// <summary>
 /// Feels the pulse of a process once a second: asks its nodes where they stand, through their mailboxes as everybody does, and
@@ -20,7 +22,7 @@ internal sealed class StatusSampler : IDisposable
     public StatusSampler(ProcessHost host)
     {
         (Host, _at) = (host, host.Platform.GetTimestamp());
-        Cluster.Wire.Background.Start("asking the nodes for their health", Feel(_stop.Token), host.Notice);
+        Background.Start("asking the nodes for their health", Feel(_stop.Token), host.Notice);
     }
 
     /// <summary>The last answer; null before the first.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Gossip.Nodes.Cluster;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// How a process gets into the cluster, as a state machine: it is told who says what and when, in seconds, and knows no clock, thread or socket.

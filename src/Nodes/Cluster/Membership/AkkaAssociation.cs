@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using Akka.Actor;
 using Akka.Remote.Transport;
 using Google.Protobuf;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Cluster.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

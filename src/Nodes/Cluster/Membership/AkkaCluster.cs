@@ -1,8 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Actors;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Live;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

@@ -3,13 +3,10 @@ using System.Net;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
-using Gossip.Nodes.Cluster;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// The way into the cluster: carries what a process's <see cref="Admission"/> asks and is answered, and does with Akka's membership what that says.

@@ -1,9 +1,7 @@
 using Akka.Configuration;
-using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
-using Gossip.Nodes.Cluster.Membership;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>The settings of the actor system that a process of the cluster runs in.</summary>
 internal static class ClusterConfig
@@ -43,9 +41,9 @@ internal static class ClusterConfig
     public static Config Of(HostOptions options, MemberRoles roles) => ConfigurationFactory.ParseString($$"""
         akka {
           loglevel = WARNING
-          loggers = ["Gossip.Nodes.Live.NoticeLogger, Gossip.Nodes"]
+          loggers = ["Gossip.Nodes.Cluster.Membership.NoticeLogger, Gossip.Nodes"]
           stdout-loglevel = OFF
-          stdout-logger-class = "Gossip.Nodes.Live.SilentLogger, Gossip.Nodes"
+          stdout-logger-class = "Gossip.Nodes.Cluster.Membership.SilentLogger, Gossip.Nodes"
           # a logger that starts late on a busy machine would be replaced by one that prints
           logger-startup-timeout = 10m
           log-dead-letters = off
@@ -59,9 +57,9 @@ internal static class ClusterConfig
             provider = cluster
             guardian-supervisor-strategy = "Gossip.Nodes.Actors.GuardianStrategy, Gossip.Nodes"
             serializers {
-              akka-cluster = "Gossip.Nodes.Live.MembershipSerializer, Gossip.Nodes"
-              akka-containers = "Gossip.Nodes.Live.SelectionSerializer, Gossip.Nodes"
-              {{string.Concat(Refused.Select(name => $"{name} = \"Gossip.Nodes.Live.RefusingSerializer, Gossip.Nodes\"\n"))}}
+              akka-cluster = "Gossip.Nodes.Cluster.Membership.MembershipSerializer, Gossip.Nodes"
+              akka-containers = "Gossip.Nodes.Cluster.Membership.SelectionSerializer, Gossip.Nodes"
+              {{string.Concat(Refused.Select(name => $"{name} = \"Gossip.Nodes.Cluster.Membership.RefusingSerializer, Gossip.Nodes\"\n"))}}
             }
           }
           remote {

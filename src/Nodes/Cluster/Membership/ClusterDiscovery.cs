@@ -1,10 +1,9 @@
 using Gossip.Core;
-using Gossip.Nodes.Cluster;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// The way to a running cluster for somebody who knows the addresses that its processes give each other as seeds: asks them what they

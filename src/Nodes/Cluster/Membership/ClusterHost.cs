@@ -3,13 +3,11 @@ using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
-using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
-using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// A process of a cluster: its lane, its way into the membership and out of it, and back when the rest of the cluster has gone on without it. What it

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Cluster;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Akka.Cluster;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Churn;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Membership;
 
@@ -14,7 +13,7 @@ namespace Gossip.Nodes.Cluster.Membership;
 /// <param name="cluster">The incarnation of the member that deals.</param>
 /// <param name="platform">Its clock.</param>
 /// <param name="record">The failures of the machines so far.</param>
-internal sealed class Dealer(int nodes, ICluster cluster, Wire.Platform platform, TrackRecord record)
+internal sealed class Dealer(int nodes, ICluster cluster, Platform platform, TrackRecord record)
 {
     /// <summary>How long machines are awaited that start together.</summary>
     private const double Gathering = 2;

@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using Akka.Cluster;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

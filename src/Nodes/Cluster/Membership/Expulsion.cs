@@ -1,7 +1,6 @@
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Churn;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

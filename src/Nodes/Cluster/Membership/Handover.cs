@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

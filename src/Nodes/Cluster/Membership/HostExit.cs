@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>Why a process ends: its exit code, and one line for people.</summary>
 internal sealed record HostExit(int Code, string Line)

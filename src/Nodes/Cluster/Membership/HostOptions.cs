@@ -1,13 +1,11 @@
-using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Churn;
-using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Vitals;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Live;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>Where a process of the cluster listens, whom it knows, and how patient it is.</summary>
 internal sealed record HostOptions

@@ -1,8 +1,7 @@
 using Akka.Actor;
-using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>A process that wants to be let into a cluster, and then takes part in it.</summary>
 internal interface ICandidate

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>A process's place in a cluster, as its <see cref="Admission"/> sees and changes it.</summary>
 internal interface IMembership

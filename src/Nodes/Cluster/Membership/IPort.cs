@@ -1,6 +1,5 @@
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Akka.Actor;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// What processes say to each other before they are members of one cluster, as one line of text: a version, the digest of

@@ -3,10 +3,9 @@ using System.Globalization;
 using System.Text;
 using Akka.Actor;
 using Akka.Cluster;
-using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// What a member of the cluster says of itself, in the roles that Akka.Cluster spreads with the membership: the nodes it

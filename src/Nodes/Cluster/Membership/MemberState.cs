@@ -1,5 +1,5 @@
 using Gossip.Nodes.Cluster.Churn;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster.Serialization;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// What members of the cluster tell each other, and nothing else that Akka's serialiser of that name reads: no orders that somebody is to leave or

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>
 /// How the nodes are shared out over equal processes that differ in their number alone, as a StatefulSet's pods do: in runs of equal

@@ -3,7 +3,7 @@ using Akka.Dispatch;
 using Akka.Event;
 using Gossip.Nodes.Actors;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>Hands Akka's errors to the process's notices; its warnings are about what the cluster mends by itself.</summary>
 internal sealed class NoticeLogger : UntypedActor, IRequiresMessageQueue<ILoggerMessageQueueSemantics>

@@ -5,8 +5,7 @@ using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

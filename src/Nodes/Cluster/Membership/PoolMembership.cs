@@ -8,9 +8,7 @@ using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

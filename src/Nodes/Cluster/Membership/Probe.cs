@@ -1,8 +1,6 @@
 using System.Net.Sockets;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
+using Gossip.Wire.Connections;
 
 namespace Gossip.Nodes.Cluster.Membership;
 

@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Remote.Serialization;
 using Akka.Serialization;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>A message to an actor that is named by its path. One inside another is refused: thousands of them would use up the stack.</summary>
 internal sealed class SelectionSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)

@@ -1,7 +1,7 @@
 using Gossip.Core.Messages;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>A message of another node. It holds the buffer of its numbers until <see cref="Return"/>.</summary>
 internal sealed class Arrival(EdgeHeader header, MessageBuffer numbers)

@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Node;
 

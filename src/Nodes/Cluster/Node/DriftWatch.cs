@@ -94,7 +94,7 @@ internal sealed class DriftWatch(LiveRows rows, bool outlastsAbsences)
     /// <summary>
     /// An era begins, which keeps the pull of some nodes. While one of a long absence is among them, that absence goes on.
     /// </summary>
-    /// <param name="objective">Its <see cref="Live.MembershipView.Objective"/>.</param>
+    /// <param name="objective">Its <see cref="MembershipView.Objective"/>.</param>
     /// <param name="away">These nodes.</param>
     /// <param name="census">What the members bring; null after a stage.</param>
     /// <param name="now">Seconds of the wall clock.</param>

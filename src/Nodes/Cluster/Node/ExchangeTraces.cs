@@ -1,9 +1,8 @@
 using System.Buffers.Binary;
 using System.Diagnostics;
 using Gossip.Core;
-using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Vitals;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>
 /// Exchanges as traces: one span at each end, both in one trace though nothing is sent along, because the trace's name follows from what

@@ -1,7 +1,7 @@
 using Gossip.Core.Messages;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>Takes a node's messages away. They may be lost, come twice, late, and in any order.</summary>
 internal interface IMessageSender

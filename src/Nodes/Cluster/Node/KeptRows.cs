@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Node;
 

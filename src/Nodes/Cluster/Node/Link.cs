@@ -1,10 +1,8 @@
 using Gossip.Core.Messages;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Cluster.Node;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>
 /// One node's end of an edge in real time: it carries the messages of the exchanges, and times them. Times are seconds of the wall clock.

@@ -2,8 +2,7 @@ using Gossip.Core;
 using Gossip.Core.Messages;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.Clocks;
 
 namespace Gossip.Nodes.Cluster.Node;
 

@@ -1,14 +1,14 @@
 using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Cluster;
-using Gossip.Nodes.Cluster.Node;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Objectives.Losses;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>
 /// A node in real time: its rows, its links and its Poisson clocks. It knows no wall clock, thread or socket: its owner moves it from tick to

@@ -3,7 +3,7 @@ using Gossip.Core;
 using Gossip.Core.Messages;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Node;
 

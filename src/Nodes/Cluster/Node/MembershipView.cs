@@ -2,13 +2,12 @@ using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Objectives;
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Objectives.Losses;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>
 /// Who takes part, who talks to whom how often, and the method with the constants that fit. Every process computes it

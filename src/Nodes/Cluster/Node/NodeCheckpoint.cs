@@ -3,9 +3,8 @@ using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Core.Messages;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Cluster.Node;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>
 /// What a node's next life starts from: its estimate x, length d, for a new life begins an era, and behind it what its objective

@@ -1,5 +1,4 @@
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Live;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Cluster.Node;

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>Where a node stands in its era.</summary>
 internal enum NodeState

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Node;
 

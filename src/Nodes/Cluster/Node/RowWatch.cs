@@ -1,5 +1,3 @@
-using Gossip.Nodes.Live;
-
 namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>Tells from the lengths of a node's rows alone whether its run has converged to rounding, or has diverged.</summary>

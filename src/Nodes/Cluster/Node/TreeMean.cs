@@ -1,6 +1,5 @@
 using Gossip.Core;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Node;
 

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>The mean of the last eight durations without the longest. It ignores a single hiccup, and soon forgets a slow start.</summary>
 internal sealed class TrimmedMean

@@ -1,8 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Trust;
+using Gossip.Nodes.Engines.State;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>What a live node does with w = own − theirs besides applying it: it screens and clips, and lies if it is told to. Vectors are padded.</summary>
 internal sealed class Wariness(int node, Distrust? distrust, Screen? screen, int dimension)

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>A maximum that several threads keep.</summary>
 internal static class AtomicMax

@@ -1,5 +1,4 @@
 using Gossip.Nodes.Cluster.Node;
-using Gossip.Nodes.Live;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Cluster.Pacing;

@@ -1,6 +1,6 @@
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Engines.Machines;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Engines.Simulated;
 
 namespace Gossip.Nodes.Cluster.Pacing;
 

@@ -2,8 +2,9 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Akka.Actor;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Engines.Machines;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Engines.Simulated;
 
 namespace Gossip.Nodes.Cluster.Pacing;
 

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Gossip.Core.Messages;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Pacing;
 

@@ -1,6 +1,4 @@
-using Gossip.Nodes.Cluster.Pacing;
-
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>
 /// The time of the method, in units of one expected gradient per node, as a process reads it from its wall clock. The

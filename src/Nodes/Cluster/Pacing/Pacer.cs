@@ -1,5 +1,4 @@
 using Akka.Actor;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Pacing;
 

@@ -1,5 +1,5 @@
-using Gossip.Nodes.Engines.Machines;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.Simulated;
+using Gossip.Nodes.Engines.State;
 
 namespace Gossip.Nodes.Cluster.Pacing;
 

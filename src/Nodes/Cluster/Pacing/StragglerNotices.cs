@@ -1,5 +1,5 @@
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Engines.Simulated;
 using static System.FormattableString;
 
 namespace Gossip.Nodes.Cluster.Pacing;

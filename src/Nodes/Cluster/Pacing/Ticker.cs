@@ -1,5 +1,5 @@
 using Akka.Actor;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Actors;
 
 namespace Gossip.Nodes.Cluster.Pacing;
 

@@ -1,8 +1,9 @@
 using Akka.Actor;
-using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Engines.Simulated;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>
 /// Sets the unit of time of a run with servers, whose clocks follow the wall. Each process needs a unit that has room for its local rounds, and

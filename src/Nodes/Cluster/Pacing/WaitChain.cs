@@ -1,5 +1,5 @@
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Pacing;
 

@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Process;
 

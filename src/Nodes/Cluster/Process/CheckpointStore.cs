@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using Gossip.Core;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
 
 namespace Gossip.Nodes.Cluster.Process;
 

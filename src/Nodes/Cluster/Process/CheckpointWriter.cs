@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Gossip.Nodes.Cluster.Node;
-using Gossip.Nodes.Cluster.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
 /// Has checkpoints written, and knows how old the last ones are. A disk that is full or gone does not end the run: it is told once,

@@ -1,9 +1,8 @@
 using Akka.Actor;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Cluster.Process;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>A host that keeps the orders in force.</summary>
 internal interface IOrderKeeper

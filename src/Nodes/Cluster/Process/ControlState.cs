@@ -1,6 +1,7 @@
 using System.Globalization;
+using Gossip.Nodes.Cluster.Reports;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
 /// All that a cluster was ordered to do, in force at every process that has heard of it. On each of the two matters, whether it runs

@@ -3,7 +3,6 @@ using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Process;
 

@@ -1,12 +1,11 @@
 using Akka.Actor;
 using Akka.Cluster;
-using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
 /// A process's eye on the cluster in real time: finds the way in, and watches who is there. Every process has one and none is

@@ -2,9 +2,12 @@ using System.Collections.Immutable;
 using Akka.Actor;
 using Gossip.Core.Messages;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Wire;
+using Inbox = Gossip.Nodes.Actors.Inbox;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>Carries messages of this process's nodes: to each other by reference, to other processes on the lane.</summary>
 internal sealed class MessageSender(Transport lane, bool rounds) : IMessageSender

@@ -7,13 +7,13 @@ using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Cluster.Process;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Objectives.Programs;
+using Gossip.Wire;
+using Inbox = Gossip.Nodes.Actors.Inbox;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>A process of a cluster in real time, with its clock, its checkpoints and the orders in force. What its nodes do is said by who derives from it.</summary>
 internal abstract class ProcessHost : ClusterHost, IOrderKeeper

@@ -1,6 +1,7 @@
 using Gossip.Core;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Process;
 

@@ -1,6 +1,6 @@
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Nodes.Cluster.Process;
 

@@ -1,4 +1,4 @@
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Node;
 
 namespace Gossip.Nodes.Cluster.Reports;
 

@@ -1,11 +1,9 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
-using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>
 /// Looks at a cluster from outside, through the lane of any of its processes, with the same secret or certificate as they.

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>Where an edge stands, seen from the end with the lower number.</summary>
 /// <param name="Peer">The other end.</param>

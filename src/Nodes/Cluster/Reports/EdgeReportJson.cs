@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>An edge as a short array of JSON, since control messages are of limited length and complete graphs have many: what is measured in six digits, null for NaN.</summary>
 internal sealed class EdgeReportJson : JsonConverter<EdgeReport>

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
+using Gossip.Nodes.Cluster.Node;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>Where a node stands.</summary>
 /// <param name="Node">Its number.</param>

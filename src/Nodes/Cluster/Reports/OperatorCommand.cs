@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>
 /// What somebody outside asks of a running cluster, through any of its processes: see <see cref="ClusterClient.Tell"/>.

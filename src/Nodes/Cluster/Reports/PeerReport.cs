@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>Where one training loop of a process stands.</summary>
 /// <param name="Name">Its name.</param>

@@ -1,5 +1,4 @@
 using Gossip.Nodes.Cluster.Churn;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Reports;
 

@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>Where a process of the cluster stands.</summary>
 /// <param name="Name">Its name.</param>

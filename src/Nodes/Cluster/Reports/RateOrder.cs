@@ -3,7 +3,7 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>
 /// Rates that a running cluster is to take, as one line of text: nothing for the experiment's own, <c>uniform</c>, <c>optimal</c>, or

@@ -1,12 +1,9 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
-using Gossip.Nodes.Cluster;
-using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>Answers questions about a process that come in on its lane, and takes orders. Only peers that the lane has let in can ask.</summary>
 internal sealed class ReportHandler

@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Sums;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Reports;
 

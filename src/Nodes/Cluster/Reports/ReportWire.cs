@@ -1,8 +1,7 @@
 using System.Text.Json;
-using Gossip.Nodes.Cluster.Reports;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>Questions to a process and its answers, as JSON in control messages.</summary>
 internal sealed record ReportWire

@@ -2,9 +2,8 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Gossip.Core;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated.Live;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>Where a federated server stands, as far as the processes that keep its state know it too.</summary>
 /// <param name="Term">The term of its holder, as processes name it.</param>

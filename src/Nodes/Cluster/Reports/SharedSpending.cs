@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>
 /// The privacy that each node has spent, as the members of a cluster remember it. A node that moves to another process gets its count from them.

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>An upper bound of the privacy that a node has spent, wherever it has run.</summary>
 /// <param name="Releases">Its noisy sums.</param>

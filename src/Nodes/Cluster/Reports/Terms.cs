@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>
 /// Terms are numbered, and named after whoever asked for them: 24 bits of the number, and 40 that follow from the process and its life. So two

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Nodes.Cluster.Server;
 

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>What the server's book says of a client.</summary>
 /// <param name="Assigned">The number of the local round that it was given last; −1 before the first.</param>

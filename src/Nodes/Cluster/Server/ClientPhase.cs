@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>Where a client's last local round stands.</summary>
 internal enum ClientPhase

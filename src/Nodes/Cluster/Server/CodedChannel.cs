@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// One end of a series of vectors, each sent as its compressed difference from the one before. A message begins with the hash of the message

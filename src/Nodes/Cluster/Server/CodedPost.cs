@@ -1,9 +1,9 @@
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Cluster.Server;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// Compresses the models and updates that a process sends, and expands those that it receives. A receiver that lacks the reference of a code, as

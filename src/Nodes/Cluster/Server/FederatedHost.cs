@@ -4,13 +4,14 @@ using Gossip.Core;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Cluster.Server;
-using Gossip.Nodes.Federated.Secure;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
-using Inbox = Gossip.Nodes.Live.Inbox;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Nodes.Engines.Federated.Secure;
+using Gossip.Wire;
+using Inbox = Gossip.Nodes.Actors.Inbox;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// A process of a federated run in real time: its clients, and the server while it is the oldest process that lives.

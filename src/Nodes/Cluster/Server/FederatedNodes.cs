@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Federated;
-using Gossip.Nodes.Federated.Live;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Nodes.Cluster.Server;
 

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>Told by the process that holds the server, on its actor's thread, what it does.</summary>
 /// <param name="Began">A term has begun here.</param>

@@ -4,10 +4,10 @@ using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>A federated process's eye on the cluster: tells who is there, the oldest first.</summary>
 internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<MemberList, IReadOnlyList<Member>> enter) : MembershipListener(host, cluster)

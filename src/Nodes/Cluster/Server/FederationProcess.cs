@@ -1,8 +1,7 @@
-using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// A process of a federated run in real time as a state machine: its clients, what it keeps for whoever holds the server, and the

@@ -1,4 +1,6 @@
-namespace Gossip.Nodes.Federated.Live;
+using Gossip.Nodes.Engines.State;
+
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>Whom the server's holder tells what it does.</summary>
 internal sealed record LeaderCallbacks
@@ -13,5 +15,5 @@ internal sealed record LeaderCallbacks
     public UpdateRecorder? Counted { get; init; }
 
     /// <summary>What judges updates; null for nothing.</summary>
-    public Nodes.Live.Screen? Screen { get; init; }
+    public Screen? Screen { get; init; }
 }

@@ -1,7 +1,6 @@
-using Gossip.Nodes.Cluster;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// A process on its way to hold the server: it asks all members for their promise not to listen to earlier terms, and for the

@@ -1,9 +1,8 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Cluster.Server;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// The server while a process holds it: takes updates, ends rounds, hands out models. Whatever it decides becomes a version of its

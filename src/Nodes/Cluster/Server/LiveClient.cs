@@ -1,9 +1,7 @@
 using Gossip.Core;
-using Gossip.Nodes.Cluster.Server;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// A client in real time. It takes one model after another, and keeps what it has made of it until the server says that it is

@@ -1,4 +1,7 @@
-namespace Gossip.Nodes.Federated.Live;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Wire;
+
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>What all processes of a federated run in real time agree on.</summary>
 internal sealed record LiveFederation
@@ -28,7 +31,7 @@ internal sealed record LiveFederation
     internal bool SharesModels => Federation is { Dimension: >= Cluster.Server.StateChanges.BlockLength, Compression: null, Method.Local.Correction.HasControls: false };
 
     /// <summary>Times the answers to updates or to versions. Nothing is sent again before three vectors could have crossed a slow link, since each repeat costs that much.</summary>
-    internal Nodes.Live.RoundTrip NewRoundTrip()
+    internal RoundTrip NewRoundTrip()
     {
         const double NumbersPerSecond = 1e7;
         double seconds = 3.0 * Federation.Dimension / NumbersPerSecond;

@@ -1,6 +1,7 @@
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// A process's part in there being one server: the oldest member holds it, in a term that is greater than every one before. It

@@ -3,7 +3,7 @@ using Gossip.Core;
 using Gossip.Methods.Trust;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Nodes.Cluster.Server;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>A process in the cluster.</summary>
 /// <param name="Seat">The lowest of its clients, which it is addressed by.</param>

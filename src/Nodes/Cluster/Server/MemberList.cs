@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>Who is in the cluster, as one process sees it, the oldest member first. All processes agree on the order.</summary>
 /// <param name="Members">The members that have clients.</param>

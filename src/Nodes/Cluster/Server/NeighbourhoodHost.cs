@@ -1,13 +1,15 @@
 using System.Collections.Immutable;
 using Akka.Cluster;
 using Gossip.Core;
-using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Federated;
-using Gossip.Nodes.Federated.Live;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
-using Inbox = Gossip.Nodes.Live.Inbox;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Nodes.Engines.State;
+using Gossip.Wire;
+using Inbox = Gossip.Nodes.Actors.Inbox;
 
 namespace Gossip.Nodes.Cluster.Server;
 

@@ -1,7 +1,8 @@
 using Gossip.Core;
 using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Cluster.Server;

@@ -1,11 +1,11 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
-using Gossip.Nodes.Federated.Live;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Nodes.Engines.State;
 using Gossip.Topology;
+using Gossip.Wire;
 
 namespace Gossip.Nodes.Cluster.Server;
 

@@ -1,8 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated;
-using Gossip.Nodes.Federated.Live;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Nodes.Cluster.Server;
 

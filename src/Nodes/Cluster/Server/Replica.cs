@@ -1,7 +1,7 @@
-using Gossip.Nodes.Cluster.Server;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// What a process keeps for whoever holds the server: the newest state that it was given, and the greatest term that it has

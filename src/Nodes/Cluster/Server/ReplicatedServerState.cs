@@ -2,9 +2,9 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Gossip.Core;
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Cluster.Server;
+using Gossip.Nodes.Engines.Federated;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// All that the next holder of the server needs: the server's state, and for each client which local round it was given last and

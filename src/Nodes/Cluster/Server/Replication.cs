@@ -1,7 +1,6 @@
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// Brings versions of the server's state, one at a time, to two other members, the keepers. What a version says is told to

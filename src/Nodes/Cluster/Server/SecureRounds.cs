@@ -1,7 +1,8 @@
-using Gossip.Nodes.Federated.Secure;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Nodes.Engines.Federated.Secure;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// The secure sums of a leading server. Clients say that they have an update, and when all have, one sum follows. Nothing of it is replicated:

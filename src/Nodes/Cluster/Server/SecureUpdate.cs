@@ -1,8 +1,9 @@
 using Gossip.Core;
-using Gossip.Nodes.Federated.Secure;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.Federated;
+using Gossip.Nodes.Engines.Federated.Secure;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>A live client's part in secure sums: it weighs its update, and answers the questions of the latest sum.</summary>
 internal sealed class SecureUpdate(int id, Federation federation, ServerMessageWriter mail) : IDisposable

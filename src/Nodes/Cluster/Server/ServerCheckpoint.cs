@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Node;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Process;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>The server's state as a process keeps it, and what it has promised, on disk: for its next life, and for the day on which all processes that keep the state die together.</summary>
 internal static class ServerCheckpoint

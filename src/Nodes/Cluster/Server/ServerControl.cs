@@ -1,4 +1,4 @@
-using Gossip.Nodes.Federated;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Nodes.Cluster.Server;
 

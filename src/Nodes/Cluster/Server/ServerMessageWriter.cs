@@ -1,8 +1,7 @@
-using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>Writes the headers of a process's messages and sends them off.</summary>
 /// <param name="seat">The process's seat.</param>

@@ -1,6 +1,5 @@
 using Gossip.Methods.Federated;
-using Gossip.Nodes.Federated.Live;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Cluster.Reports;
 
 namespace Gossip.Nodes.Cluster.Server;
 

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>A process has begun to hold the server.</summary>
 /// <param name="Term">Its term.</param>

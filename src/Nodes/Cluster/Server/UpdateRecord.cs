@@ -1,4 +1,6 @@
-namespace Gossip.Nodes.Federated.Live;
+using Gossip.Nodes.Engines.Federated;
+
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// An update that a server has taken in. Whether it lasts is known in hindsight: of a term's updates those last whose version is

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Gossip.Nodes.Federated.Secure;
+using Gossip.Nodes.Engines.Federated.Secure;
 
 namespace Gossip.Nodes.Cluster.Sums;
 

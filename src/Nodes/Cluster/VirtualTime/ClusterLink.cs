@@ -1,8 +1,7 @@
 using Gossip.Core;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>The end of the lane from which a run is driven: gives orders to all processes and waits until they are carried out.</summary>
 internal sealed class ClusterLink : IAsyncDisposable

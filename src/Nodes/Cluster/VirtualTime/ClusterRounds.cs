@@ -1,8 +1,8 @@
 using Gossip.Core;
-using Gossip.Nodes.Virtual;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.Rounds;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// Rounds on several processes, each a <see cref="VirtualHost"/>, driven from here. Bit-identical to <see cref="SequentialRounds"/>, however the

@@ -1,7 +1,8 @@
 using Gossip.Core;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Virtual;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// A run that runs in virtual time on several processes, each a <see cref="VirtualHost"/>, driven from here. Bit-identical to

@@ -1,12 +1,13 @@
 using Gossip.Core;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Events;
 using Gossip.Nodes.Engines.State;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
 using Gossip.Topology;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// The nodes of one process of a run by events. Inside the process its own nodes are called 0, 1, …, ascending, and the others

@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Nodes.Engines.Events;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>A run in virtual time whose nodes live in other processes.</summary>
 internal interface IClusterRuntime : IRuntime

@@ -1,10 +1,9 @@
 using Gossip.Core;
-using Gossip.Nodes.Cluster;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// Drives the processes of a run in virtual time: tells them how far to run, and asks for their rows when somebody looks at them. Between

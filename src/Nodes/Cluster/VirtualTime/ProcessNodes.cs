@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>The nodes of one process of a run in virtual time.</summary>
 internal abstract class ProcessNodes : IDisposable

@@ -1,7 +1,7 @@
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>An edge clock whose other node lives in another process. The two slots of its end hold all that can be asked for.</summary>
 internal sealed unsafe class RemoteEdge(ITransport lane, Platform platform, uint incarnation, int clock, EdgeEnd here, EdgeEnd there, int from, int to, int dimension)

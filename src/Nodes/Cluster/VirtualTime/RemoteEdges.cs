@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>All edges of a process that lead to other processes.</summary>
 internal sealed class RemoteEdges : IDisposable

@@ -1,7 +1,6 @@
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>Another process of the run, and the edges that lead there.</summary>
 /// <param name="nodes">Its nodes.</param>

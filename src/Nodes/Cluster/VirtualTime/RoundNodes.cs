@@ -1,13 +1,15 @@
 using Akka.Actor;
 using Gossip.Core;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Nodes.Engines.Rounds;
+using Gossip.Nodes.Engines.State;
 using Gossip.Nodes.Virtual;
-using Gossip.Nodes.Wire;
-using Gossip.Objectives;
+using Gossip.Objectives.Programs;
 using Gossip.Topology;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// The nodes of one process of a run in rounds. A part of a round ends with messages, over the same edges between processes as exchanges

@@ -1,6 +1,6 @@
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// Called for a node's rows: From is the node, Epoch its count of gradients, Time the time of its rows, Sequence the number

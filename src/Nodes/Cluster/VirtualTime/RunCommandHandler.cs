@@ -1,7 +1,6 @@
-using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Wire;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// Carries out the orders of whoever drives a run, one at a time, and says so. An order under way is answered at once when it

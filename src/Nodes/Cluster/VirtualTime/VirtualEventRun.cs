@@ -2,12 +2,13 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.State;
+using Gossip.Nodes.Virtual;
 using Gossip.Topology;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>A run by events in virtual time.</summary>
 internal sealed record VirtualEventRun : VirtualRun

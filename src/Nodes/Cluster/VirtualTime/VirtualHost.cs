@@ -2,12 +2,13 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Akka.Cluster;
 using Gossip.Core;
-using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.State;
+using Gossip.Nodes.Virtual;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// A process of a run in virtual time. It finds the others, waits until every node of the experiment is there, and then runs

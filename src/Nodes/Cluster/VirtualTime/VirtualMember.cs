@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>
 /// The eye on the cluster of a process of a run in virtual time: finds the way in, waits until every node is there, and from

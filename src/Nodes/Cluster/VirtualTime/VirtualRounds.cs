@@ -4,12 +4,13 @@ using System.Text;
 using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Rounds;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.Rounds;
+using Gossip.Nodes.Engines.State;
 using Gossip.Nodes.Virtual;
-using Gossip.Nodes.Wire;
 using Gossip.Topology;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>A run in rounds in virtual time.</summary>
 internal sealed record VirtualRounds : VirtualRun

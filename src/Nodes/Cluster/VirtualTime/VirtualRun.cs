@@ -1,8 +1,9 @@
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Engines.State;
+using Gossip.Nodes.Virtual;
+using Gossip.Wire;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Cluster.VirtualTime;
 
 /// <summary>What all processes of a run in virtual time agree on; the objectives are each node's own.</summary>
 internal abstract record VirtualRun

@@ -1,6 +1,6 @@
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Simulated;
 
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>The events of another source at which all who take part are there.</summary>
 internal sealed class AvailableEvents(IEventSource all, ClockTable clocks, Machines machines) : IEventSource

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>
 /// All clocks of a run by number: node i's gradient clock is clock i; then come the edges of the schedule's graphs,

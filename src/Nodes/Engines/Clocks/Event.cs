@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>One tick of a clock. Events are ordered by time, ties by the clock's number.</summary>
 /// <param name="Time">When, in units of one expected gradient per node.</param>

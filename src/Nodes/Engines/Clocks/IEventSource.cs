@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>Hands out the events of a set of clocks in order.</summary>
 internal interface IEventSource

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Engines.Simulated;
 
 namespace Gossip.Nodes.Engines.Clocks;
 

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>
 /// Poisson clocks by windows: take a window of time that holds a few thousand events, let every clock whose next tick

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Core;
 
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>Events given in a file instead of being drawn: in order of time, on the edges of a clock table's graphs.</summary>
 internal sealed class RecordedClocks

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>A gradient event of node I (J = −1), or an exchange of nodes I and J.</summary>
 internal readonly record struct RecordedEvent(double Time, int I, int J)

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>Hands out recorded events, all of them or those of some clocks.</summary>
 internal sealed class RecordedSource(Event[] events) : IEventSource

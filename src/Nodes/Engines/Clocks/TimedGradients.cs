@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Engines.Simulated;
 
 namespace Gossip.Nodes.Engines.Clocks;
 

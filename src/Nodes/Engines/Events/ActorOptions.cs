@@ -1,5 +1,7 @@
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Losses;
+using Gossip.Objectives.Terms;
 
 namespace Gossip.Nodes.Virtual;
 

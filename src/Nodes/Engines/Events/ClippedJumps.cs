@@ -2,9 +2,9 @@ using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Trust;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>Exchanges of one shard with lies, clipping, or both.</summary>
 internal sealed unsafe class ClippedJumps(Distrust distrust, NodeStates state, ClockTable clocks) : IJumps

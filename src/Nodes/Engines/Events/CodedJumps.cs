@@ -1,9 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>
 /// Compressed exchanges of one shard. Both messages are at hand there, so it plays offer and answer by itself.

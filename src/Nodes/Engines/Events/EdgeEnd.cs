@@ -1,6 +1,7 @@
 using Akka.Actor;
+using Gossip.Nodes.Cluster.VirtualTime;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>
 /// One end of an edge whose nodes belong to different shards: where this end's messages go, and how it learns of the

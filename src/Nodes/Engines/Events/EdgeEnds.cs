@@ -1,8 +1,8 @@
 using Akka.Actor;
 using Gossip.Core;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>The ends of all edge clocks that join two shards.</summary>
 internal sealed unsafe class EdgeEnds : IDisposable

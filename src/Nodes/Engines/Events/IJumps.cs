@@ -1,7 +1,7 @@
 using Gossip.Methods.Kernels;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>Exchanges in which a node does not simply take the difference of the two messages.</summary>
 internal unsafe interface IJumps : IDisposable

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>
 /// Runs a run in virtual time. Every node handles its own events strictly in order, so the numbers are the same on

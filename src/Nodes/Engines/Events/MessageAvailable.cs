@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>Tells a sleeping shard that a message it waits for has come.</summary>
 internal sealed class MessageAvailable

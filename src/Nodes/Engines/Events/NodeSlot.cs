@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>What a shard keeps of a node beside its rows, in one half of a cache line.</summary>
 [StructLayout(LayoutKind.Sequential, Size = 32)]

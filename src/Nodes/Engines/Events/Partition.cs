@@ -1,6 +1,6 @@
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>Divides the nodes of a graph into shards of neighbours.</summary>
 internal sealed class Partition

@@ -1,4 +1,4 @@
-using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
 

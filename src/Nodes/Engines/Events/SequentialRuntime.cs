@@ -1,4 +1,6 @@
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Nodes.Engines.State;
 
 namespace Gossip.Nodes.Virtual;
 

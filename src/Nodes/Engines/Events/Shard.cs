@@ -5,13 +5,13 @@ using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Engines.Clocks;
-using Gossip.Nodes.Engines.Events;
 using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Terms;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>
 /// Runs the events of some nodes, one or many, on one thread at a time. Each node takes its events strictly in order.

@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>The actor around a shard: runs it when a slice comes, and again when a message it waits for has come.</summary>
 internal sealed class ShardActor(Shard shard) : UntypedActor

@@ -1,11 +1,10 @@
 using Akka.Actor;
 using Akka.Configuration;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Engines.Events;
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Objectives;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>The shards of a process, each with an actor around it, and the threads that run them.</summary>
 internal sealed class ShardPool : IDisposable

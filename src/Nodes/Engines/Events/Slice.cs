@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>One slice of virtual time, sent to every shard's actor; complete when all of them have run it.</summary>
 internal sealed class Slice(double until, int shards)

@@ -1,7 +1,8 @@
 using Akka.Actor;
+using Gossip.Nodes.Engines.Events;
 using Gossip.Nodes.Virtual;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// An actor for the server and actors for the clients, each with the local rounds of its own clients. The server takes updates in

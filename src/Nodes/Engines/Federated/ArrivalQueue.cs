@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// The clients at work, in the order in which their updates arrive: by time in steps of 10⁻⁹, then by number. Times that

@@ -1,7 +1,7 @@
 using Gossip.Methods.Federated;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// Which models count for the mean, where that is the last share of all that there will be until some time. The schedule says how many

@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>Does the local rounds of its clients, one after another.</summary>
 internal sealed class ClientActor(FederationState state, LocalRound local) : UntypedActor

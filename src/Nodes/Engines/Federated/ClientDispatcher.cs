@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>The server's side of the clients' work: sends local rounds to the clients' actors, in turn, and knows which are under way.</summary>
 internal sealed class ClientDispatcher : IClientWork

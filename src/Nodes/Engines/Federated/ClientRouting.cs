@@ -1,6 +1,6 @@
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// Which servers hear which clients: one server that hears all, or a server at every node of a graph that hears its own client and

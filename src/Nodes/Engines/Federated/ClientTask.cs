@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>Local rounds as a message: to an actor when they begin, and back to the server when they are done. Used again where it is of one client.</summary>
 internal sealed class ClientTask(IActorRef actor, (int Client, long Round)[] group)

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>An update that the server has just taken in.</summary>
 /// <param name="Time">When it arrived.</param>

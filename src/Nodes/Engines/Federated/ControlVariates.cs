@@ -1,8 +1,9 @@
 using Gossip.Methods;
+using Gossip.Methods.Federated.Corrections;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
-/// <summary>A client's part of <see cref="Methods.Federated.Scaffold"/>: two padded vectors at the start of its memory, or nothing.</summary>
+/// <summary>A client's part of <see cref="Scaffold"/>: two padded vectors at the start of its memory, or nothing.</summary>
 internal readonly ref struct ControlVariates(Span<double> memory, int length)
 {
     /// <summary>cᵢ.</summary>

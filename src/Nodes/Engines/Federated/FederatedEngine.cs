@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Gossip.Methods.Federated;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// Virtual time of servers and their clients: takes updates in the order of <see cref="ArrivalQueue"/>, hands out models, and

@@ -1,7 +1,8 @@
 using Gossip.Methods.Federated;
-using Gossip.Objectives;
+using Gossip.Methods.Federated.Optimizers;
+using Gossip.Objectives.Contracts;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// Runs a federation in virtual time. The server takes updates strictly in order, so the numbers are the same on every runtime,

@@ -1,10 +1,11 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Servers;
 using Gossip.Methods.Messages;
 using Gossip.Objectives;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// What a federated runtime runs: a method, clients with their objectives and times, and one server; or, with a graph, a server

@@ -1,7 +1,7 @@
 using Gossip.Methods.Federated;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// Who contributed how often until some time. When updates come does not depend on any model, so a schedule is found without one.

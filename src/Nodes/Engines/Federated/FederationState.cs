@@ -2,8 +2,10 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Gossip.Core;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Corrections;
+using Gossip.Nodes.Engines.State;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// The servers' states and what each client is at: when its update arrives, and the update itself. A client holds d numbers, what it

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>Who does the clients' local rounds: this thread at once, or actors by and by.</summary>
 internal interface IClientWork

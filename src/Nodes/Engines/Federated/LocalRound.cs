@@ -6,7 +6,7 @@ using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Privacy;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>Executes clients' local rounds, one after another, on memory of its own; one for each thread.</summary>
 internal sealed class LocalRound : IDisposable

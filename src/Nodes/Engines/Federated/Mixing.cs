@@ -2,7 +2,7 @@ using Gossip.Methods.Trust;
 using Gossip.Topology;
 using Vectors = Gossip.Methods.Vectors;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>What the nodes of a graph do with their models at a tick: xᵢ ← Σⱼ Wᵢⱼ xⱼ, with W the graph's <see cref="MixingWeights"/>. It keeps their mean.</summary>
 internal sealed class Mixing(MixingWeights weights, ClippedGossip? clipped)

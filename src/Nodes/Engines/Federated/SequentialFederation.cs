@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>One loop on the calling thread: a client's local round is done at the moment when it receives its model.</summary>
 internal sealed class SequentialFederation : FederatedRuntime

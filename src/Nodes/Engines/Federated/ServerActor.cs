@@ -1,7 +1,7 @@
 using Akka.Actor;
-using Gossip.Nodes.Virtual;
+using Gossip.Nodes.Engines.Events;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>
 /// The actor around the server: runs the engine when a slice comes, and again whenever a client is done. A slice ends when no

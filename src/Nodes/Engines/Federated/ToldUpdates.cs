@@ -1,6 +1,6 @@
 using Gossip.Methods.Trust;
 
-namespace Gossip.Nodes.Federated;
+namespace Gossip.Nodes.Engines.Federated;
 
 /// <summary>What servers take of an update where clients lie. A liar sees the honest updates of the open round, and those that are on their way.</summary>
 internal sealed class ToldUpdates(Distrust distrust, FederationState state, IClientWork work)

@@ -1,7 +1,7 @@
 using Gossip.Methods;
 using Gossip.Methods.Online;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// Accelerated projected gradients with the step found by halving, begun anew where the loss rises (Beck and Teboulle, 2009; O'Donoghue and Candès, 2015).

@@ -1,8 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods.Online;
-using Gossip.Objectives.Streams;
+using Gossip.Methods.Online.Domains;
+using Gossip.Objectives.Programs;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>The point of a domain that would have been best over some rounds of a stream, found by looking at them again.</summary>
 internal static class BestPoint

@@ -1,6 +1,7 @@
+using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// What the comparators of a network have paid by a round: Σ_{s≤t} F_s(u) and Σ_{s≤t} F_s(u_s), F_s the expected loss of the network or,

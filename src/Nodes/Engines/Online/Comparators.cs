@@ -1,8 +1,8 @@
 using Gossip.Core;
 using Gossip.Methods.Online;
-using Gossip.Objectives.Streams;
+using Gossip.Objectives.Programs;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// Points that a learner's losses are compared with: one that stands still, and a sequence of points, each for an equal part of the

@@ -1,10 +1,10 @@
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>The learners that one process of a cluster owns.</summary>
 /// <param name="Method">What is shared, the same at all processes.</param>

@@ -1,6 +1,7 @@
 using Gossip.Methods;
+using Gossip.Nodes.Engines.State;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>What is measured of learners on a graph, whoever runs them.</summary>
 internal abstract class LearnerGroup

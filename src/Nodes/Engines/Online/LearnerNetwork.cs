@@ -2,7 +2,7 @@ using Gossip.Methods.Messages;
 using Gossip.Methods.Online;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// Learners on a graph, each with a stream of its own, that share their hidden iterates (or sums of gradients) with their neighbours: the noise of n nodes

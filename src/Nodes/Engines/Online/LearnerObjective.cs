@@ -1,9 +1,10 @@
 using Gossip.Core;
 using Gossip.Methods.Online;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// A learner in the place of an objective: what a runtime takes for a gradient is the hidden iterate after the node's next round, or

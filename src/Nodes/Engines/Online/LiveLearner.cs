@@ -1,11 +1,11 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Live;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// A learner on a cluster in real time. What is taken for a gradient is how far its round moves the hidden iterate, so that what

@@ -1,8 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods.Online;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// Regret against the best fixed point so far, on a stream whose rounds do not come twice. While it runs, the point is looked for again when there are

@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Objectives.Streams;
+using Gossip.Objectives.Programs;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>The mean of the losses of some rounds, each of which is looked at again for every point.</summary>
 /// <param name="stream">A stream whose rounds can be returned to.</param>

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>When neighbours average their hidden iterates, and what they step along.</summary>
 internal enum NetworkMixing

@@ -6,7 +6,7 @@ using Gossip.Methods.Online;
 using Gossip.Objectives.Streams;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>Learners that play and average in step: every round, with all neighbours. A round allocates nothing.</summary>
 internal sealed class OnlineNetwork : LearnerNetwork

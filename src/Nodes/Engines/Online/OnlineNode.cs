@@ -2,9 +2,10 @@ using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Online;
+using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// A node of a network of learners: its stream, its learner, and a twin that meets the same losses and never hears of the neighbours.

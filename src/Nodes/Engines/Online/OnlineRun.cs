@@ -1,8 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods.Online;
-using Gossip.Objectives.Streams;
+using Gossip.Nodes.Engines.State;
+using Gossip.Objectives.Programs;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>A learner that meets a stream. A round allocates nothing.</summary>
 internal sealed class OnlineRun : IDisposable

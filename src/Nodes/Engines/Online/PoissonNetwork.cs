@@ -1,11 +1,13 @@
 using Gossip.Methods.Messages;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Nodes.Engines.State;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives.Streams;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// Learners on Poisson clocks: each plays its rounds by a clock of its own, one a unit of time on average, and pairs of neighbours set

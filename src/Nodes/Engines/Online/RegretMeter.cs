@@ -1,9 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Online;
-using Gossip.Objectives.Streams;
+using Gossip.Objectives.Programs;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// Sums a run up round by round: what the learner paid and what comparators would have, how the environment varied, and what the

@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Methods.Online;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// Regret from the rounds themselves, which are kept as long as there is room; from then on from a sample in which every round so far is equally likely

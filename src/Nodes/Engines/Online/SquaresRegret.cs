@@ -1,8 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods.Online;
+using Gossip.Methods.Online.Domains;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>Regret for squares, exactly: Σ w(⟨a, u⟩ − y)² is uᵀAu − 2⟨b, u⟩ + c, whose sums are kept.</summary>
 internal sealed class SquaresRegret : LiveRegret

@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Nodes.Online;
+namespace Gossip.Nodes.Engines.Online;
 
 /// <summary>
 /// Estimates σ² and Σ² of a real stream from windows of rounds, at the point that is played when a window ends. A window's

@@ -1,7 +1,8 @@
 using Akka.Actor;
+using Gossip.Nodes.Engines.Events;
 using Gossip.Nodes.Virtual;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>
 /// One actor per node, or per group of nodes, which go through the parts of a round together. Bit-identical to

@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>Runs the parts of rounds for its own nodes.</summary>
 internal sealed class RoundActor(RoundWorker worker) : UntypedActor

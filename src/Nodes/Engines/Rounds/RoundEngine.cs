@@ -4,7 +4,7 @@ using Gossip.Methods.Rounds;
 using Gossip.Objectives;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>
 /// Where a run in rounds stands, and what workers share: compiled rounds, rows, weights, and two sets of messages that are

@@ -3,7 +3,7 @@ using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Rounds;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>The rounds of a method compiled for vectors of one length.</summary>
 internal sealed unsafe class RoundProgram : IDisposable

@@ -3,7 +3,7 @@ using Gossip.Methods.Rounds;
 using Gossip.Objectives;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>What a runtime of rounds runs: a method on every node, each with its own objective, over a schedule of weighted graphs.</summary>
 internal sealed record RoundRunDefinition

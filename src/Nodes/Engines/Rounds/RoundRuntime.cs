@@ -1,6 +1,6 @@
-using Gossip.Nodes.Virtual;
+using Gossip.Nodes.Engines.Events;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>
 /// Runs a method in rounds in virtual time; a round takes one unit, and is there from its end on. The numbers are the same on every

@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>Some rounds that actors run together: whoever is the last to end a part lets all begin the next.</summary>
 internal sealed class RoundSlice(RoundEngine engine, IActorRef[] actors)

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>The rows of all nodes between two rounds.</summary>
 internal sealed unsafe class RoundState : StateVectors

@@ -3,10 +3,10 @@ using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods.Rounds;
 using Gossip.Methods.Trust;
-using Gossip.Objectives;
+using Gossip.Objectives.Terms;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>Runs the parts of rounds for some nodes. Allocates nothing.</summary>
 internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDisposable

@@ -3,7 +3,7 @@ using Gossip.Methods.Rounds;
 using Gossip.Objectives;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>Shows the nodes of one worker to the rules of local steps, one after another.</summary>
 internal sealed unsafe class RuledNode(RoundEngine engine) : RoundNode, IDisposable

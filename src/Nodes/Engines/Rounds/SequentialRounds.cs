@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Rounds;
+namespace Gossip.Nodes.Engines.Rounds;
 
 /// <summary>One loop over all nodes on the calling thread.</summary>
 internal sealed class SequentialRounds : RoundRuntime

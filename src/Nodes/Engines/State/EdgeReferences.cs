@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>The reference r of compressed exchanges: each node keeps one for every edge clock of its own, in the order of the clocks.</summary>
 internal sealed class EdgeReferences

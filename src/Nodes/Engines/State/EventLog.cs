@@ -1,4 +1,6 @@
-namespace Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
+
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>The events of a run without running it: they depend on clocks only.</summary>
 internal static class EventLog

@@ -1,7 +1,7 @@
 using Gossip.Nodes.Engines.Clocks;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Simulated;
 
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>Where a runtime's events come from: drawn, or recorded.</summary>
 internal static class EventSources

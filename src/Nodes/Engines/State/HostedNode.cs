@@ -1,7 +1,7 @@
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>A node that a process owns.</summary>
 /// <param name="Node">Its number.</param>

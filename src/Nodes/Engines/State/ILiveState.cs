@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>
 /// An objective that remembers, in real time: exchanges are applied while its gradients are under way, and eras begin between them.

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes;
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>
 /// An objective whose next gradient depends on those before it: a learner. What it remembers moves along with its node's rows: to

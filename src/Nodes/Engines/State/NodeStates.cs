@@ -2,6 +2,8 @@ using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Objectives.Privacy;
@@ -58,13 +60,13 @@ public sealed unsafe class NodeStates : StateVectors
     }
 
     /// <summary>Takes over the rows, times and gradient counts that a cluster has reported with all rows, one report for each node.</summary>
-    internal void TakeOver(IReadOnlyList<Live.NodeReport> reports)
+    internal void TakeOver(IReadOnlyList<NodeReport> reports)
     {
         for (int i = 0; i < Nodes; i++) Put(i, reports[i].Rows, reports[i].Time, reports[i].Gradients);
     }
 
     /// <summary>The state that a cluster has reported with all rows, one report for each node.</summary>
-    internal static NodeStates Of(LinearMethod method, IReadOnlyList<IObjective> objectives, IReadOnlyList<Live.NodeReport> reports)
+    internal static NodeStates Of(LinearMethod method, IReadOnlyList<IObjective> objectives, IReadOnlyList<NodeReport> reports)
     {
         NodeStates state = new(new LinearKernel(method, objectives[0].Dimension), objectives.Count, method.IsDual ? objectives : null);
         state.TakeOver(reports);
@@ -80,7 +82,7 @@ public sealed unsafe class NodeStates : StateVectors
     }
 
     /// <summary>Makes room for what the method keeps of the edges of some clocks, before a run.</summary>
-    internal NodeStates On(Clocks.ClockTable clocks)
+    internal NodeStates On(ClockTable clocks)
     {
         if (Kernel.Method.Compression is not null) References ??= new(clocks, Nodes, Dimension);
         return this;

@@ -1,6 +1,6 @@
 using Gossip.Objectives;
 
-namespace Gossip.Nodes;
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>What objectives remember, behind the rows of their nodes: most remember nothing.</summary>
 internal static class ObjectiveStates

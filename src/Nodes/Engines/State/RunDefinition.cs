@@ -1,7 +1,7 @@
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
-using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Simulated;
 using Gossip.Objectives;
 using Gossip.Topology;
 

@@ -1,4 +1,6 @@
-namespace Gossip.Nodes.Live;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>Judges the vectors of each sender by their lengths, and reports a sender once.</summary>
 /// <param name="rules">What is suspect.</param>

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
-namespace Gossip.Nodes;
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>
 /// SHA-256 over the numbers of a state. Every NaN counts as the same: its sign and payload depend on the order of operands,

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using Gossip.Core;
+using Gossip.Nodes.Engines.State;
 
 namespace Gossip.Nodes;
 
@@ -133,7 +134,7 @@ public abstract unsafe class StateVectors : IDisposable
     internal long[] Gradients => _gradients;
 
     /// <summary>What nodes keep of their edges where exchanges are compressed; else null.</summary>
-    internal Virtual.EdgeReferences? References { get; private protected set; }
+    internal EdgeReferences? References { get; private protected set; }
 
     /// <summary>The length of what <see cref="Take"/> gives.</summary>
     internal int NumbersOf(int node) => RowCount * Dimension + OfEdges(node).Length;

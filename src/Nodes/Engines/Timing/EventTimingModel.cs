@@ -1,6 +1,6 @@
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Engines.Simulated;
 
-namespace Gossip.Nodes.Simulated;
+namespace Gossip.Nodes.Engines.Timing;
 
 /// <summary>
 /// Methods without rounds wait for nobody: their time goes on as the wall's does, with every node's gradients at its own pace, unless

@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Engines.Clocks;
-using Gossip.Nodes.Engines.Machines;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Simulated;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Engines.Timing;

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Rounds;
-using Gossip.Nodes.Rounds;
+using Gossip.Nodes.Engines.Rounds;
+using Gossip.Nodes.Engines.Simulated;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Simulated;
+namespace Gossip.Nodes.Engines.Timing;
 
 /// <summary>
 /// Rounds: a node takes its gradient when it is there and has all that the step before needs; a gossip step waits for the messages of

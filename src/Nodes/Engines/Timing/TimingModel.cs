@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Simulated;
+namespace Gossip.Nodes.Engines.Timing;
 
 /// <summary>The time that a run would have taken on imagined machines; the unit is a gradient on a node of speed 1.</summary>
 internal abstract class TimingModel

@@ -1,4 +1,4 @@
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Simulated;
 
 namespace Gossip.Nodes.Engines.Timing;
 

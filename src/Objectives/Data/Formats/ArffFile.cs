@@ -1,7 +1,8 @@
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Weka's and OpenML's tables: lines <c>@attribute name type</c>, and after <c>@data</c> those of a table with commas; % starts a comment.</summary>
 internal static class ArffFile

@@ -3,9 +3,9 @@ using Apache.Arrow.Compression;
 using Apache.Arrow.Ipc;
 using Apache.Arrow.Types;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Apache Arrow's files and streams, and Feather, which are the same since its version 2.</summary>
 internal static class ArrowFile

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.IO.Enumeration;
 using Apache.Arrow;
 using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
 

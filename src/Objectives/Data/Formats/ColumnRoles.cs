@@ -1,8 +1,8 @@
 using System.IO.Enumeration;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>What the columns of a file are, by their places.</summary>
 /// <param name="Features">What is learnt from.</param>

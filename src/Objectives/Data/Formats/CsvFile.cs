@@ -1,10 +1,9 @@
 using Gossip.Core;
 using Gossip.Core.Tables;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Tables as text. <see cref="TableText"/> finds the dialect and the rows; here their fields become numbers, texts and gaps.</summary>
 internal static class CsvFile

@@ -1,7 +1,8 @@
 using System.Globalization;
-using Gossip.Core;
+using Gossip.Core.Tables;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Whether the first line of a table names its columns, which the lines below tell.</summary>
 internal static class CsvHeader

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 

@@ -1,8 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>The data files that a path stands for.</summary>
 /// <param name="Files">The files in natural order: site-2 before site-10. A table in several parts is given by its folder.</param>

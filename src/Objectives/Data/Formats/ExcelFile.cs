@@ -1,8 +1,8 @@
 using Gossip.Core;
 using Gossip.Core.Tables;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>A sheet of an Excel workbook, read as a table of text: a row is a line.</summary>
 internal static class ExcelFile

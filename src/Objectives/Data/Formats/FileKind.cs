@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>The kinds of data files, told apart by their names, or else by how they begin.</summary>
 internal static partial class FileKind

@@ -1,8 +1,7 @@
 using Gossip.Core;
-using Gossip.Core.Tables;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Rows that no node learns from: of a file of their own, or a share of the nodes' rows.</summary>
 internal static class HeldOut

@@ -1,7 +1,8 @@
 using System.Buffers.Binary;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>
 /// IDX, the format of MNIST and its family (Y. LeCun): a magic number that tells type and dimensions, big-endian sizes,

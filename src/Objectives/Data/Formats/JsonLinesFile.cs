@@ -2,10 +2,11 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
+
 using Row = System.Collections.Generic.IEnumerable<(string Name, System.Text.Json.JsonElement Value)>;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>
 /// JSON: an object a line, or one of the <see cref="JsonTables"/>. Keys name the columns, and a key that a row lacks is a gap. A list is a

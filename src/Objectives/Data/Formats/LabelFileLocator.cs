@@ -1,8 +1,8 @@
 using Gossip.Core;
 using Gossip.Core.Tables;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>
 /// Labels in a file of their own, found by name: X becomes y, features, images and embeddings become labels, idx3 becomes idx1

@@ -1,9 +1,8 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>LIBSVM's text: a line is <c>target index:value index:value …</c>, indices from 1 or 0 upwards, the rest is zero; <c>qid:…</c> is skipped, # starts a comment.</summary>
 internal static class LibsvmFile

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Gossip.Core;
 using Gossip.Core.Tables;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
 

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
 

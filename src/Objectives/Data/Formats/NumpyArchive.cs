@@ -1,8 +1,8 @@
 using System.IO.Compression;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>
 /// NumPy's <c>.npz</c>: features and targets are <see cref="NamedArrays"/>. An archive

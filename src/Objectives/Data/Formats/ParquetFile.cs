@@ -2,7 +2,6 @@ using Apache.Arrow;
 using Apache.Arrow.Ipc;
 using Apache.Arrow.Types;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 using ParquetSharp;
@@ -10,7 +9,7 @@ using ParquetSharp.Arrow;
 using ParquetSharp.IO;
 using ParquetSharp.Schema;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Apache Parquet, decoded by Apache's own library. A column that cannot be read is refused only where it is used.</summary>
 internal static class ParquetFile

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>
 /// A look at the metadata that end a Parquet file (Thrift's compact protocol), before the library goes through them: it calls itself for

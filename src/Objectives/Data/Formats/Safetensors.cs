@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>
 /// Files of named arrays that PyTorch and others read: eight bytes with the header's length, little-endian; the header, a JSON

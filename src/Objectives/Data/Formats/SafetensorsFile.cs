@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
 

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Data.Formats;
 

@@ -1,12 +1,10 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Core.Tables;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>
 /// Tables of numbers from the columns of files: texts become indicators, which are the same in all files, or classes where they are the

@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>The tables of files that belong together: the same texts and gaps mean the same in all of them.</summary>
 /// <param name="Tables">The rows that are learnt from, a table for each file, or for each client of a file.</param>

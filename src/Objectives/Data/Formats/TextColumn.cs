@@ -1,10 +1,9 @@
 using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>The texts of one column in all files of a problem, and the features that they become.</summary>
 /// <param name="Name">The column.</param>

@@ -1,9 +1,7 @@
 using System.Globalization;
-using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Texts of a table that somebody wants to be understood: dates as numbers, and numbers among texts as texts.</summary>
 internal static class TextValues

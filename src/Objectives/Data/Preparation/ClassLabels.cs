@@ -2,8 +2,9 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Labels of any numbers or texts as classes, in place. What could be meant otherwise is noted.</summary>
 internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, List<string> notes, AllSums? sums = null)

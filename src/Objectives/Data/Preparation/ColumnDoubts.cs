@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Columns that are probably not meant to be learnt from: constants, numbers of rows, and copies of the target.</summary>
 internal static class ColumnDoubts

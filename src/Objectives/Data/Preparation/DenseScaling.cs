@@ -1,8 +1,9 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Standardises dense rows in place. One thread sums a column in the order of its rows, so the number of threads changes no bit.</summary>
 internal static class DenseScaling

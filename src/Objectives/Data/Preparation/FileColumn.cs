@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>What a column of a file has, for people.</summary>
 /// <param name="Name">Its name, or x1, x2, … by its number.</param>

@@ -4,7 +4,7 @@ using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Values that files do not have, as NaN in their tables: what takes their place comes from all rows that are learnt from.</summary>
 internal static class Gaps

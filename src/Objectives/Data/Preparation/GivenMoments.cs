@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 

@@ -1,6 +1,7 @@
+using Gossip.Objectives.Data.Tables;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Whether rows ask for a parameter that is added to every prediction, found by fitting them with and without it.</summary>
 internal static class Intercept

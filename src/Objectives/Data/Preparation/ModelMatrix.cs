@@ -2,9 +2,11 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives.Formulas;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Makes a formula's features of a table of numbers and indicators, as R's <c>model.matrix</c> does with treatment contrasts.</summary>
 /// <param name="Formula">The formula.</param>

@@ -5,7 +5,7 @@ using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>A column in the rows of all files together. Only <see cref="Example"/> depends on the order of the files.</summary>
 internal sealed partial class PooledColumn

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>What is done to data before it is given to nodes; always over all rows of all files together.</summary>
 internal static class Preparation

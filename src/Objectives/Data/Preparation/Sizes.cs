@@ -1,6 +1,6 @@
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Whether features differ so much in size that steps for the largest are far too short for the others.</summary>
 internal static class Sizes

@@ -1,6 +1,6 @@
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Standardises compressed rows. Subtracting a mean would fill a column, so only <see cref="SparseRows.FullColumns"/> are centred.</summary>
 internal static class SparseScaling

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>What is known of the rows of all nodes together, where each has only its own.</summary>
 internal sealed class AllSums

@@ -3,9 +3,8 @@ using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Core.Tables;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>
 /// The cells of a table as they are read, row after row: numbers, gaps, and texts, each of which becomes the number that it has among the

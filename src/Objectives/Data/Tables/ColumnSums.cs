@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>What a node tells the others of a column instead of its rows.</summary>
 /// <param name="Count">How many rows have a value.</param>

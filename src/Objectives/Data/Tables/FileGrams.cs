@@ -1,4 +1,5 @@
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Data.Tables;
 

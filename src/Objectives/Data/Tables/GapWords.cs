@@ -1,4 +1,4 @@
-using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Core.Texts;
 
 namespace Gossip.Objectives.Data.Tables;

@@ -1,6 +1,6 @@
 using System.IO.Enumeration;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>Neighbouring columns of a table that are one list or one array in its file.</summary>
 internal sealed record ListColumn(string Name, int First, int Length)

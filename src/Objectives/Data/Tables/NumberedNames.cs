@@ -1,6 +1,6 @@
 using System.Collections;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>x1, x2, …: the names of columns that have none, made when they are asked for, since there may be millions.</summary>
 internal sealed class NumberedNames(int count) : IReadOnlyList<string>

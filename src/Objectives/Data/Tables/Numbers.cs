@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>
 /// Many numbers, as wide as their file has them: images keep their 8 bits until they are a node's. To whoever asks they are what the

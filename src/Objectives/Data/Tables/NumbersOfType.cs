@@ -1,7 +1,6 @@
 using System.Numerics;
-using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>Numbers of one type; narrow ones are divided when they are asked for.</summary>
 internal sealed class Numbers<T>(T[] values, double divisor = 1) : Numbers where T : unmanaged, INumberBase<T>

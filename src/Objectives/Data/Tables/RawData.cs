@@ -1,10 +1,10 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>A file's numbers before it is said which column is the target.</summary>
 /// <param name="Source">The file.</param>

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Core.Messages;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Data.Tables;
 

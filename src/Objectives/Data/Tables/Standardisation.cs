@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>What gave features mean 0 and deviation 1: (feature − mean)·factor.</summary>
 internal sealed record Standardisation(double[] Means, double[] Factors, IReadOnlyList<string> Notes)

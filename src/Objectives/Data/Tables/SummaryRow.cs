@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Core.Tables;
 
 namespace Gossip.Objectives.Data.Tables;

@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Core.Tables;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives;
 

@@ -2,7 +2,7 @@ using System.Numerics;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
-namespace Gossip.Nodes.Federated.Secure;
+namespace Gossip.Nodes.Engines.Federated.Secure;
 
 /// <summary>
 /// Numbers as integers in two's complement, whose sums are exact, so that masks cancel. Numbers are rounded toward zero, which never

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
-namespace Gossip.Nodes.Federated.Secure;
+namespace Gossip.Nodes.Engines.Federated.Secure;
 
 /// <summary>The platform's cryptography as secure aggregation uses it: ECDH on P-256, HKDF, AES as a stream of masks, and AES-GCM for shares.</summary>
 internal static class Masks

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Gossip.Nodes.Federated.Secure;
+namespace Gossip.Nodes.Engines.Federated.Secure;
 
 /// <summary>A message of secure aggregation: some bytes for each of some clients. It travels as doubles, of which only the bits matter.</summary>
 internal sealed class Parcel : SortedDictionary<int, byte[]>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Nodes.Federated.Secure;
+namespace Gossip.Nodes.Engines.Federated.Secure;
 
 /// <summary>
 /// The server learns the sum of a round's updates, and no single one (Bonawitz et al., CCS 2017). It holds against a server that is

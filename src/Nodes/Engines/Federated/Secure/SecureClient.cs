@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Gossip.Nodes.Federated.Secure;
+namespace Gossip.Nodes.Engines.Federated.Secure;
 
 /// <summary>
 /// A client's side of one secure sum, with keys for this sum alone. It answers each step once and repeats that answer, so it never gives

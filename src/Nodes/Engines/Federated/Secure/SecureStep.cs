@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Federated.Secure;
+namespace Gossip.Nodes.Engines.Federated.Secure;
 
 /// <summary>The four questions of a server, and their answers.</summary>
 internal enum SecureStep

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Gossip.Nodes.Federated.Secure;
+namespace Gossip.Nodes.Engines.Federated.Secure;
 
 /// <summary>The server's side of one secure sum. Each step waits for all clients that are left.</summary>
 internal sealed class SecureSum(IEnumerable<int> clients, int dimension, FixedPointForm form)

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Security.Cryptography;
 
-namespace Gossip.Nodes.Federated.Secure;
+namespace Gossip.Nodes.Engines.Federated.Secure;
 
 /// <summary>A secret of 32 bytes as points of a random polynomial, modulo the least prime above 2²⁵⁶ (Shamir, 1979). Holder i has the value at i + 1.</summary>
 internal static class Shamir

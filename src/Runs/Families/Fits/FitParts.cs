@@ -1,0 +1,290 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using Gossip.Core;
+using Gossip.Experiments;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
+using Gossip.Methods.Fits;
+using Gossip.Methods.Online;
+using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Formulas;
+using Gossip.Objectives.Kernels;
+using Gossip.Objectives.Likelihoods;
+using Gossip.Objectives.Losses;
+using Gossip.Objectives.Problems;
+using Gossip.Runs.Building;
+using Gossip.Runs.Inputs;
+using Gossip.Topology;
+
+namespace Gossip.Runs.Families.Fits;
+
+/// <summary>The builder of all fits. One process builds all nodes; a process of a cluster builds its own.</summary>
+internal sealed class FitParts : IFitNodes
+{
+    private readonly Likelihood[] _nodes;
+    private readonly IReadOnlyList<NodeShare<FirstTable>> _described;
+    private readonly Table[] _inFiles;
+    private readonly KeptParts _kept;
+    private string? _dataHash;
+
+    private FitParts(Experiment experiment, GraphFile graph, IReadOnlyList<int>? ofProcess, PreparedTables tables, AllSums? sums)
+    {
+        IReadOnlyList<int> own = ofProcess ?? [.. Enumerable.Range(0, graph.Graph.Nodes)];
+        _kept = experiment.Kept;
+        _inFiles = [.. tables.Nodes.Append(tables.Test).OfType<Table>().Where(table => table.InFile is not null)];
+        (Graph, Own, Loss) = (graph.Graph, own, experiment.Problem.OfRows!);
+        bool hasAll = sums is null;
+        RowsByNode = sums?.RowsByNode ?? tables.Nodes.Index().ToDictionary(node => node.Index, node => (long)node.Item.Rows);
+        Owners = [.. hasAll ? tables.Nodes.Select(table => table.Owner) : []];
+        IsSplit = hasAll && tables.Nodes is [{ Owner: null } first, var second, ..] && first.Source == second.Source;
+        HasSites = Graph.Nodes > 1 && !IsSplit && experiment.Problem.ClientColumn is null;
+        string? ofNodes = HasSites ? ModelFormula.Site : experiment.Problem.ClientColumn;
+        IEnumerable<string?> strata = [ofNodes, .. experiment.Problem.ParsedFormula?.Strata ?? []];
+        Strata = Loss is CoxLoss ? [.. strata.OfType<string>().Distinct()] : null;
+        // A site does not know which columns the others use.
+        Columns = new(experiment, tables.Features, hasAll ? SparseDesign.UsedColumns(tables.Nodes) : null);
+        int outputs = Loss.Labels is Labels.Classes or Labels.Vectors ? tables.Classes : 1;
+        ModelShape shape = new(Columns.Kept.Length, outputs, Loss is CoxLoss ? 0 : tables.Features.Classes.Count)
+        {
+            HasIntercept = tables.Features.HasBias,
+            HasHistogram = Loss is LogisticLoss,
+            HasClusters = experiment.Method is NewtonOptions { Cluster: not null },
+        };
+        if (CheckWidth(experiment, shape.Dimension) is { } tooWide)
+            throw tooWide;
+        Problem = new(GlmFamily.Of(Loss)!, shape, tables.Features.HasBias, FitPenalty.Of(experiment, Graph, Columns, outputs));
+        bool isLbfgs = experiment.Method is LbfgsOptions;
+        Problem = Problem with
+        {
+            // Other tables have the Hessian's diagonal for their scaling.
+            Whitens = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape.Width <= FullWhitening.MostColumns,
+            FarColumns = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables.Nodes, sums) : [],
+        };
+        Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables.Nodes, sums);
+        Start = ModelStart.Of(experiment, Loss) is { } model ? Columns.ParametersOf(model, outputs, k => Centres?[k] ?? 0) : null;
+        // Checkpoints know the rows as they were prepared.
+        if (Centres is not null && own.Count == Graph.Nodes)
+            _dataHash = HashOf(NodesOn(null));
+        Centres?.Centre(tables.Test is null ? tables.Nodes : [.. tables.Nodes, tables.Test]);
+        ILinearDevices? devices = DeviceChoice.OfLinear(experiment, ofProcess);
+        _nodes = NodesOn(devices);
+        long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
+        MostThreads = devices is null or { IsCpu: true } ? Environment.ProcessorCount : 1;
+        Threads = devices is null or { IsCpu: true } ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
+        (_described, OwnFirstTable) = (tables.Described, tables.OwnFirstTable);
+        Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? [], .. isLbfgs ? NotesOfSteps() : []];
+
+        IEnumerable<string> NotesOfSteps()
+        {
+            if (Whitenings.NoteOfNoEffect(experiment) is { } note)
+                yield return note;
+            else if (Whitenings.IsAsked(experiment) && !Problem.Whitens)
+                yield return "problem.whiten has no effect on this sparse or wide table, whose columns lbfgs scales in any case";
+        }
+
+        Likelihood[] NodesOn(ILinearDevices? holders)
+        {
+            FitRows[] rows = [.. own.Select((node, k) => RowsOf(tables.Nodes[hasAll ? node : k], node, holders))];
+            // Test rows that every process has count at node 0.
+            FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? RowsOf(table, own[0], holders, isTest: true) : null;
+            return [.. rows.Select((training, k) => new Likelihood(Problem.Family, shape, training, k == 0 ? test : null))];
+        }
+
+        FitRows RowsOf(Table all, int node, ILinearDevices? holders, bool isTest = false)
+        {
+            FitRows kept = Columns.RowsOf(all);
+            LinearData data = new(all, Loss, outputs)
+            {
+                Columns = Columns.Kept,
+                Offsets = kept.Offsets,
+                Weights = kept.Weights,
+            };
+            IRowsOnDevice? copy = holders?.Hold(data, node);
+            // Rows that were held out at the own nodes change with these.
+            if (copy is IFreesRows && (hasAll || !isTest))
+                copy = _kept.Of(isTest ? "test rows" : "rows on the device", node, () => copy, rows => [(IFreesRows)rows]);
+            return kept with { Device = copy };
+        }
+    }
+
+    public Graph Graph { get; }
+
+    public int? MostThreads { get; }
+
+    public IReadOnlyList<int> Own { get; }
+
+    public RowsLoss Loss { get; }
+
+    public FitColumns Columns { get; }
+
+    public FitProblem Problem { get; }
+
+    public ModelShape Shape => Problem.Shape;
+
+    /// <summary>The parameters of the model in <c>start.from</c>; null for none.</summary>
+    public double[]? Start { get; }
+
+    /// <summary>What was subtracted from the prepared features; null for nothing.</summary>
+    public FitCentres? Centres { get; }
+
+    /// <summary>A hash of the own rows.</summary>
+    public string DataHash => _dataHash ??= HashOf(_nodes);
+
+    public IReadOnlyDictionary<int, long> RowsByNode { get; }
+
+    public IReadOnlyList<string?> Owners { get; }
+
+    /// <summary>Whether the nodes are parts of one file that no column names.</summary>
+    public bool IsSplit { get; }
+
+    /// <summary>Whether the rows come from several files, one for each node.</summary>
+    public bool HasSites { get; }
+
+    /// <inheritdoc cref="FitFacts.Strata"/>
+    public IReadOnlyList<string>? Strata { get; }
+
+    /// <inheritdoc cref="PreparedTables.OwnFirstTable"/>
+    public FirstTable? OwnFirstTable { get; }
+
+    public int Threads { get; }
+
+    public IReadOnlyList<string> Notes { get; private set; }
+
+    /// <summary>Reads the data, and builds the nodes.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="options">Who is told what takes long, and who the other processes are.</param>
+    /// <param name="ownOf">The nodes of a process, given how many there are; null builds all.</param>
+    public static FitParts Of(Experiment experiment, SetupOptions options, Func<int, IReadOnlyList<int>>? ownOf)
+    {
+        (GraphFile graph, int nodes, IReadOnlyList<int>? own) = FitGraph.Of(experiment, options, ownOf);
+        options.Begin("reading the data");
+        // Centring changes the tables in place, so a pool cannot keep them for its next nodes.
+        if (experiment.Problem is not ({ Standardise: true, Bias: true } or { Bias: false, OfRows: not CoxLoss }))
+            experiment = experiment with { Kept = KeptParts.None };
+        ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites) with
+        {
+            Guards = options.Guards,
+            Kept = experiment.Kept,
+            Unfitted = Unfitted(experiment.Problem),
+        };
+        // Without an intercept, centred columns would make another model. Only a penalty needs their scale.
+        if (!experiment.Problem.Bias && IsUnpenalised(experiment))
+            problem = problem with { Standardise = false };
+        if (SiteProblem.OwnFiles(problem) is not { } mine)
+        {
+            // The centres of other columns would need all rows.
+            bool needsRows = experiment.Problem is { Bias: true, Standardise: false };
+            problem = problem with { Needs = needsRows ? RowNeeds.Rows : RowNeeds.None, Held = own };
+            return new(experiment, graph, own?.Order().ToArray(), problem.ReadTables(options.Reading), null);
+        }
+        problem = problem with { Standardise = problem.Standardise || StandardisesTerms(experiment) };
+        (PreparedTables tables, AllSums? all) = SiteProblem.Tables(problem, mine, options.Reading);
+        FitParts parts = new(experiment, graph, own, tables, all!);
+        if (problem.Test is not null)
+            parts.Notes =
+            [
+                .. parts.Notes,
+                "problem.test: a file is not measured where sites have their own data; use a share, or 'gossip score'",
+            ];
+        return parts;
+    }
+
+    /// <summary>Whether sites standardise the terms of a formula to centre them, since the sums of the columns do not give their means.</summary>
+    public static bool StandardisesTerms(Experiment experiment) =>
+        experiment is { Method: FitOptions, Problem: { Formula: not null } and ({ Bias: true } or { OfRows: CoxLoss }) }
+        && IsUnpenalised(experiment);
+
+    /// <summary>Whether sums of products of two features leave a site: a Hessian, or the preconditioner of several outputs.</summary>
+    public static bool SendsProducts(Experiment experiment) =>
+        experiment is { Method: NewtonOptions } or { Method: FitOptions, Problem.OfRows.Labels: Labels.Classes or Labels.Vectors };
+
+    /// <summary>The refusal of a site's table that alone gives the fit too many coefficients; else null.</summary>
+    public static InputException? CheckWidth(Experiment experiment, SiteColumns columns, SiteRows rows)
+    {
+        ProblemSettings problem = experiment.Problem;
+        int ofColumns = columns.Shape is { } sparse && !problem.Standardise ? sparse.Width : rows.Columns.Values.Sum(FeaturesOf);
+        int width = ofColumns + (problem.Bias ? 1 : 0) - Unfitted(problem).Length;
+        int outputs = problem.OfRows?.Labels switch
+        {
+            Labels.Classes => problem.Classes ?? rows.Labels.Count,
+            Labels.Vectors => Math.Max(1, columns.Targets.Count),
+            _ => 1,
+        };
+        return CheckWidth(experiment, (long)width * outputs);
+
+        int FeaturesOf(ColumnSums sums) =>
+            sums.Texts is { } texts ? Math.Max(0, texts.Count - (problem.Reference is null ? 0 : 1))
+            : sums.Squares > 0 || !problem.Standardise ? 1
+            : 0;
+    }
+
+    /// <summary>The first table of the rows of all sites but some.</summary>
+    public FirstTable FirstTableWithout(IReadOnlyList<string> sites) =>
+        FirstTable.Together(_described.Where(site => !sites.Contains(site.Site)).Select(site => site.Value));
+
+    /// <summary>The parameters of the prepared features, given those that the method fits.</summary>
+    public double[] Uncentred(double[] x) => Centres?.Uncentred(x) ?? x;
+
+    public IEnumerable<double[]> Answers(SumRequest request, int threads)
+    {
+        RowTotals?[] rooms = new RowTotals?[Math.Min(threads, _nodes.Length)];
+        foreach (Likelihood[] some in _nodes.Chunk(rooms.Length))
+        {
+            if (some is [var only])
+                rooms[0] = only.Answer(request, rooms[0]);
+            else
+                Parallel.For(0, some.Length, k => rooms[k] = some[k].Answer(request, rooms[k]));
+            for (int k = 0; k < some.Length; k++)
+                yield return rooms[k]!.Numbers;
+        }
+    }
+
+    /// <summary>Frees the rows that the nodes hold on devices, or have from a file, unless a pool keeps them.</summary>
+    public void FreeRows() => _kept.FreeOthers([.. _nodes.SelectMany(node => node.Copies), .. _inFiles]);
+
+    /// <summary>The total of some answers. They are added in their order, so the number of threads changes no bit.</summary>
+    public static double[] Total(IEnumerable<double[]> answers)
+    {
+        double[]? total = null;
+        foreach (double[] answer in answers)
+            Reals.Add(1, answer, total ??= new double[answer.Length]);
+        return total!;
+    }
+
+    private static string[] Unfitted(ProblemSettings problem) =>
+        [.. ((string?[])[problem.Offset, problem.RowWeights, problem.Time]).OfType<string>()];
+
+    private static bool IsUnpenalised(Experiment experiment) =>
+        experiment.Problem is { L2: null or 0, Regulariser: null, Domain: null or AllSpace };
+
+    /// <summary>Every row moves the gradient at a point other than 0.</summary>
+    private string HashOf(Likelihood[] nodes)
+    {
+        int d = Problem.Shape.Dimension;
+        SumRequest request = new([.. Enumerable.Repeat(1.0 / d, d)], Wanted.Gradient);
+        double[] total = Total(nodes.Select(node => node.Answer(request).Numbers));
+        return Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes(total.AsSpan())));
+    }
+
+    private static InputException? CheckWidth(Experiment experiment, long coefficients) =>
+        experiment.Method is NewtonOptions && coefficients > FitOptions.MostForNewton
+            ? experiment.Refusal(
+                "method.name",
+                $"lbfgs: newton sends Hessians, and takes at most {FitOptions.MostForNewton} coefficients, not {coefficients}"
+            )
+            : null;
+}
+
+/// <summary>The graph of a fit, the number of its nodes, and those that a process builds; null for all.</summary>
+internal sealed record FitGraph(GraphFile File, int Nodes, IReadOnlyList<int>? Own)
+{
+    public static FitGraph Of(Experiment experiment, SetupOptions options, Func<int, IReadOnlyList<int>>? ownOf)
+    {
+        Support.SupportTable.RequireAnywhere(experiment);
+        options.Begin("building the graph");
+        GraphFile graph = Networks.Graphs(experiment)[0];
+        return new(graph, graph.Graph.Nodes, ownOf?.Invoke(graph.Graph.Nodes));
+    }
+}

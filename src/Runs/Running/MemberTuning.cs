@@ -1,0 +1,75 @@
+using Gossip.Core;
+using Gossip.Experiments;
+using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Problems;
+using Gossip.Runs.Building;
+using Gossip.Runs.Inputs;
+
+namespace Gossip.Runs.Running;
+
+/// <summary>
+/// <see cref="Tuning"/> for processes that have only their own rows. Each judges its own rows, and the processes take the scale that
+/// most have found, and the smallest step size.
+/// </summary>
+internal static class MemberTuning
+{
+    /// <summary>The experiment of a network, with all that its file leaves open.</summary>
+    public static Experiment Complete(Experiment experiment, int nodes, SetupOptions options)
+    {
+        ISites sites = options.Sites!;
+        experiment = Tuning.WithNotes(experiment);
+        if (Tuning.LeavesScaleOpen(experiment))
+            experiment = Tuning.Scaled(experiment, CommonRange(experiment, nodes, options));
+        if (Tuning.OpenKey(experiment) is not { } key)
+            return experiment;
+        // The rows are agreed on first: a restarted process skips the search, but must ask the same questions.
+        LocalProblem own = Problems.BuildFor(experiment, nodes, sites.Own, needsConstants: false, options);
+        double step = sites.Min("step size", () => Search(experiment, key, own, nodes, options));
+        own.ToProblem().FreeRows(experiment.Kept);
+        string told = $"{key}: {Key.Text(step)}, the smallest that a member has found by trials on its own rows; set it to skip them";
+        return experiment.With(key, step) with { Choices = [.. experiment.Choices, told] };
+    }
+
+    private static double? CommonRange(Experiment experiment, int nodes, SetupOptions options)
+    {
+        if (experiment.Privacy is not null)
+            throw experiment.Refusal("problem.scale", "a number: with privacy, no extreme of the rows leaves a member");
+        ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites);
+        double own = experiment.Kept.Of("range of images", node: null, () => Tuning.RangeOfImages(Read().Nodes) ?? 0);
+        double[] ranges = [.. options.Sites!.Gather("range of images", _ => own).Select(share => share.Value)];
+        return 2 * ranges.Count(range => range > 0) > ranges.Length ? ranges.Max() : null;
+
+        PreparedTables Read() =>
+            SiteProblem.OwnFiles(problem) is { } mine
+                ? SiteProblem.Tables(problem, mine, options.Reading).Tables
+                : problem.ReadTables(options.Reading);
+    }
+
+    /// <summary>The step size of a run in which the own nodes stand in for all, each with minibatches of its own.</summary>
+    private static double Search(Experiment experiment, string key, LocalProblem own, int nodes, SetupOptions options)
+    {
+        IObjective[] standIns = [.. Enumerable.Range(0, nodes).Select(StandIn)];
+        Problem problem = new(standIns) { Start = [.. standIns.Select(_ => own.Start![0])], Features = own.Features };
+        return Tuning
+            .Search(
+                experiment,
+                key,
+                new()
+                {
+                    Problem = problem,
+                    Told = options.Told,
+                    Stop = options.Stop,
+                },
+                Setup.AsGiven
+            )
+            .Step;
+
+        IObjective StandIn(int node) =>
+            own.Objectives[node % own.Objectives.Count] switch
+            {
+                Minibatch rows => new Minibatch(rows.Full, rows.Batch, new CounterStream(experiment.Seed, RandomStreamId.Minibatch, node)),
+                var whole => whole,
+            };
+    }
+}
