@@ -53,6 +53,27 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
         Directory.Exists(_lab[$"{kept}/checkpoints"]).ShouldBeFalse();
     }
 
+    /// <summary>The only measurement so far is that of the start.</summary>
+    [FullFact]
+    public void When_a_second_command_names_its_checkpoints_and_when_it_is_interrupted_between_two_measurements()
+    {
+        const string Arguments = "--checkpoint kept --set=stop.error=null --set=stop.time=1e6 --set=record.every=1e5";
+        Running first = Cluster($"{Arguments} --set=cluster.checkpoint-every=5");
+        Wait.Until(() => File.Exists(_lab["kept/node-0.checkpoint"]) && File.Exists(_lab["kept/node-7.checkpoint"]), 60, () => first.Said);
+
+        Running second = _lab.Start("cluster", "lab.yaml", "--checkpoint", "kept", "--out", "other");
+
+        second.Code().ShouldBe(2, second.Said);
+        second.Tells("kept: another process writes to this folder");
+        Directory.GetDirectories(_lab["kept"]).Length.ShouldBe(2);
+        first.Signal(Running.Interrupt);
+        first.Code().ShouldBe(130, first.Said);
+        JsonNode summary = _lab.Summary("out");
+        summary["time"]!.GetValue<double>().ShouldBeGreaterThan(0, first.Said);
+        summary["gradients"]!.GetValue<double>().ShouldBeGreaterThan(0);
+        summary["relative_squared_distance"]!.GetValue<double>().ShouldBeLessThan(0.5);
+    }
+
     /// <summary>The others keep the pull of the absent nodes. So they stay at the optimum of all, which is far from their own.</summary>
     [LongFact]
     public void When_it_is_interrupted_during_an_absence_it_tells_the_error_of_all_and_remembers_the_absence()

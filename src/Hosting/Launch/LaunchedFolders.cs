@@ -53,14 +53,18 @@ internal sealed class LaunchedFolders
     /// <summary>Fits and peers have no checkpoints, and begin anew.</summary>
     private bool HasState => !_setup.Experiment.Profile.EndsByItself;
 
-    /// <summary>Judges the stored run; null if it would have to be continued, but trains anew. No file changes.</summary>
-    public Verdict? Judge(bool mustContinue)
+    /// <summary>Keeps other commands out of a named folder of checkpoints; null for the folder of the results, which has its lock.</summary>
+    public FolderLock? Lock()
     {
-        if (!HasState)
-            return Verdict.Keep;
         if (File.Exists(Checkpoints))
             throw InputException.At(Checkpoints, "a file", "a folder for checkpoints");
         RunFiles.KeepPool(Checkpoints);
+        return AreKept ? FolderLock.Take(Checkpoints, NodeCheckpoints.Launcher) : null;
+    }
+
+    /// <summary>Judges the stored run; null if it would have to be continued, but trains anew. No file changes.</summary>
+    public Verdict? Judge(bool mustContinue)
+    {
         const string Resumable = "the folder of an interrupted run; one with --checkpoint DIR continues when its command is repeated";
         if (_options.Resume && !NodeCheckpoints.AreIn(Checkpoints))
             throw InputException.At(_results.Path, "no checkpoints of nodes", Resumable);

@@ -93,6 +93,9 @@ internal sealed class LaunchedTraining : IDisposable
         Row last = agreed is null ? _record.Rows[^1] : _record.RowOf(agreed.Last);
         _meter.Summed = ScoresHere ? null : ScoresOf(last, agreed);
         Turnout? final = Turnout.Of(_setup, reports) is { } turnout ? _meter.End(turnout) : null;
+        // An interruption may come long after the last measurement.
+        if (agreed is null && final?.Leader.Counted is { } counted && ScoresHere && counted["time"] > last.Time)
+            last = _record.RowOf(counted);
         // Nodes that stop for their measurements are still where the last one saw them. Others have trained on.
         bool isMeasured = agreed is not null && _setup.KnowsOptimum && Experiment is { Profile.HasServer: false, Privacy: null };
         if (final is not null && ScoresHere && _meter.Measure(final, last) is { } row && !isMeasured)

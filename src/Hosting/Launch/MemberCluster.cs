@@ -96,6 +96,7 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
 
     private RunResult? RunWithClocks(bool mustContinue)
     {
+        using FolderLock? held = _folders.Lock();
         using LaunchedTraining training = _training = Interruptible.Run(
             () => new LaunchedTraining(setup, _folders, _policy, options),
             options.Stop

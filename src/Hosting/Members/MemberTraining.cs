@@ -396,6 +396,8 @@ internal sealed class MemberTraining : IMemberRun
             _clock.Continue(pulse.Reading.Clock, pulse.Reading);
         _state.Pulse = pulse;
         _state.Report = report;
+        if (_site.WithParent)
+            _site.State.Counted = Counted().Cells();
         double[] away = Host.TimeAway.Certain(_model.Nodes);
         _log.Take(away, report.Excluded, _seconds);
         _absences.Keep(away, _log.Interruptions);

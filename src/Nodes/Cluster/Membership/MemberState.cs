@@ -27,6 +27,9 @@ internal sealed class MemberState
     /// <summary>The latest measurement of the common model, by columns; null before the first.</summary>
     public IReadOnlyDictionary<string, double>? Measured { get; set; }
 
+    /// <summary>The run's time and counts at the latest pulse, by columns, for a launcher that is interrupted; else null.</summary>
+    public IReadOnlyDictionary<string, double>? Counted { get; set; }
+
     /// <summary>Completes the report of a process whose peers or fit train in its lobby; null for other processes.</summary>
     public Func<ProcessReport, ProcessReport>? Describe { get; set; }
 

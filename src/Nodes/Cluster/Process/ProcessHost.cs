@@ -324,6 +324,7 @@ internal abstract class ProcessHost : ClusterHost, IOrderKeeper
             CheckpointFailures = Checkpoints?.Failures ?? 0,
             Run = Options.Run,
             Measured = Options.Member?.Measured,
+            Counted = Options.Member?.Counted,
             Pool = Options.Ownership.Report(),
             Trouble = string.Join("; ", Troubles()),
         };

@@ -89,6 +89,9 @@ internal sealed record ProcessReport(
     /// <summary>What the members last measured of their common model, by the names of columns; null where they measure nothing.</summary>
     public IReadOnlyDictionary<string, double>? Measured { get; init; }
 
+    /// <inheritdoc cref="Membership.MemberState.Counted"/>
+    public IReadOnlyDictionary<string, double>? Counted { get; init; }
+
     /// <summary>The nodes that take no part at present, but whose shares are kept, with the seconds since 1970 at which they went.</summary>
     [JsonInclude]
     internal IReadOnlyDictionary<int, long> Away { get; set; } = new Dictionary<int, long>();
