@@ -265,8 +265,10 @@ internal sealed class MemberTraining : IMemberRun
         if (end is not null && AllRows is null && reading is { ByCounts: null, Lacking: null })
         {
             Pause(AtEnd);
+            // A parent saves the models at which the nodes have paused.
+            CommonModel? paused = _site.WithParent ? await Average() : null;
             // The report of the result has more than a measurement on the way.
-            reading = await Measure(reading.Common, isLast: true);
+            reading = await Measure(paused is null ? reading.Common : await _meter.Stepped(_state.Round, paused), isLast: true);
         }
         if (end is not null)
             Pause(AtEnd);
