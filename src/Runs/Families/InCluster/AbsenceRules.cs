@@ -43,7 +43,7 @@ internal static class AbsenceRules
             AwaitsClients = awaitsClients,
             // A private run cannot go back to an earlier state, since it has spent its budget meanwhile.
             KeepsWholeState = hasResult && experiment.Privacy is null,
-            WaitToStart = keys.WaitToStart ?? Timeouts.UsualWaitToStart.TotalSeconds,
+            WaitToStart = keys.WaitToStart ?? (kind == ClusterKind.Launched ? Timeouts.ShortWait : Timeouts.UsualWaitToStart).TotalSeconds,
             WaitForReturn = keys.WaitForReturn ?? (waitsShortly ? Timeouts.ShortWait : Timeouts.UsualWaitForReturn).TotalSeconds,
             WaitToCompare = keys.WaitToStart ?? Timeouts.UsualWaitToCompare.TotalSeconds,
             LongestBackOff = kind == ClusterKind.Endless ? AbsencePolicy.UsualLongestBackOff : 0,
