@@ -12,9 +12,6 @@ internal static class ResultFiles
     /// <summary>What 0.3.0 has left beside a result whose data had changed.</summary>
     private const string Outdated = ".outdated";
 
-    /// <summary>Stands beside a result that lacks the rows of a node, and holds the run's last line.</summary>
-    private const string Partial = ".gossip-partial";
-
     private static string? Job => ProcessSettings.ValueOf("job");
 
     /// <summary>Takes a folder's result off offer, until the job that now starts has confirmed or replaced it. Replicas count as a job.</summary>
@@ -39,9 +36,9 @@ internal static class ResultFiles
     public static void NoteLack(string folder, string? lack)
     {
         if (lack is null)
-            DiskFile.Delete(Path.Combine(folder, Partial));
+            DiskFile.Delete(Path.Combine(folder, RunFolder.Partial));
         else
-            AtomicFile.Write(Path.Combine(folder, Partial), lack);
+            AtomicFile.Write(Path.Combine(folder, RunFolder.Partial), lack);
     }
 
     /// <summary>Whether nothing says that a folder's result is that of another job.</summary>
@@ -64,8 +61,8 @@ internal static class ResultFiles
             throw new RunFailedException(
                 $"the result in {folder} is that of an earlier job; the log of the present job says how far it is"
             );
-        if (File.Exists(Path.Combine(folder, Partial)))
-            throw new RunFailedException($"in {folder}, {DiskFile.ReadText(Path.Combine(folder, Partial))}");
+        if (new RunFolder(folder).Lack is { } lack)
+            throw new RunFailedException($"in {folder}, {lack}");
         string[] models = [RunFolder.Model, RunFolder.Parameters, RunFolder.State];
         if (!IsOfRun(folder) || files.Select(Path.GetFileName).Intersect(models).Any())
             return;

@@ -19,9 +19,16 @@ internal sealed record ProcessEnd(HostExit? Failure = null, IProcessWork? Work =
 
     /// <summary>The end of the whole run, if the process has written its result; else null.</summary>
     public RunEnd? OfRun =>
-        Work?.Summary is not { } summary ? null
-        : Work.Lack is { } lack ? new(RunEnd.Failed, lack)
-        : Endings.ForPages(summary, Work.Setup.Experiment.Stop);
+        Work switch
+        {
+            { Summary: { } summary } => Endings.ForPages(summary, Work.Setup.Experiment.Stop, Work.Lack),
+            MemberWork { WithParent: true, Agreed: { } result, Setup: var setup } => Endings.ForPages(
+                setup.OutcomeOf(result),
+                setup.Experiment,
+                Work.Lack
+            ),
+            _ => null,
+        };
 }
 
 /// <summary>

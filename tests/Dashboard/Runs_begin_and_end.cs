@@ -183,6 +183,7 @@ public sealed class Runs_begin_and_end : IDisposable
         Summary summary = stored with { StopReason = reason, Error = 0.5, Accuracy = 0.8, Gradients = 100 };
 
         Endings.ForPages(summary, stop).State.ShouldBe(state);
+        Endings.ForPages(summary, stop, lack: "it lacks node 3").State.ShouldBe(state == "stopped" ? state : "failed");
     }
 
     private static ProcessReport Member(double time) =>

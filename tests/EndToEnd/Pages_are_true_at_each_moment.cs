@@ -82,6 +82,27 @@ public sealed class Pages_are_true_at_each_moment(Tabs tabs) : IClassFixture<Tab
     }
 
     [FullFact]
+    public void A_launched_run_that_ends_well_is_done_on_the_page_of_its_seeds()
+    {
+        Browser.Require();
+        WriteValley();
+        Run("secret", "--out", "secret.txt");
+        string[] keys = ["--set", "method={ name: ad-psgd, step-size: 0.1 }", "--set", "stop={ time: 400 }"];
+        Process launcher = Start(["cluster", "valley.yaml", .. keys, "--processes", "2", "--secret-file", "secret.txt", "--out", "out"]);
+        IEnumerable<string?> lines = Enumerable.Range(0, 100).Select(_ => launcher.StandardError.ReadLine());
+        string addresses = lines.First(line => line!.Contains("use --seeds"))!.Split(' ')[^1];
+        Drained(launcher);
+        Tab seeds = PageOf("seeds", Start(["dashboard", "--seeds", addresses, "--secret-file", "secret.txt", .. s_page]));
+        seeds.Until("running");
+
+        File.Delete(_shell["slow"]);
+
+        ShouldEnd(launcher, code: 0);
+        TabView end = seeds.Until("done");
+        (end.IsGreen, end.CrossedOut, end["time"]).ShouldBe((true, 0, 400));
+    }
+
+    [FullFact]
     public void A_pool_is_paused_stopped_started_again_and_left()
     {
         Browser.Require();

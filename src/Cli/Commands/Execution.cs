@@ -121,7 +121,7 @@ internal static class Execution
         try
         {
             RunResult result = run();
-            board?.End(Endings.ForPages(result.Summary, experiment.Stop));
+            board?.End(Endings.ForPages(result.Summary, experiment.Stop, result.Lack));
             return result;
         }
         catch (OperationCanceledException)

@@ -91,7 +91,7 @@ internal sealed class FolderFeed : IAsyncDisposable
         ReadPoints(_folder[ofPool?.Name ?? RunFolder.Metrics]);
         TellOfCluster();
         Summary? summary = File.Exists(_folder[RunFolder.Summary]) ? Replay.ReadSummary(_folder[RunFolder.Summary]) : null;
-        RunEnd? end = summary is null ? null : Endings.ForPages(summary, _experiment.Stop);
+        RunEnd? end = summary is null ? null : Endings.ForPages(summary, _experiment.Stop, _folder.Lack);
         if (summary is not null && summary.Outcome != _outcome)
             _board.Note("", _outcome = summary.Outcome, File.GetLastWriteTime(_folder[RunFolder.Summary]));
         (string state, string words) = end is null ? StateOfUnfinished(ofPool) : (end.State, end.Words);

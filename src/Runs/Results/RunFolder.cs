@@ -58,6 +58,12 @@ internal sealed partial class RunFolder(string path, CancellationToken stop = de
     /// <summary>The word of the job that has written or confirmed the result; empty while another job has begun.</summary>
     internal const string Job = ".gossip-job";
 
+    /// <summary>Stands beside a result that lacks the rows of a node, and holds the run's last line.</summary>
+    internal const string Partial = ".gossip-partial";
+
+    /// <summary>That line; null for a whole result.</summary>
+    internal string? Lack => File.Exists(this[Partial]) ? DiskFile.ReadText(this[Partial]) : null;
+
     /// <summary>The price and the output of each node.</summary>
     public const string Dispatch = "dispatch.csv";
 

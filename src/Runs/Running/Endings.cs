@@ -1,3 +1,4 @@
+using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
@@ -32,32 +33,45 @@ internal static class Endings
         return run.Missing.Length == 0 ? text : $"{text} ({run.Missing})";
     }
 
-    /// <summary>The end of a run as all its dashboards show it.</summary>
-    public static RunEnd ForPages(Summary summary, StopSettings stop)
+    /// <summary>The end of a run as all its dashboards show it. The <paramref name="lack"/> names rows that its model misses.</summary>
+    public static RunEnd ForPages(Summary summary, StopSettings stop, string? lack = null) =>
+        ForPages(summary.StopReason, FiguresOf(summary), MissesTarget(summary, stop), [summary.Outcome, summary.Advice], lack);
+
+    /// <summary>The same from a member of <c>gossip cluster</c>, which leaves the summary to its launcher.</summary>
+    public static RunEnd ForPages(Outcome run, Experiment experiment, string? lack)
     {
-        string state = summary.StopReason switch
-        {
-            StopReason.Diverged or StopReason.LostQuorum => RunEnd.Failed,
-            StopReason.Interrupted or StopReason.StoppedByOperator => RunEnd.Stopped,
-            _ => MissesTarget(summary, stop) ? RunEnd.Missed : RunEnd.Done,
-        };
-        string?[] words = [state == RunEnd.Missed ? "the target is not reached" : null, summary.Outcome, summary.Advice];
-        return new(state, string.Join("; ", words.OfType<string>())) { Figures = FiguresOf(summary) };
+        bool isMissed = MissesTarget(run.Reason, run.Last.Cells(), experiment.Stop, experiment.Profile.IsFit);
+        return ForPages(run.Reason, run.Last.Cells(), isMissed, [$"ended at time {NumberFormat.Number(run.Last.Time)}"], lack);
     }
 
     /// <summary>Whether a run has used up its time, a count or its budget, before its model was as good as asked.</summary>
-    public static bool MissesTarget(Summary summary, StopSettings stop)
+    public static bool MissesTarget(Summary summary, StopSettings stop) =>
+        MissesTarget(summary.StopReason, FiguresOf(summary), stop, isFit: summary is not { Fit: null, Models: null });
+
+    private static RunEnd ForPages(StopReason reason, Dictionary<string, double> figures, bool isMissed, string?[] words, string? lack)
     {
-        Dictionary<string, double> figures = FiguresOf(summary);
+        (string State, string? Remark) end = reason switch
+        {
+            StopReason.Diverged or StopReason.LostQuorum => (RunEnd.Failed, null),
+            StopReason.Interrupted or StopReason.StoppedByOperator => (RunEnd.Stopped, null),
+            _ when lack is not null => (RunEnd.Failed, lack),
+            _ when isMissed => (RunEnd.Missed, "the target is not reached"),
+            _ => (RunEnd.Done, null),
+        };
+        return new(end.State, string.Join("; ", words.Prepend(end.Remark).OfType<string>())) { Figures = figures };
+    }
+
+    private static bool MissesTarget(StopReason reason, Dictionary<string, double> figures, StopSettings stop, bool isFit)
+    {
         Column[] goals = [.. (stop.Goals ?? []).Keys.Select(Column.Of)];
         double error = figures.GetValueOrDefault("relative_squared_distance", ValueOf(StopRule.ErrorBound));
         Column[] targets = [.. goals.Where(goal => goal.Kind is not (MeasureKind.Count or MeasureKind.Budget))];
         bool isShort = (error > stop.Error || targets.Length > 0) && !targets.Any(IsReached);
-        return summary.StopReason switch
+        return reason switch
         {
             StopReason.Stalled => true,
             // A fit has its tolerance as a target.
-            StopReason.Time when summary is not { Fit: null, Models: null } => true,
+            StopReason.Time when isFit => true,
             StopReason.Time or StopReason.Rounds or StopReason.Budget => isShort,
             StopReason.Goal => isShort && goals.Any(goal => goal.IsCount && IsReached(goal)),
             _ => false,
