@@ -201,6 +201,7 @@ public sealed class No_machine_stops_the_run
             MemberResult result = ResultOf(fleet)!;
             result.Last["time"].ShouldBe(300.7);
             result.LackingNodes.ShouldBeEmpty();
+            (result.Last["gradients"] - result.Last["gradients_in_absences"]).ShouldBeInRange(1000, 1400);
             fleet.Error.ShouldBeLessThan(1e-12);
         });
 

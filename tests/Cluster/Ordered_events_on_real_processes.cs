@@ -52,7 +52,7 @@ public sealed class Ordered_events_on_real_processes : IDisposable
             [.. File.ReadLines(_lab[$"{folder}/metrics.csv"]).Select(line => string.Join(',', line.Split(',')[..4]))];
     }
 
-    [LongFact]
+    [FullFact]
     public void Save_the_model_that_met_the_goal_however_far_the_nodes_have_gone_since()
     {
         _lab.Write(

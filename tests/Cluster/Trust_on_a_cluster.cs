@@ -10,7 +10,7 @@ public sealed class Trust_on_a_cluster : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    [LongFact]
+    [FullFact]
     public void A_broken_node_is_named_and_excluded_and_the_others_reach_their_optimum()
     {
         Running run = Start(2, "nodes.attack={ kind: constant, value: 1e300, nodes: [3] }", "cluster.screening.exclude=true", "stop.error=1e-10");

@@ -75,7 +75,7 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
     }
 
     /// <summary>The others keep the pull of the absent nodes. So they stay at the optimum of all, which is far from their own.</summary>
-    [LongFact]
+    [FullFact]
     public void When_it_is_interrupted_during_an_absence_it_tells_the_error_of_all_and_remembers_the_absence()
     {
         Running first = Cluster("--set=stop.error=null --set=stop.time=1e6");
@@ -100,7 +100,7 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
         Directory.Exists(_lab["out/checkpoints"]).ShouldBeFalse();
     }
 
-    [LongFact]
+    [FullFact]
     public void When_gradients_take_far_longer_than_the_first_unit_of_time()
     {
         _lab.Write(
