@@ -173,9 +173,7 @@ internal sealed record ProcessPlan(
             Unit = Math.Max(Experiment.Cluster.TimeScale, Experiment.Cluster.MinTimeScale),
             // Ordered events need no limit of speed, unless the user sets one.
             LeastUnit =
-                !HasServer && Experiment.Cluster.MinTimeScale == ClusterSettings.UsualMinTimeScale
-                    ? 0
-                    : Experiment.Cluster.MinTimeScale,
+                !HasServer && Experiment.Cluster.MinTimeScale == ClusterSettings.UsualMinTimeScale ? 0 : Experiment.Cluster.MinTimeScale,
             IsUnattended = Options is { IsEndless: true, WithParent: false },
             DivergenceAdvice = GraphDescription.CureOfDivergence(Experiment, problem: null),
             Wall = Options.TimeProvider,

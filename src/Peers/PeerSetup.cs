@@ -45,7 +45,12 @@ internal sealed class PeerSetup : Setup
         Latencies = [.. EdgeTimes.OfMessages(experiment, parts.Graphs[0], 0)];
         TimesOfByte = [.. EdgeTimes.OfByte(experiment, parts.Graphs[0])];
         Warnings = [.. parts.Notes([], [], [])];
-        Fingerprint = new(Runs.Running.Fingerprint.DataOf(parts.Problem, null), DigestOf(_start), Runs.Running.Fingerprint.Of(Schedule), "");
+        Fingerprint = new(
+            Runs.Running.Fingerprint.DataOf(parts.Problem, null),
+            DigestOf(_start),
+            Runs.Running.Fingerprint.Of(Schedule),
+            ""
+        );
         _rows[0].Network.Shed(_rows);
     }
 

@@ -48,9 +48,7 @@ public sealed class A_default_that_is_written_out : IDisposable
     {
         string[] plain = keys.Split(' ');
 
-        IdentityOf([.. plain, usual])
-            .ChangesFrom(StoredIdentity.For(_bench.Read([.. plain, usual]), IdentityOf(plain)))
-            .ShouldBeEmpty();
+        IdentityOf([.. plain, usual]).ChangesFrom(StoredIdentity.For(_bench.Read([.. plain, usual]), IdentityOf(plain))).ShouldBeEmpty();
         IdentityOf([.. plain, other]).ChangesFrom(IdentityOf(plain)).ShouldNotBeEmpty();
         _bench.Run([.. plain, usual]).Digest.ShouldBe(_bench.Run(plain).Digest);
     }

@@ -1,7 +1,6 @@
 using System.Text;
 using Gossip.Runs.Config.Yaml;
 using YamlDotNet.RepresentationModel;
-
 using Line = (string Text, string Why);
 
 namespace Gossip.Experiments.Inspection;

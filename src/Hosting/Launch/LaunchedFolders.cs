@@ -53,7 +53,7 @@ internal sealed class LaunchedFolders
     /// <summary>Fits and peers have no checkpoints, and begin anew.</summary>
     private bool HasState => !_setup.Experiment.Profile.EndsByItself;
 
-    /// <summary>Keeps other commands out of a named folder of checkpoints; null for the folder of the results, which has its lock.</summary>
+    /// <summary>Keeps other commands out of a named folder of checkpoints; null for the locked folder of the results.</summary>
     public FolderLock? Lock()
     {
         if (File.Exists(Checkpoints))

@@ -194,7 +194,8 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         }
         supervised.Ready = process.Ready.IsCompleted ? await process.Ready.ConfigureAwait(false)
             : throw new InputException(
-                $"{supervised.Name}: process {process.Id} is not ready, and has told no progress for {Timeouts.ChildStart.TotalSeconds:0} s");
+                $"{supervised.Name}: process {process.Id} is not ready, "
+                + $"and has told no progress for {Timeouts.ChildStart.TotalSeconds:0} s");
     }
 
     private bool WillReturn(SupervisedProcess supervised) =>

@@ -33,7 +33,5 @@ internal sealed record PoolMetrics(string Name, double Time, long Number, bool I
 
     /// <summary>The furthest table in a folder without <c>metrics.csv</c>; null for none.</summary>
     public static PoolMetrics? LatestIn(RunFolder folder) =>
-        File.Exists(folder[RunFolder.Metrics])
-            ? null
-            : Among(Directory.GetFiles(folder.Path).Select(Path.GetFileName)!).FirstOrDefault();
+        File.Exists(folder[RunFolder.Metrics]) ? null : Among(Directory.GetFiles(folder.Path).Select(Path.GetFileName)!).FirstOrDefault();
 }

@@ -13,7 +13,6 @@ using Gossip.Objectives.Losses;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Topology;
-
 using Line = (string Text, string Why);
 
 namespace Gossip.Runs.Support;

@@ -2,7 +2,6 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Objectives.Problems;
 using MathNet.Numerics.Statistics;
-
 using Line = (string Text, string Why);
 
 namespace Gossip.Runs.Support;

@@ -206,10 +206,7 @@ internal sealed class Schedule
         {
             while (play.ExcludedAt is null)
             {
-                if (
-                    await ClusterInspector.Begin(world.Command(survivor), TimeSpan.FromSeconds(30), default) is
-                    { } visit
-                )
+                if (await ClusterInspector.Begin(world.Command(survivor), TimeSpan.FromSeconds(30), default) is { } visit)
                     play.ExcludedAt = await visit.Tell(OperatorCommand.Exclude([.. play.Fleet.NodesOf(accident.Victim)]))
                         ? world.Now
                         : null;

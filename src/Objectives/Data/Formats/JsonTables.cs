@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Gossip.Core;
-
 using Row = System.Collections.Generic.IEnumerable<(string Name, System.Text.Json.JsonElement Value)>;
 
 namespace Gossip.Objectives.Data.Formats;
