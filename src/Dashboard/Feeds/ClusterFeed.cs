@@ -243,7 +243,7 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         if (sight.Point is null && server is not null) cells = [.. cells, ("rounds", server.Rounds), ("updates", server.Updates)];
         // zeros have no place on the logarithmic axis of distances
         cells = cells.Select(cell => Column.Of(cell.Column).IsLog && cell.Value == 0 ? (cell.Column, double.NaN) : cell);
-        board.AddCells([.. cells, (Charts.Seconds, sight.Seconds ?? Timeline.Seconds)]);
+        board.AddCells([.. cells, (Charts.Seconds, Timeline.Seconds)]);
     }
 
     private static ServerReport? Server(IReadOnlyList<ProcessReport> reports) => reports.Select(r => r.Server).Where(s => s is not null).MaxBy(s => s!.Term);

@@ -38,17 +38,17 @@ internal sealed class Timeline
 
     public void Take(ClusterSnapshot sight, ClusterCondition condition)
     {
-        // A launcher and a pool count the seconds of pauses too. The clocks of other processes only tell where to begin.
-        if ((sight.Seconds ?? condition.Pool?.Seconds) is { } counted && !(counted <= _told?.Seconds))
+        // A pool counts the seconds of pauses too. The clocks of other processes only tell where to begin.
+        if (condition.Pool?.Seconds is { } counted && !(counted <= _told?.Seconds))
             _told = (counted, _clock.GetTimestamp());
-        else if (_told is null && (condition.HasEpoch || sight.Point is not null))
+        else if (_told is null && (condition.HasEpoch || sight is { Point: not null, Seconds: not 0 }))
             _told = (sight.Reports.Select(report => report.Seconds).DefaultIfEmpty().Max(), _clock.GetTimestamp());
-        // A job that has started again goes on from the seconds of its last measurement.
-        if (_told is not null && sight.Point?[Columns.ElapsedSeconds] is { } measured && measured > Now())
+        // A run that has started again goes on from the seconds of its last measurement.
+        if (_told is not null && (sight.Seconds ?? sight.Point?[Columns.ElapsedSeconds]) is { } measured && measured > Now())
             _told = (measured, _clock.GetTimestamp());
         if (_told is null)
             return;
-        Seconds = Math.Max(Seconds, sight.Seconds ?? Now());
+        Seconds = Math.Max(Seconds, Now());
         _away.TakeFromOutside(condition.HasEpoch ? condition.Present : [], condition.Missing);
         _nodes = Math.Max(_nodes, condition.Present.Concat(condition.Missing).DefaultIfEmpty().Max() + 1);
         _log.Take(_away.Seconds(_nodes), condition.Excluded, Seconds);

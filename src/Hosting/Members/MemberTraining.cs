@@ -3,7 +3,6 @@ using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Hosting.Node;
-using Gossip.Methods.Linear;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster;
 using Gossip.Nodes.Cluster.Agreements;
@@ -13,7 +12,6 @@ using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Runs.Config.Metrics;
-using Gossip.Runs.Drawing;
 using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Features.Privacy;
 using Gossip.Runs.Results;
@@ -59,7 +57,7 @@ internal sealed class MemberTraining : IMemberRun
 
     /// <summary>Keeps the absences on disk, also while they last. No pulse is taken then.</summary>
     private ITimer? _keeper;
-    private RoundState _state = null!;
+    private MemberRound _state = null!;
     private double _startLoss = double.NaN;
     private RunCounts _counts;
     private RunCounts _reported;
@@ -133,18 +131,15 @@ internal sealed class MemberTraining : IMemberRun
 
     private Platform Wall => _site.Platform;
 
-    /// <summary>Whether the clocks have stopped for good, so that the start of an era may never end.</summary>
-    private bool IsHalted => _state.Pulse.IsStopping || _state.Pulse.IsBudgetSpent;
-
     /// <summary>Whether the model of the last pulse may become the result.</summary>
-    private bool MayEnd => _state.Ends && (_state.Pulse.IsSettled || (IsHalted && _state.Quorum.Awaited.Count == 0));
+    private bool MayEnd => _state.Ends && (_state.Pulse.IsSettled || (_state.IsHalted && _state.Quorum.Awaited.Count == 0));
 
     /// <summary>Whether some node is away, or a measurement from such a time is still open. The start needs only the members.</summary>
     private bool MeasuresInTurns =>
         _state.Quorum.SumsWait
         && (
             _state.Quorum.Awaited.Count > 0
-            || (!IsHalted && (_waiting.Point is not null || (_state.Measurements > 0 && !_state.Pulse.IsSettled)))
+            || (!_state.IsHalted && (_waiting.Point is not null || (_state.Measurements > 0 && !_state.Pulse.IsSettled)))
         );
 
     /// <summary>Whether the nodes stop for each measurement, which then has one time for all of them, as in a simulation.</summary>
@@ -201,7 +196,10 @@ internal sealed class MemberTraining : IMemberRun
         while (true)
         {
             if (await MeasureDue() is { } reading && await Record(reading, Judge(reading, floor)) is { } reason)
-                return (await Result(reason, _state.Last!)).ToBytes();
+            {
+                MemberResult result = await new ResultAgreement(_model, _site, _ledger).Agree(_state, reason, _log);
+                return (result with { MeasuringBytes = (long)_counts.SumBytes, Seconds = _seconds }).ToBytes();
+            }
             await Wait();
         }
     }
@@ -214,9 +212,9 @@ internal sealed class MemberTraining : IMemberRun
             return await MeasureInTurns();
         // The start is the same model whoever is away, so it can be measured, though it cannot be the result.
         bool mayMeasure = !_state.Pulse.IsStarting && (_state.Pulse.IsSettled || _state.Measurements == 0);
-        if (!mayMeasure && !IsHalted)
+        if (!mayMeasure && !_state.IsHalted)
             return null;
-        if (StopsToMeasure && _state.Measurements > 0 && !IsHalted && !await HaveAllStopped())
+        if (StopsToMeasure && _state.Measurements > 0 && !_state.IsHalted && !await HaveAllStopped())
             return null;
         StopReason? reason = MayEnd ? ByCounts(AbsentWork.Without(Counted()), _state.Pulse) : null;
         if (reason is not null)
@@ -426,18 +424,18 @@ internal sealed class MemberTraining : IMemberRun
         if (!pulse.HasOneRoll)
             return null;
         int[] named = _state.Roll.Named(_state.Report);
-        if (_waiting.Point is { } open && (!open.Unmeasured.SequenceEqual(named) || (IsHalted && open.Halt is null)))
+        if (_waiting.Point is { } open && (!open.Unmeasured.SequenceEqual(named) || (_state.IsHalted && open.Halt is null)))
             _waiting.Drop();
         if (_waiting.Point is null)
         {
             double next = _state.Agenda.NextMeasurement(_waiting.FixedAt, _state.Measurements, Clock, _counts, pulse);
-            bool isDue = IsHalted || (!pulse.IsStarting && (_state.Measurements == 0 || Clock >= next || Clock < _waiting.FixedAt));
+            bool isDue = _state.IsHalted || (!pulse.IsStarting && (_state.Measurements == 0 || Clock >= next || Clock < _waiting.FixedAt));
             if (!isDue || await Average() is not { } mean)
                 return null;
             FixedPoint point = new(Counted().Cells(), named)
             {
-                Halt = IsHalted ? ByCounts(AbsentWork.Without(Counted()), pulse) : null,
-                Lacking = IsHalted ? await _state.Roll.Agree(round, _state.Report, _state.Averaged, isHalted: true) : named,
+                Halt = _state.IsHalted ? ByCounts(AbsentWork.Without(Counted()), pulse) : null,
+                Lacking = _state.IsHalted ? await _state.Roll.Agree(round, _state.Report, _state.Averaged, isHalted: true) : named,
             };
             await _waiting.Fix(round, mean, point, Clock);
         }
@@ -474,7 +472,7 @@ internal sealed class MemberTraining : IMemberRun
         ProcessReport report = await Report(Detail.Estimates, _state.Round);
         // An era or an epoch may have begun since the pulse.
         bool hasOtherRows = _state.Ends && report.Lacking is not null && report.Epoch != _state.Report.Epoch;
-        if (!IsHalted)
+        if (!_state.IsHalted)
             report = report with { Nodes = [.. report.Nodes.Where(node => !node.IsStarting && !hasOtherRows)] };
         _state.Averaged = report with { Nodes = [.. report.Nodes.Select(node => node with { Rows = [] })] };
         CommonModel? common = await _meter.Average(_state.Round, report, _state.Pulse.Term);
@@ -587,81 +585,4 @@ internal sealed class MemberTraining : IMemberRun
             ("epsilon", _state.Pulse.Epsilon),
             (Columns.ExcessLoss, Experiment.IsAdaptive ? _state.Pulse.ExcessLoss : double.NaN),
         ]);
-
-    private async Task<MemberResult> Result(StopReason reason, MemberReading reading)
-    {
-        Quorum quorum = _state.Quorum;
-        (SumRound round, ProcessReport report, Row last) = (_state.Round, _state.Report, reading.Row);
-        MemberPrivacy[] spent = [];
-        if (_ledger?.Account is { } account)
-        {
-            IEnumerable<int> own = _model.Own.Intersect(account.Opened);
-            spent = await round.Union(own.Select(node => MemberPrivacy.Of(_ledger, node, quorum.NameOf(node), last)).ToArray());
-        }
-        string[] slow = [.. (await round.Union([.. report.Underweighted])).Order().Select(quorum.NameOf).Distinct()];
-        foreach (string warning in RealTimeNotes.OfWeights(_model.Experiment, slow))
-            _site.Notice($"warning: {warning}");
-        double[] away = (await round.Sum(new() { Maxima = Host.TimeAway.Seconds(_model.Nodes) })).Maxima;
-        // A member that has started again has not seen the earlier absences.
-        Interruption[][] seen =
-            !_site.Ownership.TellsOfMembers && away.Any(seconds => seconds > 0)
-                ? await round.Union<Interruption[]>([
-                    [.. _log.Interruptions],
-                ])
-                : [];
-        // Nodes may have gone on since the last pulse.
-        Dictionary<string, double> cells = last.Cells();
-        foreach ((string name, double value) in reading.Measured.Measures.Where(each => each.Column == MemberScore.TestR2))
-            cells[name] = value;
-        foreach (MemberPrivacy node in spent)
-            cells["epsilon"] = Math.Max(cells.GetValueOrDefault("epsilon"), node.Epsilon);
-        int[] lacking = reading.Lacking ?? await _state.Roll.Agree(round, report, _state.Averaged, IsHalted);
-        int[] silent = await round.Union([.. report.Server?.Weightless ?? []]);
-        CoordinateLag[] ownLag = report.Lag is { } lag ? [lag] : [];
-        CoordinateLag[] lags = Experiment.IsAdaptive ? await round.Union(ownLag) : [];
-        return new(
-            reason,
-            cells,
-            [.. quorum.Names, .. quorum.Awaited.Select(quorum.NameOf)],
-            [.. quorum.Lacking.Union(lacking.Union(silent).Select(quorum.NameOf))]
-        )
-        {
-            LackingNodes = [.. quorum.GivenUp.Union(lacking).Union(silent).Order()],
-            Lag = lags.FirstOrDefault(),
-            Privacy = [.. spent.OrderBy(node => node.Node)],
-            Underweighted = slow,
-            Away = RealTimeNotes.OfAbsences(away, report.Excluded, quorum.NameOf),
-            Absences = AbsenceLog.Merge(seen.SelectMany(all => all)),
-            Model = reading.Measured.Model,
-            Confusion = reading.Measured.Confusion,
-            MeasuringBytes = (long)_counts.SumBytes,
-            Seconds = _seconds,
-        };
-    }
-
-    /// <summary>The training with the members of one round.</summary>
-    private sealed record RoundState(SumRound Round, Quorum Quorum, bool Ends, MemberAgenda Agenda, MemberRoll Roll)
-    {
-        /// <summary>The run's seconds at its start. Counting from pulse to pulse would add up the delays of the latest members.</summary>
-        public (double Seconds, long At) Began { get; set; }
-
-        /// <summary>The last pulse; null before the first.</summary>
-        public Pulse Pulse { get; set; } = null!;
-
-        /// <summary>The own nodes at the last pulse.</summary>
-        public ProcessReport Report { get; set; } = null!;
-
-        /// <summary>The own nodes in the last mean of the models, without their vectors.</summary>
-        public ProcessReport Averaged { get; set; } = null!;
-
-        public double MeasuredAt { get; set; }
-
-        /// <summary>The time at which the nodes stop for a measurement; +∞ for none.</summary>
-        public double Stop { get; set; } = double.PositiveInfinity;
-
-        public double Measurements { get; set; }
-
-        /// <summary>The measurement that has ended the run.</summary>
-        public MemberReading? Last { get; set; }
-    }
 }

@@ -14,7 +14,7 @@ internal sealed record ClusterSnapshot(IReadOnlyList<ProcessReport> Reports)
     /// <summary>Whether the measurement is one of those on the run's agenda.</summary>
     public bool IsOnAgenda { get; init; } = true;
 
-    /// <summary>The seconds of the run at that moment; null where whoever looks does not count them.</summary>
+    /// <summary>The seconds of the run at its last measurement; null where only the measurement itself tells them.</summary>
     internal double? Seconds { get; init; }
 
     /// <summary>The nodes' squared distances to the optimum; null where it is not known here.</summary>
