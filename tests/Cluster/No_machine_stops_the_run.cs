@@ -188,7 +188,8 @@ public sealed class No_machine_stops_the_run
     [Theory, InlineData("kill"), InlineData("freeze"), InlineData("hang")]
     public Task Launched_processes_train_on_and_have_all_their_time_with_all_nodes(string accident) => World.Each(5, async world =>
         {
-            Fleet fleet = new(world, Paced.Replace("error: 1e-8, time: 1e6", "time: 300.7"), processes: 4, κ: 10, isLaunched: true);
+            string keys = Paced.Replace("error: 1e-8, time: 1e6", "time: 300.7, gradients: 1e9");
+            Fleet fleet = new(world, keys, processes: 4, κ: 10, isLaunched: true);
             await fleet.Trains();
             await world.Run(8 * world.Random.NextDouble());
             (int victim, double since) = (world.Random.Next(4), world.Now);

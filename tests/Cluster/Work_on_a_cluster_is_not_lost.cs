@@ -74,6 +74,17 @@ public sealed class Work_on_a_cluster_is_not_lost : IDisposable
         summary["relative_squared_distance"]!.GetValue<double>().ShouldBeLessThan(0.5);
     }
 
+    [FullFact]
+    public void And_a_run_whose_checkpoints_meet_its_goal_reports_their_error()
+    {
+        foreach (double goal in (double[])[1e-8, 1e-4])
+        {
+            Running run = Cluster($"--checkpoint kept --set=stop.error={goal} --set=cluster.min-time-scale=0.001");
+            run.Code().ShouldBe(0, run.Said);
+            _lab.Summary("out")["relative_squared_distance"]!.GetValue<double>().ShouldBeLessThanOrEqualTo(goal, run.Said);
+        }
+    }
+
     /// <summary>The others keep the pull of the absent nodes. So they stay at the optimum of all, which is far from their own.</summary>
     [FullFact]
     public void When_it_is_interrupted_during_an_absence_it_tells_the_error_of_all_and_remembers_the_absence()

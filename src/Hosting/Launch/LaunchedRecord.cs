@@ -38,6 +38,9 @@ internal sealed class LaunchedRecord : IDisposable
 
     public IReadOnlyList<Row> Rows => _rows;
 
+    /// <summary>What the members have measured at time 0, which may be a model from checkpoints; null until then.</summary>
+    public Row? Found { get; private set; }
+
     public double Seconds => _rows is [.., var last] ? last[Columns.ElapsedSeconds] : 0;
 
     /// <summary>The line by which a member tells its parent of a measurement.</summary>
@@ -67,6 +70,8 @@ internal sealed class LaunchedRecord : IDisposable
     {
         while (_heard.TryDequeue(out Row? row))
         {
+            if (row.Time == 0)
+                Found ??= row;
             bool isLater = (row[Columns.ElapsedSeconds], row.Time).CompareTo((Seconds, _rows[^1].Time)) > 0;
             bool hasStart = _rows[0].Cells().Keys.Except(["time", Columns.ElapsedSeconds]).Any();
             if (row.Time == 0 ? !hasStart : isLater)

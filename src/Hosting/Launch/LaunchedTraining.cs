@@ -113,15 +113,17 @@ internal sealed class LaunchedTraining : IDisposable
         AbsenceFile[] absences = _folders.Absences();
         double[] away = [.. Enumerable.Range(0, _setup.Nodes).Select(node => absences.Max(file => (double?)file.Earlier[node]) ?? 0)];
         Row[] points = [.. _record.Rows.Select(_record.Shown)];
+        // Models from checkpoints may meet the goal at time 0, whose row shows the experiment's own start.
+        bool isAtStart = agreed is not null && last.Time == 0 && !_record.Shown(last).Equals(points[^1]);
         return new()
         {
             Witness = _meter,
             Runtime = RuntimeSettings.Cluster,
             Reason = why.Length > 0 ? StopReason.LostQuorum : agreed?.Reason ?? StopReason.Interrupted,
-            Last = points[^1],
+            Last = isAtStart ? _record.Shown(last) : points[^1],
             Points = points,
             Seconds = _record.Seconds,
-            SecondsOfRows = [.. _record.Rows.Select(each => each[Columns.ElapsedSeconds])],
+            SecondsOfRows = [.. _record.Rows.Select(each => each[Columns.ElapsedSeconds]), .. isAtStart ? [_record.Seconds] : (double[])[]],
             EventsPerSecond = _view.EventsPerSecond,
             BytesSent = last.Count("bytes"),
             Why = why,

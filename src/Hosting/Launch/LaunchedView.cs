@@ -32,7 +32,9 @@ internal sealed class LaunchedView(Setup setup, LaunchedRecord record, AbsencePo
 
     public IReadOnlyList<int> Excluded => Turnout?.Leader.Excluded ?? policy.Excluded;
 
-    public double EventsPerSecond => record.Seconds > 0 ? EventsOf(record.Rows[^1]) / record.Seconds : 0;
+    /// <summary>A server counts on from its checkpoint.</summary>
+    public double EventsPerSecond =>
+        record.Seconds > 0 ? (EventsOf(record.Rows[^1]) - EventsOf(record.Found ?? record.Rows[0])) / record.Seconds : 0;
 
     /// <summary>The most gradients that a node has reported.</summary>
     public long GradientsOf(int node) => _gradients.GetValueOrDefault(node);
