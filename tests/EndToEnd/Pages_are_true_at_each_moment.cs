@@ -103,6 +103,24 @@ public sealed class Pages_are_true_at_each_moment(Tabs tabs) : IClassFixture<Tab
     }
 
     [FullFact]
+    public void A_launched_fit_shows_its_passes_on_its_page_and_in_its_folder()
+    {
+        Browser.Require();
+        WriteValley();
+        Process launcher = Start(["cluster", "valley.yaml", "--processes", "2", "--out", "out", .. s_page]);
+        Tab own = PageOf("own", launcher);
+        own.Until("running");
+        Tab folder = PageOf("folder", Start(["dashboard", "out", .. s_page]));
+
+        foreach (Tab tab in (Tab[])[own, folder])
+            tab.Until(view => view is { State: "running", Title: "valley", Corners: > 2 })["passes"].ShouldBeGreaterThan(2);
+        File.Delete(_shell["slow"]);
+
+        ShouldEnd(launcher, code: 0);
+        own.Until("done").IsGreen.ShouldBeTrue();
+    }
+
+    [FullFact]
     public void A_pool_is_paused_stopped_started_again_and_left()
     {
         Browser.Require();

@@ -125,6 +125,14 @@ internal sealed class LaunchedFolders
             _stored.Store(_setup.Identity, phase);
     }
 
+    /// <summary>Copies the measurements of the member that has most to the results.</summary>
+    public void CopyMetrics()
+    {
+        IEnumerable<FileInfo> files = OfMembers().Select(own => new FileInfo(Path.Combine(own, RunFolder.Metrics)));
+        if (files.Where(file => file.Exists).MaxBy(file => file.Length) is { } longest)
+            AtomicFile.Copy(longest.FullName, _results[RunFolder.Metrics]);
+    }
+
     /// <summary>What the members have seen of absences, in this command and in those that it continues.</summary>
     public AbsenceFile[] Absences() => [.. FilesOfAbsences().Select(file => new AbsenceFile(file, _setup.Nodes, continues: true))];
 

@@ -28,6 +28,7 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
     private static readonly TimeSpan s_fresh = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan s_askEvery = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_copyEvery = TimeSpan.FromSeconds(1);
 
     private readonly Experiment _experiment = setup.Experiment;
     private readonly RunFolder _folder = new(options.Folder);
@@ -37,8 +38,9 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
 
     /// <summary>Null for fits and peers, whose result has all that is written.</summary>
     private LaunchedTraining? _training;
+    private long _copiedAt;
 
-    /// <summary>Peers train for long, show their progress and obey orders. A fit takes a few passes.</summary>
+    /// <summary>Peers obey orders, which a fit does not.</summary>
     private bool IsOfPeers => _experiment.Profile.IsOfPeers;
 
     /// <summary>Null, before any result or checkpoint has changed, where it must continue a stored run but would train anew.</summary>
@@ -206,28 +208,36 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
             _training?.Watch(new(reports) { Tell = poller.Tell }, lost);
             if (WhyNoResult(supervisor, lost, reports, client.Platform.GetUtcNow()) is { } why)
                 return supervisor.Mistake is { } mistake ? throw new InputException(mistake) : new(Why: why);
-            if (IsOfPeers)
-                await Watch(poller).ConfigureAwait(false);
+            if (_training is null)
+                Show(reports, poller, client.Platform);
+            if (IsOfPeers && options.Stop.IsCancellationRequested)
+                await Stop(reports, poller).ConfigureAwait(false);
             else if (options.Stop.IsCancellationRequested)
                 return _training is null ? throw new OperationCanceledException(options.Stop) : new();
             await Task.Delay(IsOfPeers ? s_askEvery : s_glance, client.Platform, CancellationToken.None).ConfigureAwait(false);
         }
     }
 
-    /// <summary>Shows the peers. An interruption makes them take their final mean at once.</summary>
-    private async Task Watch(ClusterPoller poller)
+    /// <summary>Shows a fit or peers in the terminal, on the page and in the folder.</summary>
+    private void Show(ProcessReport[] reports, ClusterPoller poller, TimeProvider clock)
     {
-        IReadOnlyList<ProcessReport> reports = poller.Latest(s_fresh);
         Row? measured = MemberRecord.RowOf(MemberRecord.Latest(reports));
         launch.Seen?.Invoke(new(reports) { Point = measured, Tell = poller.Tell });
-        double time = reports.Select(report => report.Time).DefaultIfEmpty().Average();
-        options.Planning?.Invoke(MemberWords.Steps(time, _experiment, measured));
-        if (!options.Stop.IsCancellationRequested)
+        if (IsOfPeers)
+            options.Planning?.Invoke(MemberWords.Steps(StepsOf(reports), _experiment, measured));
+        else if (reports.FirstOrDefault(report => report.Measured is not null) is { } member)
+            options.Planning?.Invoke(member.Standing);
+        if (measured is null || clock.GetElapsedTime(_copiedAt) < s_copyEvery)
             return;
-        if (time == 0)
-            throw new OperationCanceledException(options.Stop);
-        await poller.Tell(OperatorCommand.Stop, CancellationToken.None).ConfigureAwait(false);
+        _folders.CopyMetrics();
+        _copiedAt = clock.GetTimestamp();
     }
+
+    /// <summary>An interruption makes peers take their final mean at once.</summary>
+    private Task<bool> Stop(ProcessReport[] reports, ClusterPoller poller) =>
+        StepsOf(reports) == 0 ? throw new OperationCanceledException(options.Stop) : poller.Tell(OperatorCommand.Stop, CancellationToken.None);
+
+    private static double StepsOf(ProcessReport[] reports) => reports.Select(report => report.Time).DefaultIfEmpty().Average();
 
     /// <summary>The nodes whose processes have ended, and will not be started again.</summary>
     private int[] Lost(ProcessSupervisor supervisor) => [.. _shares.SelectMany(nodes => nodes).Except(supervisor.Expected)];
