@@ -20,6 +20,7 @@ public sealed class A_cluster_of_processes : IDisposable
         Dictionary<int, double[]> estimates = _lab.Estimates("out");
         estimates.Keys.ShouldBe([0, 1, 2, 6, 7], ignoreOrder: true);
         Lab.Distance(estimates.Values, estimates.Keys).ShouldBeLessThan(1e-9);
+        File.ReadAllText(_lab["out/report.html"]).ShouldContain("class=\"outcome failed\"");
         run.Tells("^p1: process [0-9]+ was killed; its nodes 3-5 are lost$");
         run.Tells("^5 of 8 nodes take part, without 3-5; the error now refers to their own optimum");
         run.Tells(@"--seeds 127\.0\.0\.1:\d+,127\.0\.0\.1:\d+,127\.0\.0\.1:\d+$"); // whoever dies, the others answer

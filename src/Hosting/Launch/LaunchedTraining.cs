@@ -161,7 +161,10 @@ internal sealed class LaunchedTraining : IDisposable
             _setup,
             outcome,
             new RunFolder(_options.Folder).Lacking([.. _leftOut.Select(NameOf)]),
-            _options
+            _options with
+            {
+                IsPartial = partial is not null,
+            }
         );
         bool canGoOn = partial is not null && _folders.Restart.Rows is not null && outcome.Reason != StopReason.Diverged;
         bool hasEnded = !canGoOn && outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum);

@@ -87,7 +87,7 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
                 outcome = outcome with { Reason = StopReason.Interrupted };
             const string Again = "start the same command again";
             PartialResult? partial = PartialResult.Of(setup, end.Result!, DecisionLog.Empty, _policy);
-            Summary summary = RunOutput.ConcludeAgreed(setup, outcome, _folder, options);
+            Summary summary = RunOutput.ConcludeAgreed(setup, outcome, _folder, options with { IsPartial = partial is not null });
             return new(summary, outcome.Points) { Lack = partial?.Line(Again, Again, _policy) };
         }
         finally
@@ -235,7 +235,9 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
 
     /// <summary>An interruption makes peers take their final mean at once.</summary>
     private Task<bool> Stop(ProcessReport[] reports, ClusterPoller poller) =>
-        StepsOf(reports) == 0 ? throw new OperationCanceledException(options.Stop) : poller.Tell(OperatorCommand.Stop, CancellationToken.None);
+        StepsOf(reports) == 0
+            ? throw new OperationCanceledException(options.Stop)
+            : poller.Tell(OperatorCommand.Stop, CancellationToken.None);
 
     private static double StepsOf(ProcessReport[] reports) => reports.Select(report => report.Time).DefaultIfEmpty().Average();
 

@@ -141,7 +141,13 @@ internal sealed class MemberWork : IMemberContext, IProcessWork
             Progress($"waiting until the other {_request.Noun}s have their results");
     }
 
-    private RunOptions Output() => new() { Folder = _request.Out!, Notice = note => Notice($"note: {note}") };
+    private RunOptions Output() =>
+        new()
+        {
+            Folder = _request.Out!,
+            Notice = note => Notice($"note: {note}"),
+            IsPartial = Lack is not null,
+        };
 }
 
 /// <summary>The common model at one measurement.</summary>

@@ -27,8 +27,12 @@ internal sealed record RunReport
     /// <summary>Whether it came to its end before its model was as good as asked.</summary>
     public bool MissesTarget { get; init; }
 
+    /// <summary>Whether the model lacks rows that it needs.</summary>
+    public bool IsPartial { get; init; }
+
     /// <summary>Whether the run failed.</summary>
-    public bool Failed => Reason is StopReason.Diverged or StopReason.LostQuorum || IsWorse || Privacy?.Audit?.Holds == false;
+    public bool Failed =>
+        Reason is StopReason.Diverged or StopReason.LostQuorum || IsWorse || (IsPartial && !IsUnfinished) || Privacy?.Audit?.Holds == false;
 
     /// <summary>Whether somebody ended it before it was done.</summary>
     public bool IsUnfinished => Reason is StopReason.Interrupted or StopReason.StoppedByOperator;

@@ -90,7 +90,8 @@ internal static class Endings
             [Columns.Passes] = summary.Fit?.Passes ?? summary.Models?.Values.Sum(fit => fit.Passes),
             ["gradients"] = summary.Gradients,
             [summary.Updates is null ? "exchanges" : "updates"] = summary.Updates ?? summary.Communications,
-            ["rounds"] = summary.Rounds,
+            // The column counts the rounds of all learners together.
+            ["rounds"] = summary.Regret is null ? summary.Rounds : summary.Gradients,
             ["bytes"] = summary.BytesSent,
             ["relative_squared_distance"] = summary.Error,
             ["optimum_distance"] = summary.Fit?.Distance,

@@ -60,6 +60,9 @@ public sealed record RunOptions
     /// <summary>Takes the finished result that the run moves aside; null where that is kept in any case.</summary>
     internal EarlierResult? Earlier { get; init; }
 
+    /// <summary>Whether the model lacks the rows of nodes that nobody has excluded, which fails the run.</summary>
+    internal bool IsPartial { get; init; }
+
     /// <summary>Whether the run in the folder has been copied aside, so that the new one may remove it.</summary>
     internal bool HasKeptCopy { get; init; }
 }

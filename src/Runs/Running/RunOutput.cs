@@ -84,13 +84,13 @@ internal static class RunOutput
             options.Notice?.Invoke(worse);
         PrivacyFacts? privacy = run.Privacy ?? PrivacyFacts.Of(setup, stop);
         run.Witness.Leave(privacy is null ? folder : ModelStamp.Of(setup.Experiment, privacy).On(folder));
-        Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Home, privacy, stop), folder);
+        Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Home, privacy, stop), folder, options);
         OneProcess? alone = setup.Study is null ? OneProcess.After(setup, summary, options) : null;
         string? price = Price.Of(setup, summary, options);
         if (alone is null && price is null)
             return summary;
         summary = summary with { OneProcess = alone, Privacy = privacy is null ? null : privacy with { Price = price } };
-        return Write(setup, run, summary, new(folder.Path));
+        return Write(setup, run, summary, new(folder.Path), options);
     }
 
     /// <summary>Writes what a run in virtual time leaves, and keeps or removes its checkpoints.</summary>
@@ -117,9 +117,9 @@ internal static class RunOutput
     }
 
     /// <summary>Writes the picture, the page and the summary.</summary>
-    private static Summary Write(Setup setup, Outcome run, Summary summary, RunFolder folder)
+    private static Summary Write(Setup setup, Outcome run, Summary summary, RunFolder folder, RunOptions options)
     {
-        RunReport report = Summaries.Report(setup, run, summary);
+        RunReport report = Summaries.Report(setup, run, summary) with { IsPartial = options.IsPartial };
         folder.Write(RunFolder.Plot, text => text.Write(ConvergencePlot.Svg(report.Figures!.Panels, summary.Name)));
         folder.Put(RunFolder.Report, path => ReportPage.Write(path, report));
         folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(summary.Folder) }).ToJson()));
