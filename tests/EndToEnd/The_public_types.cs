@@ -74,7 +74,7 @@ public sealed partial class The_public_types
     [FullFact]
     public void Are_all_that_a_plug_in_sees() =>
         Should
-            .Throw<Core.InputException>(() => Compile("class Outsider { Gossip.Experiments.Running.Setup? Setup { get; } }"))
+            .Throw<Core.InputException>(() => Compile("class Outsider { Gossip.Runs.Running.Setup? Setup { get; } }"))
             .Message.ShouldContain("inaccessible");
 
     /// <summary>The files of a paper are copied together. Other choices are copied alone.</summary>
@@ -94,7 +94,11 @@ public sealed partial class The_public_types
 
     /// <summary>Each group of files gets a namespace of its own, so that it finds other choices only in the libraries.</summary>
     private static string Copies(IEnumerable<string[]> groups) =>
-        string.Concat(groups.SelectMany((files, k) => files.Select(file => InNamespace(File.ReadAllText(file), $"Copy{k}"))));
+        string.Concat(
+            from copy in groups.Index()
+            from file in copy.Item
+            select InNamespace(File.ReadAllText(file), $"Copy{copy.Index}", within: copy.Item is [_] ? null : "Gossip.Papers.")
+        );
 
     private static string InNamespace(string text, string name, string? within = null)
     {
