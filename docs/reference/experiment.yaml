@@ -382,7 +382,7 @@ problem:                    # the objective and its data
                             #   keep rows private
   deviations: null          # then divide features by these numbers, as { age: 15 }
   sheet: null               # the sheet of a workbook, by its name or its number from 1; default: the first visible one
-  encoding: null            # the encoding of text files, such as windows-1250 or shift_jis; default: UTF-8, or else Windows-1252
+  encoding: null            # the encoding of text files, such as windows-1252 or shift_jis; default: UTF-8. A model does not keep it for new rows
   not-missing: null         # words such as None or NA that are categories in text columns; default: None, and NA while missing is refuse
   codes: null               # the names of columns whose fields are categories as they are spelt, even numbers such as 250.1 and 250.10
   deterministic: null       # (device) false lets GPUs take faster kernels, whose last bits may vary from run to run; default true
@@ -410,7 +410,7 @@ graph:                      # the communication graph. With online learners, eac
                             #   ms, lengths in km; exchanges cost the inverse of a bandwidth: rate | cost | latency | bandwidth | length | ignore |
                             #   time | price
   sheet: null               # (spec | schedule) the sheet of a workbook with links, by its name or its number from 1; default: the first visible one
-  encoding: null            # (spec | schedule) the encoding of a graph file in text, such as windows-1250; default: UTF-8, or else Windows-1252
+  encoding: null            # (spec | schedule) the encoding of a graph file in text, such as windows-1252; default: UTF-8
   ends: null                # (spec | schedule) the two columns of a table that have the ends of its links; default: by their names, such as source
                             #   and destination
   columns: null             # (spec | schedule) the only columns or attributes of links whose numbers count; 'weight' gives an unknown name its

@@ -14,6 +14,9 @@ public sealed class InputException(string message) : Exception(ControlCharacters
     /// <summary>Whether memory is lacking, so that fewer nodes may fit.</summary>
     internal bool IsShortage { get; init; }
 
+    /// <summary>Whether a file has bytes that are no text in its encoding.</summary>
+    internal bool IsOfEncoding { get; init; }
+
     /// <summary>The key of a step size that has no default, if that is the mistake.</summary>
     internal string? MissingStep { get; init; }
 

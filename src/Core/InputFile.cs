@@ -1,4 +1,5 @@
 using System.Text;
+using Gossip.Core.Texts;
 
 namespace Gossip.Core;
 
@@ -38,12 +39,17 @@ public static class InputFile
     /// <param name="reading">Who looks on.</param>
     public static Stream Open(string path, string expected, ReadOptions? reading = null) => new WatchedStream(Found(path, expected), path, reading ?? new());
 
-    /// <summary>Opens a text of any size, whose lines are not longer than a string can be: in UTF-8, or as older programs write it.</summary>
-    public static StreamReader OpenText(string path, string expected, ReadOptions? reading = null) => OpenText(path, expected, reading, AnsiText.OrUtf8);
+    /// <summary>Opens a text in UTF-8 of any size, whose lines are not longer than a string can be.</summary>
+    public static StreamReader OpenText(string path, string expected, ReadOptions? reading = null) =>
+        OpenText(path, expected, reading, encoding: null, key: null);
 
-    /// <summary>Opens a text in an encoding, unless a byte order mark states another.</summary>
-    internal static StreamReader OpenText(string path, string expected, ReadOptions? reading, Encoding encoding) =>
-        new(new WatchedStream(Found(path, expected), path, reading ?? new(), LongestLine), encoding, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
+    /// <summary>The same in the encoding that the user has named at <paramref name="key"/>; null for UTF-8.</summary>
+    internal static StreamReader OpenText(string path, string expected, ReadOptions? reading, string? encoding, string? key) =>
+        new StrictReader(new WatchedStream(Found(path, expected), path, reading ?? new(), LongestLine), path, expected, encoding, key);
+
+    /// <summary>Opens a text whose encoding is not known yet, for a look at its ASCII characters. The other letters may be wrong.</summary>
+    internal static StreamReader Skim(string path, string expected) =>
+        new(new WatchedStream(Found(path, expected), path, new(), LongestLine), bufferSize: 1 << 16);
 
     /// <summary>Text that somebody else sends, such as over a socket; it cannot fill the memory with one line.</summary>
     public static StreamReader OpenText(Stream from, string name) => new(new WatchedStream(from, name, new(), LongestLiveLine), Encoding.UTF8);
@@ -58,7 +64,7 @@ public static class InputFile
     /// <summary>A whole text of at most so many bytes.</summary>
     public static string Text(string path, string expected, long most = LongestLine)
     {
-        using StreamReader text = new(new WatchedStream(Found(path, expected), path, new(), most: most), Encoding.UTF8);
+        using StrictReader text = new(new WatchedStream(Found(path, expected), path, new(), most: most), path, expected);
         return text.ReadToEnd();
     }
 

@@ -42,8 +42,11 @@ internal sealed record Invitation(IReadOnlyList<PeerAddress> Seeds, YamlMappingN
         InputException.At(place, "files that are too large for an invitation", $"at most {MostBytes / 1_000_000} MB in all");
 
     /// <summary>Whether a file looks like an invitation.</summary>
-    public static bool IsAt(string path) =>
-        File.Exists(path) && InputFile.Lines(path, Expected).Take(5).Any(line => line.StartsWith($"{Mark}:", StringComparison.Ordinal));
+    public static bool IsAt(string path)
+    {
+        using StreamReader? text = File.Exists(path) ? InputFile.Skim(path, Expected) : null;
+        return Enumerable.Range(0, 5).Any(_ => text?.ReadLine()?.StartsWith($"{Mark}:", StringComparison.Ordinal) == true);
+    }
 
     /// <exception cref="InputException">The file is no invitation, or one of a later version.</exception>
     public static Invitation Read(string path)

@@ -95,7 +95,8 @@ internal sealed class ClusterCertificate : IDisposable
         try
         {
             X509Certificate2Collection all = [];
-            all.ImportFromPem(System.Text.Encoding.UTF8.GetString(bytes).TrimStart('\uFEFF'));
+            using StreamReader text = new(new MemoryStream(bytes));
+            all.ImportFromPem(text.ReadToEnd());
             return all.Count > 0 ? all : [X509CertificateLoader.LoadCertificate(bytes)];
         }
         catch (CryptographicException)

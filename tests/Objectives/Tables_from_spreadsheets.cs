@@ -37,11 +37,11 @@ public sealed class Tables_from_spreadsheets : IDisposable
     }
 
     [Fact]
-    public void Have_umlauts_in_whatever_encoding()
+    public void Have_umlauts_in_a_named_encoding()
     {
         string path = Path.Combine(Path.GetDirectoryName(_folder.Write("a.csv", ""))!, "ansi.csv");
         File.WriteAllBytes(path, Encoding.Latin1.GetBytes("name,y\nJürgen,1\nJörgen,2\nJürgen,3\nJörgen,4\n"));
-        DataFile.Read(path).Columns.ShouldBe(["name=Jörgen", "name=Jürgen"]);
+        TableSet.Read(path, new() { Encoding = "latin-1" }).Tables[0].Columns.ShouldBe(["name=Jörgen", "name=Jürgen"]);
     }
 
     [Fact]

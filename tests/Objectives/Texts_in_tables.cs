@@ -227,17 +227,6 @@ public sealed class Texts_in_tables : IDisposable
     public void A_word_that_was_taken_for_a_gap_is_quoted(string text, string message) =>
         Should.Throw<InputException>(() => Read(text)).Message.ShouldContain(message);
 
-    [Fact]
-    public void An_assumed_encoding_is_named_and_another_can_be_chosen()
-    {
-        string path = _folder.Write("t.csv", CodePagesEncodingProvider.Instance.GetEncoding(1250)!.GetBytes("town,y\nŁódź,1\nBrno,2\n"));
-        TableSet.Read(path, new()).Notes.ShouldContain(note => note.Contains("read as Windows-1252; problem.encoding"));
-        TableSet.Read(path, new() { Encoding = "cp1250" }).Categories["town"].ShouldBe(["Brno", "Łódź"]);
-        Should
-            .Throw<InputException>(() => TableSet.Read(path, new() { Encoding = "klingon" }))
-            .Message.ShouldStartWith("problem.encoding: found 'klingon'");
-    }
-
     [Theory]
     [InlineData("label,p,q", 1, "the target is column label, not q")]
     [InlineData("p,Target,q", 2, "the target is column Target, not q")]

@@ -16,7 +16,7 @@ public class Formats_of_graph_files
     [MemberData(nameof(Files))]
     public void All_give_the_same_graph(string file)
     {
-        GraphFile read = GraphFile.Read(Path.Combine(Folder, file));
+        GraphFile read = GraphFile.Read(Path.Combine(Folder, file), new() { Encoding = file == "yed.gml" ? "latin1" : null });
         Graph graph = read.Graph;
         (graph.Nodes, graph.Edges.Length).ShouldBe((6, 8));
         Spectrum.Of(RatedGraph.Uniform(graph, 8)).Lambda2.ShouldBe(1.1087801512897064, 1e-12);

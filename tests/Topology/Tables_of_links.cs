@@ -55,11 +55,11 @@ public sealed class Tables_of_links : IDisposable
     }
 
     [Fact]
-    public void Name_the_encoding_that_is_assumed()
+    public void In_a_code_page_are_refused_until_it_is_named()
     {
         string path = Path.Combine(_folder.FullName, "links.csv");
         File.WriteAllBytes(path, System.Text.CodePagesEncodingProvider.Instance.GetEncoding(1250)!.GetBytes("source,target\nŁódź,Brno\n"));
-        GraphFile.Read(path).Notes.ShouldHaveSingleItem().ShouldContain("read as Windows-1252");
+        Should.Throw<InputException>(() => GraphFile.Read(path)).Message.ShouldMatch("the byte 0xA3, .* as UTF-8 .* or set 'encoding'");
         GraphFile.Read(path, new() { Encoding = "windows-1250" }).Graph.Names.ShouldBe(["Łódź", "Brno"]);
     }
 

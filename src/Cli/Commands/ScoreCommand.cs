@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
+using Gossip.Objectives;
 using Gossip.Objectives.Models;
 using Gossip.Runs.Building;
 using Gossip.Runs.Config.Yaml;
@@ -67,9 +68,7 @@ internal static class ScoreCommand
         {
             IPredictor read = TrainedModels.Read(file);
             if (data is null) return (read, null, null);
-            Objectives.ColumnOptions options = parsed.GetValue(Execution.Set) is { Length: > 0 } changes
-                ? DataInspection.OptionsFor(data, changes.Select(Change.OfOption))
-                : read.Features.Reading;
+            ColumnOptions options = OptionsOf(read, data, [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption)]);
             ModelRows found = ModelRows.Read(data, read, options);
             if (kept.Length > 0) copied = CopiedColumns.Read(data, kept, options);
             told("predicting");
@@ -88,4 +87,13 @@ internal static class ScoreCommand
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : facts.ToText());
         return ExitCode.Done;
     }
+
+    /// <summary>Keys replace the model's way to read a table. An encoding says nothing about the columns, so it is only added.</summary>
+    private static ColumnOptions OptionsOf(IPredictor model, string data, Change[] changes) =>
+        changes switch
+        {
+            [] => model.Features.Reading,
+            [{ Path: "problem.encoding" }] => model.Features.Reading with { Encoding = DataInspection.OptionsFor(data, changes).Encoding },
+            _ => DataInspection.OptionsFor(data, changes),
+        };
 }

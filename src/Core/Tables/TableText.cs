@@ -12,6 +12,9 @@ internal sealed class TableText : IDisposable
 
     private const int MostQuoted = 40;
 
+    /// <summary>Files that were joined keep their marks, which then stand in the middle of the text.</summary>
+    private const char ByteOrderMark = '\uFEFF';
+
     private readonly IEnumerator<(int Number, string Text)> _source;
     private readonly List<(int Number, string Text)> _ahead = [];
     private readonly List<int> _empty = [];
@@ -75,7 +78,7 @@ internal sealed class TableText : IDisposable
     public bool IsInStep { get; private set; }
 
     /// <summary>Whether a line is the header again, as in files that were joined.</summary>
-    public static bool Repeats(ReadOnlySpan<char> line, string header) => line.TrimStart('\uFEFF').SequenceEqual(header);
+    public static bool Repeats(ReadOnlySpan<char> line, string header) => line.TrimStart(ByteOrderMark).SequenceEqual(header);
 
     /// <summary>The rows below <see cref="First"/>. They can be enumerated once.</summary>
     public IEnumerable<(int Number, string Text)> Rest() => WithoutRemarks([.. Body()]);

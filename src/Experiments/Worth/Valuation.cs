@@ -124,7 +124,8 @@ internal static partial class Valuation
     {
         if (DataSource.Find(file).Files.Select(Path.GetFullPath).Intersect(training.Nodes.Select(own => Path.GetFullPath(own.Source))).Any())
             throw InputException.At("--validation", $"'{file}', which nodes train on", "other rows: these would confirm their own mistakes");
-        ModelRows read = ModelRows.Read(file, model, model.Features.Reading with { Columns = chosen.Columns, Drop = chosen.Drop });
+        ColumnOptions options = model.Features.Reading with { Columns = chosen.Columns, Drop = chosen.Drop, Encoding = chosen.Encoding };
+        ModelRows read = ModelRows.Read(file, model, options);
         notes.AddRange(read.Notes);
         return read.IsLabelled ? model.Features.Prepare(Gaps.WithTargets(read.Rows)).WithTargetsLess(model.Features.TargetShifts) : throw InputException.At(file, "no targets", "the columns of the training data");
     }

@@ -144,6 +144,7 @@ internal static class ModelFile
                 AdmitsProportions = (bool?)preparation?["admits_proportions"] == true,
                 FirstIndex = (int?)preparation?["first_index"],
                 Encoding = (string?)preparation?["encoding"],
+                StoredEncoding = (string?)preparation?[StoredModel.OtherEncodingKey],
                 TakesTextsAsWritten = (bool?)preparation?["texts_as_written"] == true,
                 TakesCodesByValue = (bool?)preparation?["codes_by_value"] == true,
             },
@@ -185,6 +186,7 @@ internal static class ModelFile
         json["then_multiplied_by"] = ByName(names, features.Factors, except: 1);
         json["intercept"] = features.HasBias;
         if (reading.Encoding is { } encoding) json["encoding"] = encoding;
+        if (reading.StoredEncoding is { } stored) json[StoredModel.OtherEncodingKey] = stored;
         if (reading.TakesTextsAsWritten) json["texts_as_written"] = true;
         if (reading.TakesCodesByValue && features.HasCodes) json["codes_by_value"] = true;
         return json;

@@ -8,6 +8,12 @@ namespace Gossip.Objectives.Stored;
 /// </summary>
 internal static class StoredModel
 {
+    /// <summary>These releases took this encoding for a file that was not UTF-8.</summary>
+    public const string GuessedEncoding = "windows-1252";
+
+    /// <summary>The key of the preparation in which their models keep it.</summary>
+    public const string OtherEncodingKey = "encoding_if_not_utf8";
+
     private const int LastFormat = 6;
 
     /// <summary>The first values of <c>reading</c> that unified the spellings of texts, kept 038 and 38 apart, and followed R.</summary>
@@ -30,6 +36,7 @@ internal static class StoredModel
     private static void UpgradePreparation(JsonObject preparation)
     {
         int reading = TakeReading(preparation);
+        preparation[OtherEncodingKey] = GuessedEncoding;
         // A Cox model with this key was read by later rules than its number says.
         if (preparation.Remove("ties_near_times"))
             return;

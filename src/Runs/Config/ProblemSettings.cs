@@ -103,8 +103,12 @@ public sealed record ProblemSettings(
     [Key("the sheet of a workbook, by its name or its number from 1; default: the first visible one", Without = "loss: process", Scope = KeyScope.Member)]
     public string? Sheet { get; init; }
 
-    /// <summary>The encoding of text files; null takes UTF-8, or else Windows-1252.</summary>
-    [Key("the encoding of text files, such as windows-1250 or shift_jis; default: UTF-8, or else Windows-1252", Without = "loss: process", Scope = KeyScope.Member)]
+    /// <summary>The encoding of text files; null takes UTF-8.</summary>
+    [Key(
+        "the encoding of text files, such as windows-1252 or shift_jis; default: UTF-8. A model does not keep it for new rows",
+        Without = "loss: process",
+        Scope = KeyScope.Member
+    )]
     public string? Encoding { get; init; }
 
     /// <summary>Words that are categories in text columns, and no gaps; null leaves None and NA to <see cref="Missing"/>.</summary>

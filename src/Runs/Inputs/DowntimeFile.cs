@@ -75,7 +75,12 @@ internal static class DowntimeFile
     private static (RawData Table, int[] Columns) ReadTable(string path)
     {
         bool isText = FileKind.Of(path) is FileKind.Csv or FileKind.Excel;
-        ColumnOptions options = new() { Header = isText ? true : null, LeastFields = s_columns.Length };
+        ColumnOptions options = new()
+        {
+            Header = isText ? true : null,
+            LeastFields = s_columns.Length,
+            EncodingKey = null,
+        };
         RawData table = DataFile.ReadRaw(path, options);
         Capacity.Require(table.Rows, 2 * table.Width, path);
         string[] head = table.Names ?? [];

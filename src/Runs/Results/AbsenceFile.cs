@@ -24,7 +24,7 @@ internal sealed class AbsenceFile
         _path = path;
         if (!continues && File.Exists(path))
             DiskFile.Delete(path);
-        string[][] lines = File.Exists(path) ? [.. InputFile.Lines(path, "the absences of a run").Select(line => line.Split(',', 3))] : [];
+        string[][] lines = File.Exists(path) ? [.. DiskFile.ReadLines(path).Select(line => line.Split(',', 3))] : [];
         Earlier = _kept = TotalsOf(lines, nodes);
         EarlierBands = _bands = [.. BandsOf(lines)];
     }

@@ -67,11 +67,19 @@ internal static class StoredDefaults
         s_defaults
             .Where(each => each.Key != "method.name" || experiment.Problem.Network is null)
             .Where(each => each.Key != "clients.weights" || experiment is not { Profile.IsFit: true, Problem.Program: null })
+            .Concat(StoredEncodings.Of(experiment))
             .ToDictionary(each => each.Key, each => each.Key == "privacy.generator" && experiment.Runtime.IsReal ? "system" : each.Value);
 
     /// <summary>All stored defaults of a document, with these if an earlier release has stored it.</summary>
-    public static Dictionary<string, string> Of(Document document, Experiment experiment) =>
-        document.Stored.Edition is null ? document.Kept : document.Kept.UnionBy(Of(experiment), each => each.Key).ToDictionary();
+    public static Dictionary<string, string> Of(Document document, Experiment experiment)
+    {
+        if (document.Stored.Edition is null)
+            return document.Kept;
+        // That release has never read a table that a site or an option brings.
+        bool hasStoredTable = document.IsFromFile("problem.data") || document.IsFromFile("problem.stream.file");
+        IEnumerable<KeyValuePair<string, string>> earlier = Of(experiment).Where(each => hasStoredTable || each.Key != "problem.encoding");
+        return document.Kept.UnionBy(earlier, each => each.Key).ToDictionary();
+    }
 
     /// <summary>The document of an earlier release without a key that this release ignored; null where it has none.</summary>
     public static Document? WithoutIgnoredKey(Document document)

@@ -41,11 +41,11 @@ internal static class StoredIdentity
 
     /// <summary>The defaults of an earlier release that an identity does not have.</summary>
     public static IEnumerable<KeyValuePair<string, string>> UnwrittenDefaults(Experiment experiment, RunIdentity stored) =>
-        StoredDefaults
-            .Of(experiment)
-            .Where(each =>
-                EditionOf(stored) is not null && stored.Parts.All(part => part.Key != experiment.Source.Declared.ShortForm(each.Key))
-            );
+        EditionOf(stored) is null
+            ? []
+            : StoredDefaults
+                .Of(experiment)
+                .Where(each => stored.Parts.All(part => part.Key != experiment.Source.Declared.ShortForm(each.Key)));
 
     /// <summary>A stored identity as it compares with that of an experiment.</summary>
     public static RunIdentity For(Experiment experiment, RunIdentity stored)

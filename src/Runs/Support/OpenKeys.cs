@@ -20,6 +20,7 @@ internal static class OpenKeys
     {
         ["clients.distribution"] = e => MeasuresRoundTimes(e) ? null : "fixed",
         ["clients.lost-updates"] = e => MeasuresRoundTimes(e) ? null : "0",
+        ["graph.encoding"] = _ => "utf-8",
         ["method.clients"] = _ => "wait",
         ["method.combine"] = _ => "differences",
         ["method.constants"] = _ => "paper",
@@ -29,6 +30,7 @@ internal static class OpenKeys
         ["method.sampling"] = _ => "all",
         ["method.staleness-exponent"] = _ => "0",
         ["problem.decorrelate"] = _ => "true",
+        ["problem.encoding"] = _ => "utf-8",
         ["problem.free-intercept"] = _ => "false",
         ["problem.hidden"] = _ => "128",
         // A folder of data can bring the penalty of a logistic loss.

@@ -59,7 +59,7 @@ internal sealed partial class Gml : GraphFormat
         for (int k = 0, line = 1; k < all.Length; k++)
         {
             if (all[k] == '\n') line++;
-            if (char.IsWhiteSpace(all[k]) || all[k] == '\ufeff') continue;
+            if (char.IsWhiteSpace(all[k])) continue;
             int from = k;
             if (all[k] == '#')
             {

@@ -12,8 +12,8 @@ public sealed record GraphReading(
     [Key("the sheet of a workbook with links, by its name or its number from 1; default: the first visible one", Beside = "spec | schedule")]
     public string? Sheet { get; init; }
 
-    /// <summary>The encoding of a text file; null takes UTF-8, or else Windows-1252.</summary>
-    [Key("the encoding of a graph file in text, such as windows-1250; default: UTF-8, or else Windows-1252", Beside = "spec | schedule")]
+    /// <summary>The encoding of a text file; null takes UTF-8.</summary>
+    [Key("the encoding of a graph file in text, such as windows-1252; default: UTF-8", Beside = "spec | schedule")]
     public string? Encoding { get; init; }
 
     /// <summary>The two columns of a table that have the ends of its links; null finds them by their names.</summary>

@@ -15,8 +15,6 @@ public sealed class GraphText(string name, byte[] bytes)
 {
     private const int Beginning = 4096;
 
-    // old formats are older than UTF-8
-    private readonly Encoding _encoding = Utf8.IsValid(bytes) || bytes is [0xff, 0xfe, ..] or [0xfe, 0xff, ..] ? Encoding.UTF8 : Encoding.Latin1;
     private IReadOnlyList<(int Line, string Text)>? _lines;
 
     /// <summary>A text that is there already.</summary>
@@ -31,7 +29,8 @@ public sealed class GraphText(string name, byte[] bytes)
     public byte[] Bytes => bytes;
 
     /// <summary>The first characters that are no blanks.</summary>
-    public string Start => field ??= _encoding.GetString(bytes, 0, Math.Min(bytes.Length, Beginning)).TrimStart('\ufeff', ' ', '\t', '\r', '\n');
+    public string Start =>
+        field ??= new StreamReader(new MemoryStream(bytes, 0, Math.Min(bytes.Length, Beginning))).ReadToEnd().TrimStart();
 
     /// <summary>All of it as text.</summary>
     public string Whole => Open().ReadToEnd();
@@ -39,7 +38,7 @@ public sealed class GraphText(string name, byte[] bytes)
     /// <summary>The lines with their numbers, from 1.</summary>
     public IEnumerable<(int Line, string Text)> Lines() => _lines ?? ReadLines();
 
-    /// <summary>What was assumed or skipped before a format reads the text, a sentence each.</summary>
+    /// <summary>What was skipped before a format reads the text, a sentence each.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
 
     /// <summary>Whether <see cref="LinkTable"/> has made the lines.</summary>
@@ -54,14 +53,17 @@ public sealed class GraphText(string name, byte[] bytes)
     /// <summary>The same file with other lines, which keep their numbers.</summary>
     internal GraphText WithLines(IReadOnlyList<(int Line, string Text)> lines, IEnumerable<string> notes) => new(name, bytes) { _lines = lines, Reading = Reading, Notes = [.. Notes, .. notes] };
 
-    /// <summary>The same file in UTF-8, from the encoding of a name, or from the one that is assumed. XML and binary files state their own.</summary>
+    /// <summary>Whether the file is XML with a declaration, a workbook or an array, whose own reader decodes it.</summary>
+    internal bool StatesItsEncoding =>
+        Start.StartsWith("<?xml", StringComparison.Ordinal) || LinkTable.IsWorkbook(this) || new Npy().Knows(this);
+
+    /// <summary>The same file in UTF-8, from the encoding of a name; null requires UTF-8, or a byte order mark.</summary>
     internal GraphText Decoded(string? encoding)
     {
-        bool isUnicode = _encoding == Encoding.UTF8 && bytes is not ([0xff, 0xfe, ..] or [0xfe, 0xff, ..]);
-        if (encoding is null && (isUnicode || bytes is [0x93, (byte)'N', ..])) return this;
-        TextDecoding decoding = new(encoding, "'encoding'");
-        string text = new StreamReader(new MemoryStream(bytes), decoding.Encoding, detectEncodingFromByteOrderMarks: true).ReadToEnd();
-        return text.TrimStart().StartsWith('<') ? this : new(name, text) { Notes = decoding.Note is { } note ? [note] : [] };
+        // A large file that is UTF-8 already needs no copy.
+        if (StatesItsEncoding || (encoding is null && Utf8.IsValid(bytes) && !bytes.Contains((byte)0))) return this;
+        using StrictReader text = new(new MemoryStream(bytes), name, "a graph", encoding, "'encoding'");
+        return new(name, text.ReadToEnd());
     }
 
     /// <summary>The lines as they stand in the file, with its comments.</summary>
@@ -102,5 +104,5 @@ public sealed class GraphText(string name, byte[] bytes)
     /// <summary>A mistake in a line.</summary>
     public InputException Wrong(int line, string found, string expected) => InputException.At(string.Create(CultureInfo.InvariantCulture, $"{name}, line {line}"), found, expected);
 
-    internal StreamReader Open() => new(new MemoryStream(bytes), _encoding, detectEncodingFromByteOrderMarks: true);
+    internal StreamReader Open() => new(new MemoryStream(bytes));
 }

@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Data.Formats;
@@ -9,9 +8,9 @@ internal static class ArffFile
 {
     private const string Attribute = "@attribute", Data = "@data";
 
-    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading, TextDecoding decoding)
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
     {
-        using StreamReader reader = DataFile.OpenText(path, reading, decoding);
+        using StreamReader reader = DataFile.OpenText(path, options, reading);
         return CsvFile.Read(path, Lines(reader, path), options with { Header = true }, new() { Dialect = new(',', HasComma: false), IsBare = true });
     }
 

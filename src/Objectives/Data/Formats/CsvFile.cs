@@ -14,9 +14,9 @@ internal static class CsvFile
     /// <summary>In so many rows at the top, quotes are looked at.</summary>
     private const int FirstRows = 20;
 
-    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading, TextDecoding decoding)
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
     {
-        using StreamReader reader = DataFile.OpenText(path, reading, decoding);
+        using StreamReader reader = DataFile.OpenText(path, options, reading);
         List<(int Number, string Text)> comments = [];
         LineBlocks blocks = new(reader);
         EmptyRows? empty = options.KeepsEmptyRows ? new() : null;

@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
@@ -21,7 +20,7 @@ public static class DataFile
     /// <summary>The rows of a table that has only numbers, at least one; mistakes are <see cref="InputException"/>s.</summary>
     public static IReadOnlyList<NumberRow> ReadNumbers(string path)
     {
-        RawData data = ReadRaw(path, new());
+        RawData data = ReadRaw(path, new() { EncodingKey = null });
         if (data.Rows == 0 || data.Labels is not null) throw InputException.At(path, "no rows of a table", "numbers in rows and columns");
         for (int k = 0; k < data.Width; k++) data.RequireNumbers(k);
         return [.. data.Values.Chunk(data.Width).Select((values, row) => new NumberRow(data.Place(row), data.Names, values))];
@@ -35,7 +34,6 @@ public static class DataFile
             if (options.GivenAs(path) is { } given) return TextValues.Of(given.Read(), options);
             if (Directory.Exists(path)) return TextValues.Of(TableParts.Read(path, options, reading), options);
             string? kind = FileKind.Of(path);
-            TextDecoding decoding = new(options.Encoding, "problem.encoding");
             string name = Path.GetFileName(path);
             // Python hands its frames over as Arrow files, and may say what is true of them anyway.
             bool isText = kind is FileKind.Csv or FileKind.Excel, isFrame = kind is FileKind.Arrow;
@@ -45,11 +43,11 @@ public static class DataFile
                 throw InputException.At("problem.decimal", $"{options.Decimal}", $"no decimal: {name} is not a text file");
             RawData data = TextValues.Of(kind switch
             {
-                FileKind.Csv => CsvFile.Read(path, options, reading, decoding),
-                FileKind.Arff => ArffFile.Read(path, options, reading, decoding),
+                FileKind.Csv => CsvFile.Read(path, options, reading),
+                FileKind.Arff => ArffFile.Read(path, options, reading),
                 FileKind.Excel => ExcelFile.Read(path, options, reading),
-                FileKind.JsonLines => JsonLinesFile.Read(path, options, reading, decoding),
-                FileKind.Libsvm => LibsvmFile.Read(path, options.FirstIndex, reading),
+                FileKind.JsonLines => JsonLinesFile.Read(path, options, reading),
+                FileKind.Libsvm => LibsvmFile.Read(path, options, reading),
                 FileKind.Idx => IdxFile.Read(path, reading),
                 FileKind.Numpy => LabelFileLocator.AddTo(NumpyFile.Read(path, options, reading), path, options, reading),
                 FileKind.Zipped => NumpyArchive.Read(path, options, reading),
@@ -58,8 +56,13 @@ public static class DataFile
                 FileKind.Arrow => ArrowFile.Read(path, options, reading),
                 _ => throw InputException.At(path, "a file of unknown kind", $"{Kinds}; docs/how-to/plug-ins.md shows how to add one"),
             }, options);
-            if (decoding.Note is { } assumed) data = data with { Notes = [.. data.Notes, assumed], HasGuessedEncoding = true };
             return kind is FileKind.Csv or FileKind.Arff or FileKind.Excel ? Codes.InCategories(data, options, reading) : data;
+        }
+        catch (InputException mistake) when (mistake.IsOfEncoding && options is { Encoding: null, StoredEncoding: { } stored })
+        {
+            RawData data = ReadRaw(path, options with { Encoding = stored }, reading);
+            string note = $"the file is not UTF-8, and this model of an earlier release reads it as {stored}";
+            return data with { Notes = [.. data.Notes, note] };
         }
         catch (Exception error) when (error is InvalidDataException or EndOfStreamException)
         {
@@ -83,9 +86,8 @@ public static class DataFile
 
     internal static Stream Open(string path, ReadOptions? reading) => InputFile.Open(path, "data", reading);
 
-    internal static StreamReader OpenText(string path, ReadOptions? reading) => InputFile.OpenText(path, "data", reading);
-
-    internal static StreamReader OpenText(string path, ReadOptions? reading, TextDecoding decoding) => InputFile.OpenText(path, "data", reading, decoding.Encoding);
+    internal static StreamReader OpenText(string path, ColumnOptions options, ReadOptions? reading) =>
+        InputFile.OpenText(path, "data", reading, options.Encoding, options.EncodingKey);
 
     /// <summary>The file, from any place: what is compressed is unpacked first.</summary>
     internal static Stream OpenSeekable(string path, ReadOptions? reading)

@@ -111,8 +111,7 @@ internal static class FileGroup
 
         // Python hands its frames over as Arrow files, whose texts are in UTF-8.
         static bool MayHave(string encoding, string? kind) =>
-            kind is FileKind.Csv or FileKind.Arff or FileKind.JsonLines or null
-            || (kind is FileKind.Arrow && encoding.ToUpperInvariant() is ("UTF-8" or "UTF8"));
+            kind is null || FileKind.IsText(kind) || (kind is FileKind.Arrow && encoding.ToUpperInvariant() is ("UTF-8" or "UTF8"));
     }
 
     /// <summary>A column Age in one file is the column age of the first, where nothing else could be.</summary>

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 
@@ -29,6 +28,9 @@ internal static partial class FileKind
     /// <summary>The kind of a file that can be opened; null where it is none of these.</summary>
     public static string? Of(string path) => Directory.Exists(path) || GivenRows.IsName(path) ? null : OfName(path) ?? OfContent(path);
 
+    /// <summary>Whether files of a kind are text, which has an encoding.</summary>
+    public static bool IsText(string? kind) => kind is Csv or Arff or JsonLines or Libsvm;
+
     private static string? OfContent(string path)
     {
         byte[] start = new byte[1 << 12];
@@ -44,8 +46,10 @@ internal static partial class FileKind
             case [(byte)'B', (byte)'Z', (byte)'h', ..] or [0xFD, (byte)'7', (byte)'z', ..] or [0x28, 0xB5, 0x2F, 0xFD, ..] or [0x1F, 0x8B, ..]:
                 throw InputException.At(path, "a compressed file", $"a name that ends in {Unpacking.Endings}, or the unpacked file");
         }
-        if (start.AsSpan().ContainsAnyInRange((byte)0, (byte)8)) return start is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] ? Csv : null;
-        string? line = Encoding.UTF8.GetString(start).TrimStart('\uFEFF').Split('\n').FirstOrDefault(text => !string.IsNullOrWhiteSpace(text) && text[0] is not ('#' or '%'));
+        using StreamReader reader = new(new MemoryStream(start));
+        string text = reader.ReadToEnd();
+        if (text.AsSpan().ContainsAnyInRange('\0', '\b')) return null;
+        string? line = text.Split('\n').FirstOrDefault(each => !string.IsNullOrWhiteSpace(each) && each[0] is not ('#' or '%'));
         return line is null ? null : line.TrimStart()[0] is '{' or '[' ? JsonLines : line.StartsWith("@relation", StringComparison.OrdinalIgnoreCase) ? Arff : SparseRow().IsMatch(line) ? Libsvm : Csv;
     }
 

@@ -16,7 +16,7 @@ internal static class JsonLinesFile
 {
     private const string Example = "an object such as {\"a\": 1, \"y\": 2}";
 
-    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading, TextDecoding decoding)
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
     {
         List<string> names = [];
         Dictionary<string, int> columns = [];
@@ -25,7 +25,7 @@ internal static class JsonLinesFile
 
         RawData? ReadOnce()
         {
-            using StreamReader reader = DataFile.OpenText(path, reading, decoding);
+            using StreamReader reader = DataFile.OpenText(path, options, reading);
             Cells? cells = null;
             JsonElement[] values = [];
             Dictionary<string, ListColumn> lists = [];

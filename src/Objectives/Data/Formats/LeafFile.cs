@@ -16,7 +16,7 @@ internal static partial class LeafFile
             return SiteFiles.In(path) is [var first, ..] && IsAt(first);
         if (!File.Exists(path) || !Unpacking.NameOf(path).EndsWith(".json", StringComparison.OrdinalIgnoreCase))
             return false;
-        using StreamReader reader = DataFile.OpenText(path, null);
+        using StreamReader reader = InputFile.Skim(path, "data");
         char[] start = new char[256];
         return Beginning().IsMatch(start.AsSpan(0, reader.ReadBlock(start)));
     }

@@ -10,9 +10,10 @@ internal static class LibsvmFile
     /// <summary>An entry takes as much as two numbers.</summary>
     private const int EntryWidth = 2;
 
-    public static RawData Read(string path, int? first, ReadOptions? reading)
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
     {
-        using StreamReader reader = DataFile.OpenText(path, reading);
+        using StreamReader reader = DataFile.OpenText(path, options, reading);
+        int? first = options.FirstIndex;
         var targets = new List<double>();
         var entries = new SparseBuilder(0);
         var lines = new List<int>();

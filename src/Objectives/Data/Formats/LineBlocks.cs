@@ -100,7 +100,7 @@ internal sealed class LineBlocks(TextReader reader)
         {
             char[] text = block.Text = block.Text.Length >= size ? block.Text : GC.AllocateUninitializedArray<char>(size);
             _rest.CopyTo(text);
-            int length = _rest.Length + reader.ReadBlock(text.AsSpan(_rest.Length));
+            int length = _rest.Length + reader.ReadBlock(text, _rest.Length, text.Length - _rest.Length);
             _isAtEnd = length < text.Length;
             // A last \r may be the first half of \r\n.
             int sure = !_isAtEnd && text[^1] == '\r' ? length - 1 : length;

@@ -43,8 +43,6 @@ internal static class PublicColumns
     {
         if (file.FirstIndex is not null)
             throw InputException.At(file.Source, "a LIBSVM file", "a table or a sparse .npz: one private row could set the width");
-        if (file.HasGuessedEncoding)
-            throw InputException.At(file.Source, "bytes that are not UTF-8", $"their encoding in problem.encoding: {Why}");
         bool mayBeRow = options.Header is null && file.Names?.Any(Codes.IsNumber) == true;
         if (mayBeRow && FileKind.Of(file.Source) is FileKind.Csv or FileKind.Excel)
             throw InputException.At(file.Source, "numbers in the first line", "problem.header: true or false, as it may be a private row");

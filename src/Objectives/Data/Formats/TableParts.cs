@@ -64,13 +64,15 @@ internal static class TableParts
     {
         if (!IsNamedPart(file) || new FileInfo(file) is not { Exists: true, Length: var bytes })
             return false;
+        // The letters of a header do not matter here, and Latin-1 has one for every byte.
+        ColumnOptions anyBytes = new() { Encoding = "latin1" };
         try
         {
             return FileKind.OfName(file) switch
             {
                 _ when bytes == 0 => true,
                 FileKind.Parquet => bytes <= MostOfEmptyParquet && ParquetFile.Shape(file) is (0, > 0),
-                FileKind.Csv => bytes <= MostOfEmptyText && HasOneLine(file) && DataFile.ReadRaw(file, new()).Rows == 0,
+                FileKind.Csv => bytes <= MostOfEmptyText && HasOneLine(file) && DataFile.ReadRaw(file, anyBytes).Rows == 0,
                 _ => false,
             };
         }
@@ -83,7 +85,7 @@ internal static class TableParts
 
     private static bool HasOneLine(string file)
     {
-        using StreamReader text = DataFile.OpenText(file, null);
+        using StreamReader text = InputFile.Skim(file, "data");
         return text.ReadLine() is not null && text.ReadLine() is null;
     }
 

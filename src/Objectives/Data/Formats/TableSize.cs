@@ -76,7 +76,8 @@ internal sealed record TableSize(long Rows, long Width, long Bytes, bool MayBeCo
     private static TableSize OfSparseText(string path)
     {
         (long rows, long width, long entries) = (0, 0, 0);
-        foreach (string line in InputFile.Lines(path, "data"))
+        using StreamReader text = InputFile.Skim(path, "data");
+        while (text.ReadLine() is { } line)
         {
             ReadOnlySpan<char> beforeLastValue = line.AsSpan(0, Math.Max(0, line.LastIndexOf(':')));
             ReadOnlySpan<char> lastIndex = beforeLastValue[(beforeLastValue.LastIndexOfAny(' ', '\t') + 1)..];

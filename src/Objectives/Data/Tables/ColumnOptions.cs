@@ -44,8 +44,14 @@ public sealed record ColumnOptions
     /// <summary>The sheet of a workbook, by its name or its number from 1; null: the first visible sheet.</summary>
     public string? Sheet { get; init; }
 
-    /// <summary>The encoding of text files, such as windows-1250; null: UTF-8, or else Windows-1252.</summary>
+    /// <summary>The encoding of text files, such as windows-1250; null: UTF-8.</summary>
     public string? Encoding { get; init; }
+
+    /// <summary>The key that sets <see cref="Encoding"/>, for messages; null for a file that must be UTF-8.</summary>
+    internal string? EncodingKey { get; init; } = "problem.encoding";
+
+    /// <summary>The encoding in which a model of an earlier release reads new rows that are not UTF-8; null refuses them.</summary>
+    internal string? StoredEncoding { get; init; }
 
     /// <summary>Words such as None that are categories in text columns, and no missing values.</summary>
     public ColumnNames? NotMissing { get; init; }
@@ -148,7 +154,6 @@ public sealed record ColumnOptions
             Categories = Categories,
             Missing = Missing == MissingValues.Drop ? MissingValues.Drop : MissingValues.Refuse,
             FirstIndex = firstIndex,
-            Encoding = Encoding,
         };
 
     /// <summary>What is known of the rows of all nodes, where these files are those of some; null where it is all in them.</summary>

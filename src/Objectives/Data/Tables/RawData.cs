@@ -77,9 +77,6 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>Whether its numbers have decimal commas.</summary>
     public bool HasComma { get; init; }
 
-    /// <summary>Whether it was read as Windows-1252, since some of its bytes are not UTF-8.</summary>
-    public bool HasGuessedEncoding { get; init; }
-
     /// <summary>The targets, where they stand apart from the columns; null where they are some of these.</summary>
     public RawData? Labels { get; init; }
 
