@@ -34,6 +34,19 @@ public sealed class Files_of_rounds
     }
 
     [Theory]
+    [InlineData("<f8", "(2, 3)", "found the shape (2, 3), expected a square matrix")]
+    [InlineData(">f8", "(2, 2)", "found numbers of type '>f8', expected a square matrix")]
+    [InlineData("<f8", "(2000000000, 2000000000)", "found 0 bytes, expected 2000000000 by 2000000000 numbers of 8 bytes")]
+    public void Of_NumPy_are_refused_by_their_header(string type, string shape, string message)
+    {
+        string head = $"{{'descr': '{type}', 'fortran_order': False, 'shape': {shape}, }}\n";
+        string path = Path.GetTempFileName();
+        File.WriteAllBytes(path, [0x93, .. "NUMPY"u8, 2, 0, (byte)head.Length, 0, 0, 0, .. Encoding.ASCII.GetBytes(head)]);
+        Should.Throw<InputException>(() => GraphFile.Read(path)).Message.ShouldContain(message);
+        File.Delete(path);
+    }
+
+    [Theory]
     [InlineData("round,from,to,weight\n1,a,b,0.5\n", "w.csv: found weights from node a that sum to 1.5 in round 1 (counted from 1), expected a doubly stochastic matrix")]
     [InlineData("round,i,j,w\n1,0,0,0.6\n1,0,1,0.5\n1,1,0,0.5\n", "w.csv: found weights to node 0 that sum to 1.1 in round 1")]
     [InlineData("round,i,j,w\n1,0,1,0.5\n1,0,1,0.5\n", "w.csv, line 3: found 0 and 1 again in round 1")]

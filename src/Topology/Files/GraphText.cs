@@ -55,7 +55,7 @@ public sealed class GraphText(string name, byte[] bytes)
 
     /// <summary>Whether the file is XML with a declaration, a workbook or an array, whose own reader decodes it.</summary>
     internal bool StatesItsEncoding =>
-        Start.StartsWith("<?xml", StringComparison.Ordinal) || LinkTable.IsWorkbook(this) || new Npy().Knows(this);
+        Start.StartsWith("<?xml", StringComparison.Ordinal) || LinkTable.IsWorkbook(this) || NumpyHeader.IsAt(bytes);
 
     /// <summary>The same file in UTF-8, from the encoding of a name; null requires UTF-8, or a byte order mark.</summary>
     internal GraphText Decoded(string? encoding)

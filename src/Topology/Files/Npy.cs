@@ -1,38 +1,36 @@
 using System.Buffers.Binary;
-using System.Text;
-using System.Text.RegularExpressions;
 using Gossip.Core;
 
 namespace Gossip.Topology.Files;
 
 /// <summary>An adjacency matrix that NumPy's <c>save</c> wrote, or the matrices W of r rounds, of shape (r, n, n).</summary>
 [Choice("npy", "an adjacency matrix, or the mixing matrices of rounds, as NumPy's .npy")]
-internal sealed partial class Npy : GraphFormat
+internal sealed class Npy : GraphFormat
 {
-    private const int Fixed = 10;
+    private const string Expected = "a square matrix of floats, whole numbers or booleans, little-endian";
 
-    public override bool Knows(GraphText file) => file.Bytes is [0x93, (byte)'N', (byte)'U', (byte)'M', (byte)'P', (byte)'Y', _, _, _, _, ..];
+    public override bool Knows(GraphText file) => NumpyHeader.IsAt(file.Bytes);
 
     public override void Read(GraphText file, GraphDraft to)
     {
         byte[] bytes = file.Bytes;
-        int begin = Fixed + BinaryPrimitives.ReadUInt16LittleEndian(bytes.AsSpan(8));
-        string head = begin <= bytes.Length ? Encoding.ASCII.GetString(bytes, Fixed, begin - Fixed) : "";
-        if (Head().Match(head) is not { Success: true } says || says.Groups[3].Value != says.Groups[4].Value)
-            throw InputException.At(file.Name, $"'{head.Trim()}'", "a square matrix of floats, whole numbers or booleans, little-endian");
-        int size = file.Whole32(1, says.Groups[3].Value, "the number of rows"), width = says.Groups[1].Value[^1] - '0';
-        Func<int, double> number = says.Groups[1].Value switch
+        using MemoryStream stream = new(bytes);
+        (string type, bool isByColumns, long[] shape) = NumpyHeader.Read(stream, file.Name);
+        if (shape.Length is not (2 or 3) || shape[^1] != shape[^2] || shape.Max() > int.MaxValue)
+            throw InputException.At(file.Name, $"the shape ({string.Join(", ", shape)})", Expected);
+        Func<int, double> number = type switch
         {
-            "f8" => at => BinaryPrimitives.ReadDoubleLittleEndian(bytes.AsSpan(at)),
-            "f4" => at => BinaryPrimitives.ReadSingleLittleEndian(bytes.AsSpan(at)),
-            "i8" => at => BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(at)),
-            "i4" => at => BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(at)),
-            _ => at => bytes[at],
+            "<f8" => at => BinaryPrimitives.ReadDoubleLittleEndian(bytes.AsSpan(at)),
+            "<f4" => at => BinaryPrimitives.ReadSingleLittleEndian(bytes.AsSpan(at)),
+            "<i8" => at => BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(at)),
+            "<i4" => at => BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(at)),
+            "|i1" or "|u1" or "|b1" => at => bytes[at],
+            _ => throw InputException.At(file.Name, $"numbers of type '{type}'", Expected),
         };
-        bool hasRounds = says.Groups["rounds"].Success;
-        int rounds = hasRounds ? file.Whole32(1, says.Groups["rounds"].Value, "the number of rounds") : 1;
-        if ((Int128)rounds * size * size * width != bytes.Length - begin) throw InputException.At(file.Name, $"{bytes.Length - begin} bytes", $"{(hasRounds ? $"{rounds} by " : "")}{size} by {size} numbers of {width} bytes");
-        bool isByColumns = says.Groups[2].Value == "True";
+        bool hasRounds = shape.Length == 3;
+        int rounds = hasRounds ? (int)shape[0] : 1, size = (int)shape[^1], width = type[^1] - '0', begin = (int)stream.Position;
+        if ((Int128)rounds * size * size * width != bytes.Length - begin)
+            throw InputException.At(file.Name, $"{bytes.Length - begin} bytes", $"{string.Join(" by ", shape)} numbers of {width} bytes");
         to.Nodes(size, from: 0);
         if (!hasRounds) AdjacencyMatrix.Add(to, [.. Enumerable.Range(0, size).Select(i => Enumerable.Range(0, size).Select(j => Entry(0, i, j)).ToArray())]);
         else
@@ -44,7 +42,4 @@ internal sealed partial class Npy : GraphFormat
 
         double Entry(int round, int i, int j) => number(begin + width * (isByColumns ? (j * size + i) * rounds + round : (round * size + i) * size + j));
     }
-
-    [GeneratedRegex(@"'descr': '[<|]?(f8|f4|i8|i4|i1|u1|b1)', 'fortran_order': (True|False), 'shape': \((?:(?<rounds>\d+), )?(\d+), (\d+)\)")]
-    private static partial Regex Head();
 }

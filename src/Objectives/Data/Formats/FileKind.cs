@@ -39,7 +39,7 @@ internal static partial class FileKind
         {
             case [(byte)'P', (byte)'A', (byte)'R', (byte)'1', ..]: return Parquet;
             case [(byte)'A', (byte)'R', (byte)'R', (byte)'O', (byte)'W', (byte)'1', ..] or [0xFF, 0xFF, 0xFF, 0xFF, ..]: return Arrow;
-            case [0x93, (byte)'N', (byte)'U', (byte)'M', ..]: return Numpy;
+            case var _ when NumpyHeader.IsAt(start): return Numpy;
             case [(byte)'P', (byte)'K', 3, 4, ..]: return start.AsSpan().IndexOf("[Content_Types].xml"u8) >= 0 || start.AsSpan().IndexOf("xl/"u8) >= 0 ? Excel : Zipped;
             case [0, 0, >= 8 and <= 14, > 0 and < 9, ..]: return Idx;
             case [0xD0, 0xCF, 0x11, 0xE0, ..]: throw InputException.At(path, "a file of an old version of Excel", "an .xlsx or .csv file");

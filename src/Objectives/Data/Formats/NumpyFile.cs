@@ -1,7 +1,3 @@
-using System.Buffers.Binary;
-using System.Globalization;
-using System.Text;
-using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 
@@ -11,11 +7,8 @@ namespace Gossip.Objectives.Data.Formats;
 /// NumPy's <c>.npy</c>, versions 1 to 3 (NEP 1): one array, whose dimensions but the first make a row, of a
 /// <see cref="NumberType"/>, in C or Fortran order.
 /// </summary>
-internal static partial class NumpyFile
+internal static class NumpyFile
 {
-    private const int MostHeader = 1 << 20;
-    private static readonly byte[] Magic = [0x93, (byte)'N', (byte)'U', (byte)'M', (byte)'P', (byte)'Y'];
-
     public static RawData Read(string path, ReadOptions? reading)
     {
         using Stream stream = DataFile.Open(path, reading);
@@ -32,18 +25,11 @@ internal static partial class NumpyFile
     /// <summary>An array that lies in another file.</summary>
     public static RawData Read(Stream stream, string path)
     {
-        try
-        {
-            (NumberType type, bool fortran, int rows, int columns) = Header(stream, path);
-            Func<int, int>? place = fortran && columns > 1 ? k => k % rows * columns + k / rows : null;
-            Numbers values = type.Read(stream, path, rows, columns, place);
-            Elements.RequireEnd(stream, path);
-            return new RawData(path, null, columns, values, null) { HasGaps = type.Numpy is ['<', 'f', _] && values.HasGaps };
-        }
-        catch (EndOfStreamException)
-        {
-            throw InputException.At(path, "a file that ends early", "the whole array");
-        }
+        (NumberType type, bool fortran, int rows, int columns) = Header(stream, path);
+        Func<int, int>? place = fortran && columns > 1 ? k => k % rows * columns + k / rows : null;
+        Numbers values = type.Read(stream, path, rows, columns, place);
+        Elements.RequireEnd(stream, path);
+        return new RawData(path, null, columns, values, null) { HasGaps = type.Numpy is ['<', 'f', _] && values.HasGaps };
     }
 
     /// <summary>Whether a file has one number for each of so many rows.</summary>
@@ -71,43 +57,17 @@ internal static partial class NumpyFile
     /// <summary>Reads the header. The array may be too large for the memory.</summary>
     public static ArrayLayout LayoutOf(Stream stream, string path)
     {
-        Span<byte> start = stackalloc byte[8];
-        stream.ReadExactly(start);
-        if (!start[..6].SequenceEqual(Magic)) throw InputException.At(path, "other data", "a NumPy file");
-        Span<byte> length = stackalloc byte[4];
-        length.Clear();
-        stream.ReadExactly(length[..(start[6] == 1 ? 2 : 4)]);
-        uint size = BinaryPrimitives.ReadUInt32LittleEndian(length);
-        if (size > MostHeader) throw InputException.At(path, $"a header of {size} bytes", "a NumPy file");
-        var text = new byte[size];
-        stream.ReadExactly(text);
-        string header = Encoding.UTF8.GetString(text);
-        string name = Entry(header, Descr());
+        (string name, bool fortran, long[] shape) = NumpyHeader.Read(stream, path);
         if (name is [_, 'U' or 'S' or 'O', ..])
             throw InputException.At(path, "texts or objects", "numbers; np.unique(labels, return_inverse=True)[1] numbers the classes");
         NumberType type = NumberType.All.FirstOrDefault(each => each.Numpy == name)
             ?? throw InputException.At(path, $"numbers of type '{name}'",
                 string.Join(", ", NumberType.All.Select(each => each.Numpy).OfType<string>()));
-        string[] shape = Entry(header, Shape()).Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        bool fortran = Entry(header, Order()) == "True";
         if (shape.Length == 0 || shape.Length > 2 && fortran) throw InputException.At(path, $"an array of {shape.Length} dimensions{(fortran ? " in Fortran order" : "")}", "1 or 2");
-        long[] sizes = [.. shape.Select(number => long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out long whole) ? whole : long.MaxValue)];
         long width = 1;
-        foreach (long each in sizes.Skip(1)) width = (long)Int128.Min((Int128)width * each, long.MaxValue);
-        return new(type, fortran, sizes[0], width);
-
-        string Entry(string all, Regex pattern) =>
-            pattern.Match(all) is { Success: true } match ? match.Groups[1].Value : throw InputException.At(path, "an unreadable header", "a NumPy file");
+        foreach (long each in shape.Skip(1)) width = (long)Int128.Min((Int128)width * each, long.MaxValue);
+        return new(type, fortran, shape[0], width);
     }
-
-    [GeneratedRegex(@"'descr':\s*'([^']*)'")]
-    private static partial Regex Descr();
-
-    [GeneratedRegex(@"'fortran_order':\s*(True|False)")]
-    private static partial Regex Order();
-
-    [GeneratedRegex(@"'shape':\s*\(([\d,\s]*)\)")]
-    private static partial Regex Shape();
 }
 
 /// <summary>What the header of a NumPy array states.</summary>
