@@ -1,61 +1,46 @@
-using System.Buffers;
-using System.Text;
+using Google.Protobuf;
+using static Google.Protobuf.WireFormat;
 
 namespace Gossip.Core;
 
 /// <summary>A message of protocol buffers in the making: fields by their numbers, in the order in which they are added.</summary>
 internal sealed class ProtobufMessage
 {
-    private const int Varint = 0, Eight = 1, Bytes = 2, Four = 5;
-    private readonly ArrayBufferWriter<byte> _to = new();
+    /// <summary>Most messages have a name and a number, and the library's own buffer has 4 kB.</summary>
+    private const int BufferSize = 64;
 
-    /// <summary>A whole number.</summary>
-    public ProtobufMessage Add(int field, long value)
-    {
-        Key(field, Varint);
-        Write((ulong)value);
-        return this;
-    }
+    private readonly List<(int Field, WireType Type, Action<CodedOutputStream> Write)> _fields = [];
 
-    /// <summary>A number of 64 bits.</summary>
-    public ProtobufMessage Add(int field, double value)
-    {
-        Key(field, Eight);
-        _to.Write(BitConverter.GetBytes(value).AsSpan());
-        return this;
-    }
+    public ProtobufMessage Add(int field, long value) => Add(field, WireType.Varint, to => to.WriteInt64(value));
 
-    /// <summary>A number of 32 bits.</summary>
-    public ProtobufMessage Add(int field, float value)
-    {
-        Key(field, Four);
-        _to.Write(BitConverter.GetBytes(value).AsSpan());
-        return this;
-    }
+    public ProtobufMessage Add(int field, double value) => Add(field, WireType.Fixed64, to => to.WriteDouble(value));
 
-    /// <summary>Bytes.</summary>
-    public ProtobufMessage Add(int field, ReadOnlySpan<byte> content)
-    {
-        Key(field, Bytes);
-        Write((ulong)content.Length);
-        _to.Write(content);
-        return this;
-    }
+    public ProtobufMessage Add(int field, float value) => Add(field, WireType.Fixed32, to => to.WriteFloat(value));
 
-    /// <summary>A text.</summary>
-    public ProtobufMessage Add(int field, string text) => Add(field, Encoding.UTF8.GetBytes(text).AsSpan());
+    public ProtobufMessage Add(int field, string text) => Add(field, WireType.LengthDelimited, to => to.WriteString(text));
 
-    /// <summary>A message within this one.</summary>
-    public ProtobufMessage Add(int field, ProtobufMessage content) => Add(field, content.ToArray().AsSpan());
+    public ProtobufMessage Add(int field, ProtobufMessage content) => Add(field, content.ToArray());
+
+    public ProtobufMessage Add(int field, byte[] content) =>
+        Add(field, WireType.LengthDelimited, to => to.WriteBytes(UnsafeByteOperations.UnsafeWrap(content)));
 
     /// <summary>The message as it is by now.</summary>
-    public byte[] ToArray() => _to.WrittenSpan.ToArray();
-
-    private void Key(int field, int kind) => Write((ulong)(field << 3 | kind));
-
-    private void Write(ulong value)
+    public byte[] ToArray()
     {
-        for (; value >= 0x80; value >>= 7) _to.Write([(byte)(value | 0x80)]);
-        _to.Write([(byte)value]);
+        using MemoryStream bytes = new();
+        using CodedOutputStream to = new(bytes, BufferSize);
+        foreach ((int field, WireType type, Action<CodedOutputStream> write) in _fields)
+        {
+            to.WriteTag(field, type);
+            write(to);
+        }
+        to.Flush();
+        return bytes.ToArray();
+    }
+
+    private ProtobufMessage Add(int field, WireType type, Action<CodedOutputStream> write)
+    {
+        _fields.Add((field, type, write));
+        return this;
     }
 }

@@ -73,7 +73,7 @@ public sealed class OnnxGraph
     {
         ProtobufMessage tensor = new();
         foreach (long size in shape) tensor.Add(1, size);
-        return Named(tensor.Add(2, (long)type).Add(9, raw));
+        return Named(tensor.Add(2, (long)type).Add(9, raw.ToArray()));
     }
 
     private string Named(ProtobufMessage tensor)
