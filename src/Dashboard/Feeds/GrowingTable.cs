@@ -1,6 +1,6 @@
-using System.Globalization;
 using System.Text;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Runs.Stored;
 
 namespace Gossip.Dashboard.Feeds;
@@ -11,7 +11,8 @@ internal sealed class GrowingTable(string path)
     private const int TailLength = 1024;
 
     private readonly List<double[]> _news = [];
-    private string[] _columns = [], _last = [];
+    private string[] _columns = [];
+    private CsvRow _last = new("");
     private long _at;
 
     /// <summary>The last bytes that were read. A file that has others there is another table.</summary>
@@ -41,7 +42,7 @@ internal sealed class GrowingTable(string path)
         int read = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false), end = bytes.AsSpan(0, read).LastIndexOf((byte)'\n') + 1;
         _at += end;
         if (end > 0) _tail = bytes[Math.Max(0, end - TailLength)..end];
-        foreach (string line in Encoding.UTF8.GetString(bytes, 0, end).Split('\n', StringSplitOptions.RemoveEmptyEntries)) Take(line.Split(','));
+        foreach (string line in Encoding.UTF8.GetString(bytes, 0, end).Split('\n', StringSplitOptions.RemoveEmptyEntries)) Take(new(line));
         return this;
     }
 
@@ -50,21 +51,21 @@ internal sealed class GrowingTable(string path)
         _columns.Distinct().Where(name => Last(name) is not null).ToDictionary(name => name, name => Last(name)!.Value);
 
     /// <summary>The last row's number in a column; null where there is none.</summary>
-    public double? Last(string column) => Text(column) is { } text && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value : null;
+    public double? Last(string column) => _last.Number(Array.IndexOf(_columns, column));
 
     /// <summary>The last row's cell in a column; null where there is none.</summary>
-    public string? Text(string column) => Array.IndexOf(_columns, column) is >= 0 and var at && at < _last.Length && _last[at].Length > 0 ? _last[at] : null;
+    public string? Text(string column) => _last.Cells.ElementAtOrDefault(Array.IndexOf(_columns, column)) is [_, ..] text ? text : null;
 
-    private void Take(string[] cells)
+    private void Take(CsvRow row)
     {
         if (_columns.Length == 0)
         {
-            (_columns, IsNew) = (StoredColumns.Header(cells), true);
+            (_columns, IsNew) = (StoredColumns.Header(row.Cells), true);
             return;
         }
-        if (cells.Length != _columns.Length) return;
-        _last = cells;
-        _news.Add([.. cells.Select(cell => double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value : double.NaN)]);
+        if (row.Cells.Length != _columns.Length) return;
+        _last = row;
+        _news.Add([.. row.Cells.Select((_, column) => row.Number(column) ?? double.NaN)]);
     }
 
     private bool Continues(Stream file)
@@ -74,5 +75,5 @@ internal sealed class GrowingTable(string path)
         return file.ReadAtLeast(found, found.Length, throwOnEndOfStream: false) == found.Length && found.SequenceEqual(_tail);
     }
 
-    private void Forget() => (_at, _tail, _columns, _last, IsNew) = (0, [], [], [], true);
+    private void Forget() => (_at, _tail, _columns, _last, IsNew) = (0, [], [], new(""), true);
 }

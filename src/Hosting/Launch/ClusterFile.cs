@@ -1,5 +1,5 @@
-using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Experiments.Running;
 using Gossip.Runs.Stored;
 
@@ -17,39 +17,31 @@ internal sealed class ClusterFile : IDisposable
         if (continues) StoredColumns.Rewrite(path);
         _text = continues
             ? new(DiskFile.Open(path, FileMode.Append, FileAccess.Write))
-            : GrowingFile.Begin(path, string.Join(',', s_columns));
+            : GrowingFile.Begin(path, PlainCsv.Line(s_columns));
     }
 
     /// <summary>The seconds of the measurements that a file has, by their times. A crash may have cut its last line.</summary>
     public static Dictionary<double, double> ReadSeconds(string path)
     {
         Dictionary<double, double> seconds = new() { [0] = 0 };
-        foreach (string line in File.Exists(path) ? InputFile.Lines(path, "the states of a cluster") : [])
-        {
-            if (line.Split(',') is [var first, var second, _, ..] && double.TryParse(first, CultureInfo.InvariantCulture, out double time)
-                && double.TryParse(second, CultureInfo.InvariantCulture, out double at)) seconds[time] = at;
-        }
+        foreach (CsvRow row in PlainCsv.ReadWhole(path))
+            if (row.Number(0) is { } time && row.Number(1) is { } at) seconds[time] = at;
         return seconds;
     }
 
     /// <summary>Removes the rows of a file that are later than some time.</summary>
     public static void CutAfter(string path, double last)
     {
-        string[] lines = File.Exists(path) ? [.. InputFile.Lines(path, "the states of a cluster")] : [];
-        if (Array.Exists(lines, IsLater))
-            AtomicFile.Write(path, string.Concat(lines.TakeWhile(line => !IsLater(line)).Select(line => $"{line}\n")));
-
-        bool IsLater(string line) => double.TryParse(line.Split(',')[0], CultureInfo.InvariantCulture, out double time) && time > last;
+        CsvRow[] rows = [.. PlainCsv.ReadWhole(path)];
+        if (Array.FindIndex(rows, row => row.Number(0) > last) is >= 0 and var later)
+            AtomicFile.WriteLines(path, rows[..later].Select(row => row.Text));
     }
 
     public void Add(double time, double error, ulong epoch, ClusterState s, double seconds, long bytes, long resends)
     {
-        FormattableString[] cells =
-        [
-            $"{time}", $"{seconds:F3}", $"{s.Processes}", $"{s.Nodes}", $"{epoch:x16}", $"{s.Unit}", $"{s.Margin}",
-            $"{error}", $"{s.ErrorOfAll}", $"{bytes}", $"{resends}",
-        ];
-        _text.WriteLine(string.Join(',', cells.Select(FormattableString.Invariant)));
+        string at = FormattableString.Invariant($"{seconds:F3}");
+        string members = $"{epoch:x16}";
+        _text.WriteLine(PlainCsv.Line(time, at, s.Processes, s.Nodes, members, s.Unit, s.Margin, error, s.ErrorOfAll, bytes, resends));
         _text.Flush();
     }
 

@@ -29,7 +29,7 @@ internal sealed class LaunchedRecord : IDisposable
         Columns = new(_shown.Names.Union([Columns.ElapsedSeconds, ClusterMeter.ErrorOfAll, "gradients", "bytes", "r2"]));
         Dictionary<double, double> seconds = earlier > 0 ? ClusterFile.ReadSeconds(folder[RunFolder.Cluster]) : [];
         // The last measurement of an interrupted run may be missing among these seconds.
-        foreach (Row row in RecordedRows.Read(folder, _shown, earlier))
+        foreach (Row row in _shown.Read(folder[RunFolder.Metrics], earlier))
             _rows.Add(Widened(row).With(Columns.ElapsedSeconds, Math.Max(seconds.GetValueOrDefault(row.Time), Seconds)));
     }
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Nodes.Cluster.Reports;
@@ -113,7 +114,7 @@ internal sealed class MemberRecord : IDisposable
 
     public void Dispose() => _progress.Dispose();
 
-    private static string[] HeadOf(string path) => InputFile.Lines(path, "the metrics of a run").First().Split(',');
+    private static string[] HeadOf(string path) => PlainCsv.Read(path, "the metrics of a run").First().Cells;
 
     private static IEnumerable<string> Names(MemberModel model)
     {
@@ -148,11 +149,9 @@ internal sealed class MemberRecord : IDisposable
     private List<Row> Earlier(string path)
     {
         // A crash may have cut the last line.
-        string text = File.Exists(path) ? DiskFile.ReadText(path) : "";
-        string whole = text[..(text.LastIndexOf('\n') + 1)];
-        if (whole.Length == 0)
-            return [];
-        AtomicFile.Write(path, whole);
+        string[] whole = [.. PlainCsv.ReadWhole(path).Select(row => row.Text)];
+        if (whole.Length > 0)
+            AtomicFile.WriteLines(path, whole);
         return Columns.Read(path);
     }
 }

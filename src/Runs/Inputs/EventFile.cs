@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Nodes;
 using Gossip.Nodes.Engines.Clocks;
 using Gossip.Nodes.Engines.State;
@@ -22,9 +23,7 @@ internal static class EventFile
     /// </summary>
     public static void Merge(TextWriter text, IEnumerable<string> paths)
     {
-        List<RecordedEvent> events = [];
-        foreach (string path in paths)
-            foreach (string line in WholeLines(path).Skip(1)) events.Add(Parse(line, path));
+        List<RecordedEvent> events = [.. paths.SelectMany(path => PlainCsv.ReadWhole(path).Skip(1)).Select(Parse)];
         text.WriteLine(Header);
         foreach (RecordedEvent e in events.Order(Comparer<RecordedEvent>.Create((a, b) => a.Time.CompareTo(b.Time)))) text.WriteLine(Line(e));
     }
@@ -34,18 +33,15 @@ internal static class EventFile
     {
         List<RecordedEvent> events = [];
         int line = 0;
-        foreach (string text in InputFile.Lines(path, $"a CSV file {Header}"))
+        foreach (CsvRow row in PlainCsv.Read(path, $"a CSV file {Header}"))
         {
-            line++;
-            string place = $"{path}, line {line}";
-            if (line == 1)
-            {
-                if (text.Trim() != Header) throw InputException.At(place, $"'{text}'", $"the header {Header}");
-                continue;
-            }
-            if (string.IsNullOrWhiteSpace(text)) continue;
-            RecordedEvent e = Parse(text, place);
-            if (events.Count > 0 && e.Time < events[^1].Time) throw InputException.At(place, $"time {text.Split(',')[0]} after a later one", "events in order of time");
+            line = row.Line;
+            string place = row.Place;
+            if (line == 1 && row.Text.Trim() != Header) throw InputException.At(place, $"'{row.Text}'", $"the header {Header}");
+            if (line == 1 || string.IsNullOrWhiteSpace(row.Text)) continue;
+            RecordedEvent e = Parse(row);
+            if (events.Count > 0 && e.Time < events[^1].Time)
+                throw InputException.At(place, $"time {row.Cells[0]} after a later one", "events in order of time");
             if (Math.Max(e.I, e.J) >= schedule.Nodes) throw InputException.At(place, $"node {Math.Max(e.I, e.J)}", $"nodes below {schedule.Nodes}");
             if (e.J >= 0 && schedule.Union.IndexOf(e.I, e.J) < 0) throw InputException.At(place, $"an exchange of {e.I} and {e.J}", "an edge of the graph");
             Capacity.Require(events.Count, NumbersEach, place);
@@ -56,35 +52,15 @@ internal static class EventFile
         return RecordedClocks.From(events);
     }
 
-    internal static string Line(RecordedEvent e) => e.J < 0
-        ? string.Create(CultureInfo.InvariantCulture, $"{e.Time},gradient,{e.I},")
-        : string.Create(CultureInfo.InvariantCulture, $"{e.Time},exchange,{e.I},{e.J}");
+    internal static string Line(RecordedEvent e) =>
+        e.J < 0 ? PlainCsv.Line(e.Time, "gradient", e.I, null) : PlainCsv.Line(e.Time, "exchange", e.I, e.J);
 
-    private static IEnumerable<string> WholeLines(string path)
+    private static RecordedEvent Parse(CsvRow row)
     {
-        using StreamReader reader = new(path);
-        string? last = null;
-        while (reader.ReadLine() is { } line)
-        {
-            if (last is not null) yield return last;
-            last = line;
-        }
-        if (last is not null && EndsWithNewLine(path)) yield return last;
-    }
-
-    private static bool EndsWithNewLine(string path)
-    {
-        using FileStream file = DiskFile.OpenRead(path);
-        if (file.Length == 0) return false;
-        file.Seek(-1, SeekOrigin.End);
-        return file.ReadByte() == '\n';
-    }
-
-    private static RecordedEvent Parse(string text, string place)
-    {
-        string[] cells = text.Split(',', StringSplitOptions.TrimEntries);
+        string place = row.Place;
+        string[] cells = Array.ConvertAll(row.Cells, cell => cell.Trim());
         if (cells.Length != 4) throw InputException.At(place, $"{cells.Length} columns", "4");
-        if (!double.TryParse(cells[0], NumberStyles.Float, CultureInfo.InvariantCulture, out double time) || !double.IsFinite(time) || time < 0)
+        if (row.Number(0) is not { } time || !double.IsFinite(time) || time < 0)
             throw InputException.At(place, $"time '{cells[0]}'", "a number ≥ 0");
         int i = Node(cells[2]);
         return cells[1] switch

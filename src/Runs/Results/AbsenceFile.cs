@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Runs.Drawing;
 
 namespace Gossip.Runs.Results;
@@ -24,7 +25,7 @@ internal sealed class AbsenceFile
         _path = path;
         if (!continues && File.Exists(path))
             DiskFile.Delete(path);
-        string[][] lines = File.Exists(path) ? [.. DiskFile.ReadLines(path).Select(line => line.Split(',', 3))] : [];
+        CsvRow[] lines = path is null ? [] : [.. PlainCsv.ReadWhole(path)];
         Earlier = _kept = TotalsOf(lines, nodes);
         EarlierBands = _bands = [.. BandsOf(lines)];
     }
@@ -47,11 +48,11 @@ internal sealed class AbsenceFile
         IEnumerable<string> totals =
             from node in Enumerable.Range(0, seconds.Length)
             where _kept[node] > 0
-            select FormattableString.Invariant($"{node},{_kept[node]}\n");
-        IEnumerable<string> spans = bands.Select(band => FormattableString.Invariant($"{band.From},{band.To},{band.Words}\n"));
+            select PlainCsv.Line(node, _kept[node]);
+        IEnumerable<string> spans = bands.Select(band => PlainCsv.Line(band.From, band.To, band.Words));
         try
         {
-            AtomicFile.Write(_path, string.Concat(totals.Concat(spans)));
+            AtomicFile.WriteLines(_path, totals.Concat(spans));
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
@@ -60,28 +61,28 @@ internal sealed class AbsenceFile
     }
 
     /// <summary>A damaged line is skipped, since only the report needs it.</summary>
-    private static double[] TotalsOf(string[][] lines, int nodes)
+    private static double[] TotalsOf(CsvRow[] lines, int nodes)
     {
         double[] all = new double[nodes];
-        foreach (string[] line in lines)
+        foreach (CsvRow line in lines)
         {
-            if (line is not [var first, var second] || !uint.TryParse(first, CultureInfo.InvariantCulture, out uint node))
+            if (line.Cells is not [var first, _] || !uint.TryParse(first, CultureInfo.InvariantCulture, out uint node))
                 continue;
-            if (node < nodes && SecondsOf(second) is { } seconds)
+            if (node < nodes && SecondsOf(line, 1) is { } seconds)
                 all[node] = seconds;
         }
         return all;
     }
 
-    private static IEnumerable<Interruption> BandsOf(string[][] lines)
+    private static IEnumerable<Interruption> BandsOf(CsvRow[] lines)
     {
-        foreach (string[] line in lines)
+        foreach (CsvRow line in lines)
         {
-            if (line is [var first, var second, var words] && SecondsOf(first) is { } start && SecondsOf(second) is { } end)
-                yield return new(words, start, end);
+            if (line.Cells is [_, _, _, ..] && SecondsOf(line, 0) is { } start && SecondsOf(line, 1) is { } end)
+                yield return new(PlainCsv.Line(line.Cells[2..]), start, end);
         }
     }
 
-    private static double? SecondsOf(string text) =>
-        double.TryParse(text, CultureInfo.InvariantCulture, out double seconds) && double.IsFinite(seconds) ? seconds : null;
+    private static double? SecondsOf(CsvRow line, int column) =>
+        line.Number(column) is { } seconds && double.IsFinite(seconds) ? seconds : null;
 }

@@ -1,5 +1,5 @@
-using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Runs.Config.Metrics;
 using Gossip.Runs.Drawing;
 using Gossip.Runs.Stored;
@@ -21,19 +21,12 @@ internal sealed record MetricsTable(IReadOnlyList<string> Names, IReadOnlyList<d
     /// <summary>Reads the file, with each column once and under today's name.</summary>
     public static MetricsTable Read(string path)
     {
-        string[] lines = [.. InputFile.Lines(path, "the metrics of a run")];
-        string[] names = lines.Length > 0 ? lines[0].Split(',') : throw InputException.At(path, "an empty file", "the metrics of a run");
-        double[][] columns = [.. names.Select(_ => new double[lines.Length - 1])];
-        for (int row = 0; row < lines.Length - 1; row++)
-        {
-            string[] cells = lines[row + 1].Split(',');
-            if (cells.Length != names.Length) throw InputException.At($"{path}, line {row + 2}", $"{cells.Length} columns", $"{names.Length}");
-            for (int c = 0; c < cells.Length; c++) columns[c][row] = cells[c] == "" ? double.NaN
-                    : double.TryParse(cells[c], NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value : throw InputException.At($"{path}, line {row + 2}", $"'{cells[c]}'", "a number");
-        }
-        string[] header = StoredColumns.Header(names);
+        const string Expected = "the metrics of a run";
+        CsvRow[] lines = [.. PlainCsv.Read(path, Expected)];
+        string[] header = lines is [] ? throw InputException.At(path, "an empty file", Expected) : StoredColumns.Header(lines[0].Cells);
+        double[][] rows = [.. lines.Skip(1).Select(line => line.Numbers(header.Length))];
         int[] places = StoredColumns.Places(header);
-        return new([.. places.Select(place => header[place])], [.. places.Select(place => columns[place])]);
+        return new([.. places.Select(place => header[place])], [.. places.Select(place => Array.ConvertAll(rows, row => row[place]))]);
     }
 
     /// <summary>Each column with its name.</summary>

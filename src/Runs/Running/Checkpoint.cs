@@ -72,7 +72,7 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     }
 
     /// <summary>The rows of metrics.csv that were written by then, as far as the file still has them.</summary>
-    public List<Row> Recorded(RunFolder folder, Columns columns) => RecordedRows.Read(folder, columns, Rows);
+    public List<Row> Recorded(RunFolder folder, Columns columns) => columns.Read(folder[RunFolder.Metrics], Rows);
 
     /// <summary>A whole file may still say what cannot be, where somebody else has made it.</summary>
     private static T Read<T>(RunFolder folder, Func<BinaryReader, T> read)

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Gossip.Core;
+using Gossip.Core.Tables;
 
 namespace Gossip.Runs.Stored;
 
@@ -52,15 +53,14 @@ internal static class StoredColumns
     /// <summary>Rewrites a table with earlier names, so that today's rows can be appended. A line that a crash has cut is lost.</summary>
     public static void Rewrite(string path)
     {
-        if (!File.Exists(path) || DiskFile.ReadLines(path).FirstOrDefault()?.Split(',') is not { } stored)
+        if (PlainCsv.ReadWhole(path).FirstOrDefault()?.Cells is not { } stored)
             return;
         string[] header = Header(stored);
         if (header.SequenceEqual(stored))
             return;
         int[] places = Places(header);
-        string[][] rows = [.. DiskFile.ReadLines(path).Skip(1).Select(line => line.Split(',')).Where(row => row.Length == header.Length)];
-        IEnumerable<string> lines = rows.Prepend(header).Select(row => string.Join(',', places.Select(place => row[place])));
-        AtomicFile.Write(path, string.Join('\n', lines) + "\n");
+        string[][] rows = [.. PlainCsv.ReadWhole(path).Skip(1).Select(row => row.Cells).Where(row => row.Length == header.Length)];
+        AtomicFile.WriteLines(path, rows.Prepend(header).Select(row => PlainCsv.Line(places.Select(place => row[place]))));
     }
 
     /// <summary>A copy of a summary, or of a tree that holds summaries, with today's keys and stop reasons only.</summary>

@@ -1,6 +1,5 @@
-using System.Globalization;
-using System.Text;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Runs.Config.Metrics;
 using Gossip.Runs.Stored;
 
@@ -55,47 +54,26 @@ public sealed class Columns
     }
 
     /// <summary>The lines of a file of these rows. Numbers round-trip; what is not known is an empty cell.</summary>
-    public IEnumerable<string> Lines(IEnumerable<Row> rows) => rows.Select(Line).Prepend(string.Join(',', Names));
+    public IEnumerable<string> Lines(IEnumerable<Row> rows) => rows.Select(Line).Prepend(PlainCsv.Line(Names));
 
     /// <summary>A row as it stands in a file.</summary>
-    public string Line(Row row)
-    {
-        StringBuilder line = new();
-        for (int k = 0; k < _columns.Length; k++)
-        {
-            double value = row.Values[k];
-            if (double.IsNaN(value)) line.Append(',');
-            else if (_columns[k].IsCount) line.Append(CultureInfo.InvariantCulture, $"{(long)value},");
-            else line.Append(CultureInfo.InvariantCulture, $"{value},");
-        }
-        return line.ToString(0, line.Length - 1);
-    }
+    public string Line(Row row) => PlainCsv.Line(_columns.Select((column, k) => CellOf(row.Values[k], column)));
 
-    /// <summary>Reads the first <paramref name="most"/> rows of a file that such a run has left, in this version or an earlier one.</summary>
+    /// <summary>Reads up to <paramref name="most"/> rows that a run of any version has left, as far as their lines are whole.</summary>
     public List<Row> Read(string path, int most = int.MaxValue)
     {
-        List<Row> rows = [];
-        int[]? places = null;
-        int width = 0;
-        foreach (string line in InputFile.Lines(path, "the metrics of a run").Take(most == int.MaxValue ? most : most + 1))
-        {
-            string[] cells = line.Split(',');
-            if (places is null)
-            {
-                string[] heads = StoredColumns.Header(cells);
-                (places, width) = ([.. Names.Select(name => Array.IndexOf(heads, name))], heads.Length);
-                // version 0.1.0 did not count the bytes of servers, and these columns came with 0.6.0
-                string[] later = [ElapsedSeconds, GradientsInAbsences, ExchangesInAbsences];
-                if (Names.Except([.. heads, "bytes", .. later]).FirstOrDefault() is { } missing)
-                    throw InputException.At($"{path}, line 1", $"no column '{missing}'", "the metrics of this run");
-                continue;
-            }
-            string place = $"{path}, line {rows.Count + 2}";
-            if (cells.Length != width) throw InputException.At(place, $"{cells.Length} columns", $"{width}");
-            rows.Add(new(this, [.. places.Select(k => k < 0 ? "" : cells[k]).Select(cell => cell == "" ? double.NaN
-                : double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value
-                : throw InputException.At(place, $"'{cell}'", "a number"))]));
-        }
-        return rows;
+        IEnumerable<CsvRow> lines = PlainCsv.ReadWhole(path);
+        if (most <= 0 || lines.Take(2).ToArray() is not [var header, _]) return [];
+        string[] heads = StoredColumns.Header(header.Cells);
+        // version 0.1.0 did not count the bytes of servers, and these columns came with 0.6.0
+        string[] later = [ElapsedSeconds, GradientsInAbsences, ExchangesInAbsences];
+        if (Names.Except([.. heads, "bytes", .. later]).FirstOrDefault() is { } missing)
+            throw InputException.At(header.Place, $"no column '{missing}'", "the metrics of this run");
+        int[] places = [.. Names.Select(name => Array.IndexOf(heads, name))];
+        IEnumerable<double[]> rows = lines.Skip(1).Take(most).Select(line => line.Numbers(heads.Length));
+        return [.. rows.Select(numbers => new Row(this, [.. places.Select(k => k < 0 ? double.NaN : numbers[k])]))];
     }
+
+    private static string? CellOf(double value, Column column) =>
+        double.IsNaN(value) ? null : column.IsCount ? PlainCsv.Line((long)value) : PlainCsv.Line(value);
 }

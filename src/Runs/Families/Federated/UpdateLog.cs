@@ -1,6 +1,8 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Nodes.Cluster.Server;
+using Gossip.Nodes.Engines.Federated;
 
 namespace Gossip.Runs.Families.Federated;
 
@@ -42,9 +44,8 @@ internal sealed class UpdateLog : IDisposable
         Dictionary<ulong, TermRecord> terms = [];
         Dictionary<ulong, List<UpdateRecord>> updates = [];
         foreach (string path in paths)
-            foreach (string line in DiskFile.ReadLines(path))
+            foreach (string[] cells in PlainCsv.ReadWhole(path).Select(row => row.Cells))
             {
-                string[] cells = line.Split(',');
                 if (cells is ["term", var t, var from, var at, "."])
                 {
                     TermRecord began = new(ulong.Parse(t, CultureInfo.InvariantCulture), ulong.Parse(from, CultureInfo.InvariantCulture), Whole(at));
@@ -65,13 +66,19 @@ internal sealed class UpdateLog : IDisposable
         }
         text.WriteLine("time,event,client,round,base,weight,local");
         foreach (UpdateRecord r in Enumerable.Reverse(lasting).SelectMany(each => each))
-            text.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{r.Update.Time},update,{r.Update.Client},{r.Update.Round},{r.Update.Base},{r.Update.Weight},{r.LocalRound}"));
+        {
+            ClientUpdate u = r.Update;
+            text.WriteLine(PlainCsv.Line(u.Time, "update", u.Client, u.Round, u.Base, u.Weight, r.LocalRound));
+        }
     }
 
-    private void Began(TermRecord r) => _text.WriteLine(string.Create(CultureInfo.InvariantCulture, $"term,{r.Term},{r.FromTerm},{r.FromVersion},."));
+    private void Began(TermRecord r) => _text.WriteLine(PlainCsv.Line("term", r.Term, r.FromTerm, r.FromVersion, "."));
 
-    private void Counted(UpdateRecord r) => _text.WriteLine(string.Create(CultureInfo.InvariantCulture,
-        $"update,{r.Term},{r.Version},{r.LocalRound},{r.Update.Time},{r.Update.Client},{r.Update.Round},{r.Update.Base},{r.Update.Weight},."));
+    private void Counted(UpdateRecord r)
+    {
+        ClientUpdate u = r.Update;
+        _text.WriteLine(PlainCsv.Line("update", r.Term, r.Version, r.LocalRound, u.Time, u.Client, u.Round, u.Base, u.Weight, "."));
+    }
 
     private static long Whole(string cell) => long.Parse(cell, CultureInfo.InvariantCulture);
 

@@ -1,5 +1,5 @@
-using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Runs.Families.Online;
@@ -22,8 +22,9 @@ internal sealed class PredictionFile : IDisposable
     /// <summary>Writes a row of a round. A line without a label has neither targets nor a loss, and the number of the round before it.</summary>
     public void Add(long round, Prediction prediction, ReadOnlySpan<double> targets, double? loss)
     {
-        string cells = string.Join(',', ((double[])[round, .. prediction.Values, .. targets]).Select(each => each.ToString(CultureInfo.InvariantCulture)));
-        _text.WriteLine(loss is { } paid ? $"{cells},{paid.ToString(CultureInfo.InvariantCulture)}" : cells + new string(',', prediction.Values.Count + 1));
+        double[] numbers = [round, .. prediction.Values, .. targets];
+        object?[] rest = loss is null ? new object?[prediction.Values.Count + 1] : [loss];
+        _text.WriteLine(PlainCsv.Line([.. numbers, .. rest]));
     }
 
     public void Flush() => _text.Flush();
@@ -33,14 +34,6 @@ internal sealed class PredictionFile : IDisposable
     private static string Heads(string name, int outputs) => outputs == 1 ? name : string.Join(',', Enumerable.Range(1, outputs).Select(k => $"{name}_{k}"));
 
     /// <summary>Where the line of a round ends; they are all ASCII.</summary>
-    private static long EndOf(string path, long round)
-    {
-        long end = 0;
-        foreach (string line in DiskFile.ReadLines(path))
-        {
-            if (end > 0 && !(long.TryParse(line.Split(',')[0], CultureInfo.InvariantCulture, out long of) && of <= round)) break;
-            end += line.Length + 1;
-        }
-        return end;
-    }
+    private static long EndOf(string path, long round) =>
+        PlainCsv.ReadWhole(path).TakeWhile(row => row.Line == 1 || row.Number(0) <= round).Sum(row => row.Text.Length + 1L);
 }
