@@ -22,11 +22,7 @@ internal sealed record ProcessEnd(HostExit? Failure = null, IProcessWork? Work =
         Work switch
         {
             { Summary: { } summary } => Endings.ForPages(summary, Work.Setup.Experiment.Stop, Work.Lack),
-            MemberWork { WithParent: true, Agreed: { } result, Setup: var setup } => Endings.ForPages(
-                setup.OutcomeOf(result),
-                setup.Experiment,
-                Work.Lack
-            ),
+            MemberWork { WithParent: true, Agreed: { } result } => Endings.ForPages(Work.Setup.OutcomeOf(result), Work.Setup, Work.Lack),
             _ => null,
         };
 }

@@ -129,7 +129,7 @@ public partial class Folders_in_layers
     public void Let_no_further_type_ask_the_flags_of_a_family()
     {
         const string Known =
-            "ClusterRunner Disclosure Experiment FarFromOptimum MemberCluster MemberMeter MemberRecord NetworkModels Networks "
+            "Disclosure Experiment FarFromOptimum LaunchedTraining MemberCluster MemberMeter MemberRecord NetworkModels Networks "
             + "OneProcess ProcessPlan RunOutput RunTrials Runner Terms Tuning Valuation";
         IEnumerable<string> askers = SharedTypesAmong(library =>
             TypeUses.Readers(library, typeof(MethodProfile), "IsFit", "IsOfPeers", "HasServer", "IsOnline")

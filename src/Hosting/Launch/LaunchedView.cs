@@ -5,6 +5,7 @@ using Gossip.Nodes.Cluster.Churn;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Runs.Config;
 using Gossip.Runs.Config.Metrics;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Running;
 
 namespace Gossip.Hosting.Launch;
@@ -64,13 +65,8 @@ internal sealed class LaunchedView(Setup setup, LaunchedRecord record, AbsencePo
         record.Add(row, Turnout?.Leader.Epoch ?? 0, State, Resends);
     }
 
-    private double EventsOf(Row row) =>
-        setup.Experiment.Profile switch
-        {
-            { HasServer: true } => row.Count("updates"),
-            { IsOnline: true } => row.Count("rounds"),
-            _ => row.Count("gradients") + row.Count("exchanges"),
-        };
+    private static double EventsOf(Row row) =>
+        double.IsNaN(row["updates"]) ? row.Count("gradients") + row.Count("exchanges") : row["updates"];
 
     private void Follow(IReadOnlyList<ProcessReport> reports)
     {

@@ -3,6 +3,7 @@ using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Running;
 
 namespace Gossip.Hosting.Members;

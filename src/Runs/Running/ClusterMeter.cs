@@ -1,6 +1,7 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Objectives.Measures;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Inputs;
 using Gossip.Runs.Results;
 

@@ -1,4 +1,3 @@
-using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
@@ -38,9 +37,9 @@ internal static class Endings
         ForPages(summary.StopReason, FiguresOf(summary), MissesTarget(summary, stop), [summary.Outcome, summary.Advice], lack);
 
     /// <summary>The same from a member of <c>gossip cluster</c>, which leaves the summary to its launcher.</summary>
-    public static RunEnd ForPages(Outcome run, Experiment experiment, string? lack)
+    public static RunEnd ForPages(Outcome run, Setup setup, string? lack)
     {
-        bool isMissed = MissesTarget(run.Reason, run.Last.Cells(), experiment.Stop, experiment.Profile.IsFit);
+        bool isMissed = MissesTarget(run.Reason, run.Last.Cells(), setup.Experiment.Stop, setup.HasTolerance);
         return ForPages(run.Reason, run.Last.Cells(), isMissed, [$"ended at time {NumberFormat.Number(run.Last.Time)}"], lack);
     }
 

@@ -57,6 +57,9 @@ internal abstract class Setup : IDisposable
     /// <summary>Whether the run is measured against the exact optimum.</summary>
     public virtual bool KnowsOptimum => false;
 
+    /// <summary>Whether the method has a target of its own, which a run that ends by its time has missed.</summary>
+    public virtual bool HasTolerance => false;
+
     /// <summary>The labels of the classes that a model tells; null where there are none, or their labels are not known.</summary>
     internal virtual IReadOnlyList<string>? Classes => null;
 

@@ -3,6 +3,7 @@ using Gossip.Experiments.Running;
 using Gossip.Methods.Federated;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Engines.Federated;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Results;
 using Gossip.Runs.Running;
 

@@ -3,6 +3,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Engines.State;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Results;
 using Gossip.Runs.Running;
 

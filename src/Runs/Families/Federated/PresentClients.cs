@@ -1,6 +1,7 @@
 using Gossip.Experiments.Measures;
 using Gossip.Objectives;
 using Gossip.Runs.Config;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Running;
 
 namespace Gossip.Runs.Families.Federated;

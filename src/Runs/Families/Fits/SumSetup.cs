@@ -75,6 +75,8 @@ internal abstract class SumSetup(Experiment experiment, string columns, IReadOnl
             Kept = site.Kept,
         };
 
+    public override bool HasTolerance => true;
+
     internal override Outcome OutcomeOf(byte[] result)
     {
         FitResult fit = FitResult.Parse(result);

@@ -5,6 +5,7 @@ using Gossip.Nodes.Cluster.Reports;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
 using Gossip.Runs.Config;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Features.Privacy;
 using Gossip.Runs.Results;
 using Gossip.Runs.Running;

@@ -1,6 +1,7 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.OnGraph;
+using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Results;
 using Gossip.Runs.Running;
 

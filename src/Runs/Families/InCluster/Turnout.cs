@@ -1,6 +1,7 @@
 using Gossip.Nodes.Cluster.Reports;
+using Gossip.Runs.Running;
 
-namespace Gossip.Runs.Running;
+namespace Gossip.Runs.Families.InCluster;
 
 /// <summary>Who takes part in a run, by the reports of its processes.</summary>
 /// <param name="Leader">A process of the largest epoch, or the one that holds the only server.</param>
