@@ -46,6 +46,8 @@ echo "build: $SECONDS s"
 
 # Hundreds of short processes share the cores. Their threads need not spin, and their compiled code need not be mapped twice.
 export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 DOTNET_EnableWriteXorExecute=0 DOTNET_TieredPGO=0 OMP_WAIT_POLICY=passive OPENBLAS_NUM_THREADS=1
+# Compiling a method again pays only after many calls. The number is hexadecimal.
+export DOTNET_TC_CallCountThreshold=4000
 
 # Adds up lines of user and system seconds, whose decimal mark depends on the locale.
 cpu_seconds() { tr , . | LC_ALL=C awk '{ sum += $1 + $2 } END { printf "%.0f CPU seconds", sum }'; }

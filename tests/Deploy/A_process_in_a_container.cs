@@ -134,7 +134,7 @@ public sealed class A_process_in_a_container : IDisposable
 
         Running node = StartWithServerStep(Keep, mebibytes: 1024);
         node.Code().ShouldBe(1, node.Said);
-        node.Said.ShouldContain("error: the limit of 1024Mi is used up; raise the memory limit to about 2048Mi");
+        node.Said.ShouldContain("error: the limit of 1024Mi is used up; raise the memory limit to about 2048Mi", customMessage: node.Said);
     }
 
     [FullFact]

@@ -179,7 +179,7 @@ public sealed class What_releases_stored : IDisposable
     [InlineData(First, "cluster", "cluster", "stop.time=0.001")]
     [InlineData(First, "federated-cluster", "federated", "stop.time=40")]
     [InlineData("6176e78f", "cluster", "cluster", "stop.time=0.001")]
-    [InlineData("6176e78f", "cluster", "cluster", "stop.time=0.001", "method.constants=tuned")]
+    [LongData("6176e78f", "cluster", "cluster", "stop.time=0.001", "method.constants=tuned")]
     [InlineData("6176e78f", "federated-cluster", "federated", "stop.time=40")]
     public void A_cluster_continues_from_its_checkpoints(
         string release,

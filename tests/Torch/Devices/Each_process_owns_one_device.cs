@@ -46,7 +46,7 @@ public sealed partial class Each_process_owns_one_device : IDisposable
     [InlineData(
         $"{Network}\nclients: {{ count: 4 }}\nmethod: {{ name: fedavg, local: {{ steps: 3, step-size: 0.1 }} }}\nstop: {{ time: 5 }}"
     )]
-    [InlineData($"{Network}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1 }}\nstop: {{ time: 20 }}")]
+    [LongData($"{Network}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1 }}\nstop: {{ time: 20 }}")]
     [InlineData($"{Network}\ngraph: ring:4\nmethod: {{ name: peers, step-size: 0.01 }}\nstop: {{ time: 20 }}")]
     public void In_a_cluster_whose_launcher_has_none(string yaml)
     {
