@@ -26,7 +26,7 @@ def gossip(command, file, *options):
 
 def measure(file):
     graph = gossip("graph", file)
-    plan = gossip("plan", file, "--objective", "time", "--gap", "5e-3")
+    plan = gossip("optimize-rates", file, "--objective", "time", "--gap", "5e-3")
     design = gossip("design", file, "--links", str(graph["edges"]), "--effort", EFFORT)
     return file.stem, graph["nodes"], graph["edges"], graph["busiest_node"], plan["value"], design["value"], design["bound"]
 

@@ -167,7 +167,8 @@ public sealed class A_federated_cluster : IDisposable
                 File.Move(_lab[$"shards/node-{i:00}.csv"], _lab[$"machine-{k}/node-{i:00}.csv"]);
             }
             nodes[k] = _lab.Start(secret, ["node", "fed.yaml", "--nodes", string.Join(',', own), .. k == 0 ? (string[])[] : ["--seeds", seed],
-                "--set", $"problem={{ loss: least-squares, data: machine-{k}, l2: 4 }}", "--set", "clients={ count: 8, times: F80 }"]);
+                "--set", $"problem={{ loss: least-squares, data: machine-{k}, l2: 4 }}",
+                "--set", "clients={ count: 8, round-times: F80 }"]);
             seed = JsonNode.Parse(nodes[k].Prints("address"))!["address"]!.GetValue<string>();
         }
         string lane = JsonNode.Parse(nodes[0].Prints("^{"))!["endpoint"]!.GetValue<string>();

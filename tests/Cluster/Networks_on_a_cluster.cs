@@ -46,7 +46,8 @@ public sealed class Networks_on_a_cluster : IDisposable
     [LongFact]
     public void Learn_though_the_process_with_the_server_is_killed()
     {
-        Running run = _lab.Start("cluster", "net.yaml", "--processes", "3", "--out", "out", "--set", "graph=null", "--set", "clients={ count: 8, times: F80 }", "--set", "problem.batch=null",
+        Running run = _lab.Start("cluster", "net.yaml", "--processes", "3", "--out", "out", "--set", "graph=null",
+            "--set", "clients={ count: 8, round-times: F80 }", "--set", "problem.batch=null",
             "--set", "method={ name: fedfix, interval: 0.5, local: { steps: 5, step-size: 0.2, batch: 16 } }", "--set", "stop.time=60", "--set", "record.every=5");
         run.Tells("8 of 8 clients take part, in 3 processes$");
         _lab.WaitForTime("out", 10, run);

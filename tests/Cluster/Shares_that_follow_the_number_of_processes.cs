@@ -29,12 +29,12 @@ public sealed class Shares_that_follow_the_number_of_processes : IDisposable
     }
 
     [LongFact]
-    public void A_checkpoint_of_another_experiment_or_on_a_full_disk_is_told_in_one_line()
+    public void A_checkpoint_of_another_experiment_or_that_cannot_be_written_is_told_in_one_line()
     {
-        Directory.CreateDirectory(_lab["kept"]);
-        File.CreateSymbolicLink(_lab["kept/node-3.checkpoint.tmp"], "/dev/full"); // a real "no space left on device"
+        DirectoryInfo inTheWay = Directory.CreateDirectory(_lab["kept/node-3.checkpoint.tmp"]);
         Running first = _lab.Start("node", "lab.yaml", "--nodes", "0-7", "--checkpoint", "kept");
-        first.Tells(@"^checkpoints cannot be written to \S+kept \(No space left on device.*\); the run continues and retries$");
+        first.Tells(@"^checkpoints cannot be written to \S+kept \(.+\); the run continues and retries$");
+        inTheWay.Delete();
         first.Tells("^checkpoints are written again$");
         first.Signal(Running.Terminate);
         first.Code(30).ShouldBe(0, first.Said);
