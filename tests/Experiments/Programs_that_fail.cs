@@ -1,5 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Objectives;
+using Gossip.Runs.Families.Graphs;
+using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
 
@@ -24,6 +27,20 @@ public sealed class Programs_that_fail : IDisposable
         string told = Should.Throw<RunFailedException>(() => Run(Write(mistake))).Message;
         told.ShouldStartWith(expected.Replace("PYTHON", python, StringComparison.Ordinal));
         told.ShouldNotContain("\n");
+    }
+
+    /// <summary>A member of a cluster may ask for a measurement before it hears of the failed gradient.</summary>
+    [Fact]
+    public void Name_the_question_of_their_death_at_every_later_one()
+    {
+        using Setup setup = Setup.Of(Parse(Write("os._exit(3)")), new() { Predicts = false });
+        IObjective objective = ((GossipSetup)setup).Problem.Objectives[2];
+        double[] x = new double[Padding.Of(3)];
+
+        string first = Should.Throw<RunFailedException>(() => objective.Gradient(x, 3, new double[x.Length])).Message;
+
+        first.ShouldStartWith("node 2, draw 3: ");
+        Should.Throw<RunFailedException>(() => objective.Value(x)).Message.ShouldBe(first);
     }
 
     [Fact]

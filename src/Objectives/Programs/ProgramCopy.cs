@@ -20,6 +20,9 @@ internal sealed class ProgramCopy : IDisposable
     private readonly Timer _watch;
     private Request _asked = new(Operation.Describe, -1);
     private long _askedAt;
+
+    /// <summary>How it has ended, and at which question. A later question would only hide that.</summary>
+    private RunFailedException? _death;
     private volatile bool _isLate;
     private volatile string _lastLine = "";
 
@@ -59,6 +62,7 @@ internal sealed class ProgramCopy : IDisposable
     /// <summary>Asks, and waits for the answer.</summary>
     public double Ask(Request request, string text = "")
     {
+        if (_death is not null) throw new RunFailedException(_death.Message);
         _asked = request;
         Volatile.Write(ref _askedAt, Environment.TickCount64);
         try
@@ -68,13 +72,13 @@ internal sealed class ProgramCopy : IDisposable
             Span<byte> frame = MemoryMarshal.AsBytes(new Span<Answer>(ref answer));
             int read = _answers.ReadAtLeast(frame, frame.Length, throwOnEndOfStream: false);
             if (answer.Status > 1) throw Failure($" printed '{Encoding.UTF8.GetString(frame[..read]).Split('\n', '\0')[0]}' to its standard output, which is for answers; print to standard error");
-            if (read < frame.Length) throw Failure(End());
+            if (read < frame.Length) throw _death = Failure(End());
             Text = answer.Length == 0 ? "" : Read(answer.Length);
             return answer.Status == 0 ? answer.Value : throw Reported(Text.Split('\n'));
         }
         catch (IOException)
         {
-            throw Failure(End());
+            throw _death = Failure(End());
         }
         finally
         {
