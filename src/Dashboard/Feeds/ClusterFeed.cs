@@ -40,6 +40,9 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
     private bool _hasEnded;
     private bool _isFit;
 
+    /// <summary>The number under which a single server reports, which is no node of the run; null without one.</summary>
+    private int? _server;
+
     /// <summary>What the members have last measured together. Those that have just taken other nodes know nothing of it.</summary>
     private Row? _agreed;
 
@@ -154,6 +157,7 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         _peers = new();
         Timeline = Timeline.Anew();
         _point = _agreed = null;
+        _server = null;
         _hasBegun = _hasEnded = _isFit = false;
     }
 
@@ -164,6 +168,7 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         foreach (ProcessReport report in reports.OrderBy(r => r.Pool?.Seconds))
         {
             _processes[report.Name] = report;
+            if (report is { Server: not null, Nodes: [.., var server] }) _server = server.Node;
             if (_there.Add(report.Name) && isOutside) board.Note(report.Name, $"process {report.ProcessId} answers");
             foreach (NodeReport node in report.Nodes)
             {
@@ -288,7 +293,8 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         AddTotal("gradients", reports.Sum(r => r.Nodes.Sum(n => n.Gradients)));
         if (_edges.Count > 0) AddTotal("exchanges", reports.Sum(r => r.Nodes.Sum(n => n.Exchanges)) / 2);
         List<Tile> tiles = [.. OwnTiles(), .. Charts.TilesOf(figures, _point?.Columns.Names ?? [])];
-        int all = Numbers().Count(), there = Numbers().Count(_members.Contains);
+        int[] counted = [.. Numbers().Where(node => node != _server)];
+        int all = counted.Length, there = counted.Count(_members.Contains);
         tiles.Add(new("nodes", there == all ? $"{all}" : $"{there} of {all}", $"in {Counted(reports.Count, "process", "processes")}"));
         if (reports.Count == 0 || _isFit) return tiles;
         double[] margins = [.. reports.Select(r => r.Margin).Where(margin => !double.IsNaN(margin))];
@@ -308,8 +314,7 @@ internal sealed class ClusterFeed(DashboardState board, string title, string sub
         bool isThere = _members.Contains(node);
         if (!_nodes.TryGetValue(node, out (NodeReport Report, string Process) known)) return new(node, $"{node}", "", false, "gone", "", "", "", "", "");
         (NodeReport report, string process) = known;
-        bool isServer = _processes.TryGetValue(process, out ProcessReport? owner) && owner.Server is not null && node == owner.Nodes[^1].Node;
-        return new(node, isServer ? "server" : $"{node}", process, isThere, isThere ? shading.Of(node) : "gone", shading.Words(node),
+        return new(node, node == _server ? "server" : $"{node}", process, isThere, isThere ? shading.Of(node) : "gone", shading.Words(node),
             Count(report.Gradients - report.EarlierGradients), Count(report.Exchanges),
             Display.Number(report.Time), report.GradientSeconds > 0 ? $"{Display.Number(report.GradientSeconds * 1e3)} ms" : "")
         {
