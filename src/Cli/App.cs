@@ -79,7 +79,8 @@ internal static class App
         // this comes before the commands are made, because their libraries may use up a low limit
         if (!args.Any(word => word is "--help" or "-h") && OpenFiles.Allowed() is { } allowed && allowed < OpenFiles.Needed)
             return Tell($"ulimit -n: found a limit of {allowed} open files, expected at least {OpenFiles.Needed}; run 'ulimit -n 1024' in this shell", ExitCode.BadInput);
-        ParseResult parsed = s_root.Value.Parse(args);
+        // a word such as @timestamp is a name, and no file of further options
+        ParseResult parsed = s_root.Value.Parse(args, new() { ResponseFileTokenReplacer = null });
         if (EarlierNames.In(parsed) is { } earlier) return Tell(earlier.Message, ExitCode.BadInput);
         if (parsed.Action is ParseErrorAction) return Refuse(parsed);
         try

@@ -88,6 +88,16 @@ public sealed class Kinds_of_columns : IDisposable
         Rounded(Score(rows, "--keep a").Predictions).ShouldBe(expected);
     }
 
+    [Fact]
+    public void A_name_with_an_at_sign_is_kept_as_any_other()
+    {
+        Train("a,y\n1,2\n2,4\n", "loss: least-squares");
+
+        Rounded(Score("a,@timestamp\n3,1700000059\n", "--keep @timestamp").Predictions).ShouldBe("6");
+
+        _shell.Read("p.csv").ShouldEndWith(",1700000059\n");
+    }
+
     [Theory]
     [InlineData("01 02 10"), InlineData("0.0 1.0"), InlineData("+1 -1"), InlineData("TRUE FALSE"), InlineData("3 7 12")]
     public void Labels_come_back_as_they_are_spelt(string spelt)
