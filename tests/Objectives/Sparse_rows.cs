@@ -171,6 +171,51 @@ public sealed class Sparse_rows : IDisposable
             .Message.ShouldContain("indptr: found other numbers, expected 121 that rise");
     }
 
+    [Fact]
+    public void May_have_no_entry_in_an_archive() => Archived(starts: [0, 0, 0], columns: [], values: []).ShouldBe(new double[6]);
+
+    [Fact]
+    public void Are_sorted_and_added_up_where_an_archive_repeats_a_column() =>
+        Archived(starts: [0, 3, 5], columns: [2, 0, 2, 1, 0], values: [1, 2, 4, 8, 16]).ShouldBe([2, 0, 5, 16, 8, 0]);
+
+    [Fact]
+    public void Have_the_same_numbers_however_a_libsvm_file_spells_them()
+    {
+        string[] numbers = ["0.1", "-7", "1e-3", "+2.5", ".5", "5.", "0.30000000000000004", "123456789012345678901234567890"];
+        double[] expected = [.. numbers.Select(number => double.Parse(number, CultureInfo.InvariantCulture))];
+        foreach (string blank in (string[])[" ", "\t", "  "])
+        {
+            string entries = string.Join(blank, numbers.Select((number, k) => $"{k + 1}:{number}"));
+            string file = _folder.Write("spelt.svm", $"1 qid:3 {entries} # a:b\n0{blank}{entries}{blank}\n");
+            DataFile.ReadRaw(file, new()).Values.ShouldBe([.. expected, .. expected]);
+        }
+    }
+
+    /// <summary>The cells that are read of a CSR matrix with two rows and three columns.</summary>
+    private double[] Archived(double[] starts, double[] columns, double[] values)
+    {
+        string file = _folder.Write("small.npz", File.ReadAllBytes(TestData.Of("sparse/X.npz")));
+        Dictionary<string, double[]> arrays = new()
+        {
+            ["shape"] = [2, 3],
+            ["indptr"] = starts,
+            ["indices"] = columns,
+            ["data"] = values,
+        };
+        using (var archive = System.IO.Compression.ZipFile.Open(file, System.IO.Compression.ZipArchiveMode.Update))
+        {
+            foreach ((string name, double[] numbers) in arrays)
+            {
+                archive.GetEntry($"{name}.npy")!.Delete();
+                using BinaryWriter array = new(archive.CreateEntry($"{name}.npy").Open());
+                string header = $"{{'descr': '<f8', 'fortran_order': False, 'shape': ({numbers.Length},), }}\n";
+                array.Write([0x93, .. "NUMPY"u8, 1, 0, (byte)header.Length, 0, .. System.Text.Encoding.ASCII.GetBytes(header)]);
+                array.WriteNumbers(numbers);
+            }
+        }
+        return DataFile.ReadRaw(file, new()).Values;
+    }
+
     private static ProblemOptions Standardised(string file) =>
         new()
         {

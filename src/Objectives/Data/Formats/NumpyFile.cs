@@ -32,6 +32,17 @@ internal static class NumpyFile
         return new RawData(path, null, columns, values, null) { HasGaps = type.Numpy is ['<', 'f', _] && values.HasGaps };
     }
 
+    /// <summary>The numbers of an array that is a part of a sparse matrix. It may have none.</summary>
+    public static double[] ReadList(Stream stream, string path)
+    {
+        (NumberType type, _, long rows, long columns) = LayoutOf(stream, path);
+        if (columns != 1) throw InputException.At(path, $"rows of {columns} numbers", "a list of numbers");
+        Capacity.Require(rows, 1, path);
+        Numbers values = type.Read(stream, path, (int)rows, 1, null);
+        Elements.RequireEnd(stream, path);
+        return values.Wide();
+    }
+
     /// <summary>Whether a file has one number for each of so many rows.</summary>
     public static bool IsVector(string path, int rows)
     {

@@ -25,22 +25,20 @@ internal static class SparseArchive
         double[] values = Array("data");
         if (System.Array.Exists(values, double.IsNaN))
             throw InputException.At(path, "NaN among the entries", "finite numbers");
-        (int[] rows, int[] columns) = format switch
+        SparseRows matrix = format switch
         {
-            "csr" => (Expanded(height), Indices("indices", width)),
-            "csc" => (Indices("indices", height), Expanded(width)),
-            _ => (Indices("row", height), Indices("col", width)),
+            "csr" => new(width, Starts(height), OfEntries("indices", width), values),
+            "csc" => InRows(height, width, OfEntries("indices", height), Expanded(Starts(width)), values),
+            _ => InRows(height, width, OfEntries("row", height), OfEntries("col", width), values),
         };
-        if (rows.Length != values.Length || columns.Length != values.Length)
-            throw InputException.At(path, $"{values.Length} entries in data", "as many as there are indices");
-        return new(path, null, width, Compressed(height, width, rows, columns, values), null);
+        return new(path, null, width, Canonical(matrix), null);
 
         double[] Array(string name)
         {
             ZipArchiveEntry entry = archive.GetEntry($"{name}.npy")
                 ?? throw InputException.At(path, $"no array {name}", $"a {format} matrix");
             using Stream from = entry.Open();
-            return NumpyFile.Read(from, $"{path}, {entry.Name}").Values;
+            return NumpyFile.ReadList(from, $"{path}, {entry.Name}");
         }
 
         int[] Indices(string name, int limit) =>
@@ -50,16 +48,17 @@ internal static class SparseArchive
                     : throw InputException.At($"{path}, {name}", $"{index}", $"a whole number from 0 to {limit - 1}")
             );
 
-        // The row of each entry of CSR, or the column of each entry of CSC.
-        int[] Expanded(int count)
+        int[] OfEntries(string name, int limit) =>
+            Indices(name, limit) is var indices && indices.Length == values.Length
+                ? indices
+                : throw InputException.At(path, $"{values.Length} entries in data", "as many as there are indices");
+
+        int[] Starts(int count)
         {
             int[] starts = Indices("indptr", values.Length + 1);
             if (starts.Length != count + 1 || starts[0] != 0 || starts[^1] != values.Length || !starts.SequenceEqual(starts.Order()))
                 throw InputException.At($"{path}, indptr", "other numbers", $"{count + 1} that rise from 0 to {values.Length}");
-            int[] each = new int[values.Length];
-            for (int k = 0; k < count; k++)
-                each.AsSpan(starts[k]..starts[k + 1]).Fill(k);
-            return each;
+            return starts;
         }
     }
 
@@ -73,28 +72,65 @@ internal static class SparseArchive
         return text[(text.LastIndexOf('\n') + 1)..];
     }
 
-    private static SparseRows Compressed(int height, int width, int[] rows, int[] columns, double[] values)
+    /// <summary>The column of each entry of CSC.</summary>
+    private static int[] Expanded(int[] starts)
     {
-        long[] places = new long[values.Length];
-        for (int e = 0; e < places.Length; e++)
-            places[e] = (long)rows[e] * width + columns[e];
-        if (!IsAscending(places))
-            Array.Sort(places, values);
-        SparseBuilder matrix = new(values.Length);
-        for (int r = 0, e = 0; r < height; r++)
-        {
-            while (e < places.Length && places[e] / width == r)
-            {
-                long place = places[e];
-                double sum = 0;
-                while (e < places.Length && places[e] == place)
-                    sum += values[e++];
-                matrix.Add((int)(place % width), sum);
-            }
-            matrix.EndRow();
-        }
-        return matrix.Build(width);
+        int[] columns = new int[starts[^1]];
+        for (int k = 0; k + 1 < starts.Length; k++)
+            columns.AsSpan(starts[k]..starts[k + 1]).Fill(k);
+        return columns;
     }
 
-    private static bool IsAscending(long[] places) => Enumerable.Range(1, places.Length - 1).All(e => places[e - 1] <= places[e]);
+    /// <summary>Sorts entries by their rows.</summary>
+    private static SparseRows InRows(int height, int width, int[] rows, int[] columns, double[] values)
+    {
+        int[] starts = new int[height + 1];
+        foreach (int row in rows)
+            starts[row + 1]++;
+        for (int r = 0; r < height; r++)
+            starts[r + 1] += starts[r];
+        int[] next = starts[..height];
+        SparseRows matrix = new(width, starts, new int[rows.Length], new double[rows.Length]);
+        for (int e = 0; e < rows.Length; e++)
+        {
+            int place = next[rows[e]]++;
+            matrix.Columns[place] = columns[e];
+            matrix.Values[place] = values[e];
+        }
+        return matrix;
+    }
+
+    /// <summary>Sorts the entries of each row and adds up duplicates, in place. Only a matrix with duplicates is copied.</summary>
+    private static SparseRows Canonical(SparseRows matrix)
+    {
+        (int[] starts, int[] columns, double[] values) = (matrix.Starts, matrix.Columns, matrix.Values);
+        int kept = 0;
+        for (int r = 0; r < matrix.Rows; r++)
+        {
+            Range row = starts[r]..starts[r + 1];
+            if (!IsAscending(columns.AsSpan(row)))
+                columns.AsSpan(row).Sort(values.AsSpan(row));
+            starts[r] = kept;
+            for (int e = row.Start.Value; e < row.End.Value; kept++)
+            {
+                columns[kept] = columns[e];
+                double sum = 0;
+                while (e < row.End.Value && columns[e] == columns[kept])
+                    sum += values[e++];
+                values[kept] = sum;
+            }
+        }
+        starts[^1] = kept;
+        return kept == values.Length ? matrix : new(matrix.Width, starts, columns[..kept], values[..kept]);
+    }
+
+    private static bool IsAscending(ReadOnlySpan<int> columns)
+    {
+        for (int e = 1; e < columns.Length; e++)
+        {
+            if (columns[e - 1] > columns[e])
+                return false;
+        }
+        return true;
+    }
 }

@@ -79,9 +79,11 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
         return taken.Build(width, FullColumns);
     }
 
-    /// <summary>Some columns, in ascending order.</summary>
+    /// <summary>Some columns, in ascending order. All columns are these rows themselves.</summary>
     public SparseRows Select(int[] chosen)
     {
+        if (chosen.SequenceEqual(Enumerable.Range(0, width)))
+            return this;
         int[] places = new int[width];
         Array.Fill(places, -1);
         for (int k = 0; k < chosen.Length; k++)
