@@ -72,11 +72,15 @@ internal sealed class GrowingRows(int width)
 internal static class LargeArray
 {
     /// <summary>An array whose numbers are undefined. It takes memory only where it is written, in large pages if the system has them.</summary>
-    public static unsafe double[] Of(int length)
+    public static unsafe T[] Of<T>(int length)
+        where T : unmanaged
     {
-        double[] numbers = GC.AllocateUninitializedArray<double>(length);
-        fixed (double* start = numbers)
-            AlignedBuffer.PreferLargePages(start, (nuint)length * sizeof(double));
+        T[] numbers = GC.AllocateUninitializedArray<T>(length);
+        fixed (T* start = numbers)
+            AlignedBuffer.PreferLargePages(start, (nuint)length * (nuint)sizeof(T));
         return numbers;
     }
+
+    /// <summary>The same of 64-bit numbers.</summary>
+    public static double[] Of(int length) => Of<double>(length);
 }

@@ -5,8 +5,8 @@ namespace Gossip.Objectives.Data.Tables;
 internal sealed class SparseBuilder(int expected)
 {
     private readonly List<int> _starts = [0];
-    private int[] _columns = new int[expected];
-    private double[] _values = new double[expected];
+    private int[] _columns = LargeArray.Of<int>(expected);
+    private double[] _values = LargeArray.Of(expected);
 
     public int Entries { get; private set; }
 
