@@ -81,6 +81,7 @@ internal sealed class TableMaker
         _features.OfType<TextColumn>().Where(texts => texts.Kinds.Count > 0).DistinctBy(texts => texts.Name).ToDictionary(texts => texts.Name, texts => texts.Kinds);
 
     /// <summary>The rows of the file of a number as tables: one for each client where a column says whose they are.</summary>
+    /// <remarks>The tables may be views of the file's cells, so their features must not be changed.</remarks>
     public IReadOnlyList<Table> Make(RawData data, int number) => Make(data, number, isInPlace: false);
 
     /// <summary>The same of a file that is not used any more: its features overwrite its cells where they have room there.</summary>
@@ -134,13 +135,14 @@ internal sealed class TableMaker
         int width = _isPlain ? columns.Length : _features.Sum(texts => texts?.Width ?? 1);
         if (!_isPlain && SparseRows.Suit(1, width, _features.Count(texts => texts?.Width != 0)))
             return Indicators(data, columns, places, width);
+        if (Array.TrueForAll(_features, texts => texts is null) && columns.SequenceEqual(Enumerable.Range(0, width)))
+            return new SharedRows(values, data.Width, width);
         isInPlace &= width <= data.Width;
         if (!isInPlace) Capacity.Require(data.Rows, width + 1, data.Source);
         // a new array has room for the bias
         int stride = isInPlace ? data.Width : width + 1;
         double[] features = isInPlace ? values : LargeArray.Of(data.Rows * stride);
-        bool isDone = isInPlace && Array.TrueForAll(_features, texts => texts is null) && columns.SequenceEqual(Enumerable.Range(0, width));
-        if (!isDone) Cores.ForRanges(data.Rows, values.Length, (first, end) =>
+        Cores.ForRanges(data.Rows, values.Length, (first, end) =>
         {
             double[] row = new double[width];
             for (int r = first; r < end; r++)
