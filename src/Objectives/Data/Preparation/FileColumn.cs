@@ -30,9 +30,9 @@ internal sealed record FileColumn(string Name, string Role, string Kind, int Gap
     internal static IReadOnlyList<FileColumn> Of(RawData data, ColumnRoles roles)
     {
         bool isSparse = SparseShape.Of(data)?.StaysSparse() == true;
-        double[] values = isSparse ? [] : data.Values;
-        List<FileColumn> columns = isSparse ? OfSparse(data, RoleOf) : [.. Enumerable.Range(0, data.Width).Select(k => Column(data, values, k, RoleOf(k)))];
-        if (data.Labels is { } labels) columns.InsertRange(0, Enumerable.Range(0, labels.Width).Select(k => Column(labels, labels.Values, k, "target") with { Name = "labels" }));
+        List<FileColumn> columns = isSparse ? OfSparse(data, RoleOf) : OfDense(data, RoleOf);
+        if (data.Labels is { } labels)
+            columns.InsertRange(0, OfDense(labels, _ => "target").Select(column => column with { Name = "labels" }));
         return columns;
 
         string RoleOf(int k) => k == roles.Client ? "client" : roles.Targets.Contains(k) ? "target" : Array.BinarySearch(roles.Features, k) >= 0 ? "feature" : "unused";
@@ -48,29 +48,29 @@ internal sealed record FileColumn(string Name, string Role, string Kind, int Gap
         return [.. ranges.Select((range, k) =>
         {
             if (roleOf(k) is "target" or "client" && data.CellsOf(k).ToArray() is var cells)
-                return Column(new(data.Source, [data.FeatureOf(k)], 1, new Numbers<double>(cells), null), cells, 0, roleOf(k));
+                return OfDense(new(data.Source, [data.FeatureOf(k)], 1, new Numbers<double>(cells), null), _ => roleOf(k))[0];
             (double least, double most) = range.Entries == data.Rows ? (range.Least, range.Most) : (Math.Min(0, range.Least), Math.Max(0, range.Most));
             return new FileColumn(data.FeatureOf(k), roleOf(k), "numbers", 0, $"{Number(least)} to {Number(most)}", [.. data.CellsOf(k).Take(Rows).Select(cell => cell == 0 ? "0" : Number(cell))]);
         })];
     }
 
-    private static FileColumn Column(RawData data, double[] values, int column, string role)
+    private static List<FileColumn> OfDense(RawData data, Func<int, string> roleOf)
+    {
+        double[] values = data.Values;
+        return [.. PooledColumn.Of(data, values).Select((sums, k) => Column(data, values, k, roleOf(k), sums))];
+    }
+
+    private static FileColumn Column(RawData data, double[] values, int column, string role, PooledColumn sums)
     {
         string[]? words = data.Words.GetValueOrDefault(column);
-        int gaps = 0;
-        double least = double.PositiveInfinity, most = double.NegativeInfinity;
-        for (int at = column; at < values.Length; at += data.Width)
-        {
-            if (double.IsNaN(values[at])) gaps += Cells.TextOf(values[at]) is null ? 1 : 0;
-            else (least, most) = (Math.Min(least, values[at]), Math.Max(most, values[at]));
-        }
+        (int gaps, double least, double most) = ((int)sums.Gaps, sums.Least, sums.Most);
         string[]? mixed = data.Mixed.GetValueOrDefault(column);
         string numbers = double.IsFinite(least) ? $"{Number(least)} to {Number(most)}" : "",
             range = words is not null ? WordList.Of(words, Texts) : mixed is not null ? $"{numbers}; {WordList.Of(mixed, Texts)}" : numbers;
         return new(data.FeatureOf(column), role, mixed is not null ? "mixed" : words is null ? "numbers" : "text", gaps, range,
             [.. Enumerable.Range(0, Math.Min(Rows, data.Rows)).Select(row => Text(values[row * data.Width + column]))])
         {
-            HasFlaw = PooledColumn.Of(data, column, values).Flaw is not null,
+            HasFlaw = sums.Flaw is not null,
             Labels = words is [var first, var second] && ClassLabels.MeansNo(second) ? [second, first] : words ?? (mixed is null ? Different(data, values, column) : null),
         };
 

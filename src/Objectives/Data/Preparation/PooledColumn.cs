@@ -96,9 +96,9 @@ internal sealed partial class PooledColumn
         }
     }
 
-    /// <summary>A column of one file, whose cells are <paramref name="values"/>.</summary>
-    public static PooledColumn Of(RawData file, int column, double[] values) =>
-        Counted([new(file.FeatureOf(column), [new(file, column, values)], textLimit: null)])[0];
+    /// <summary>The columns of one file, whose cells are <paramref name="values"/>.</summary>
+    public static PooledColumn[] Of(RawData file, double[] values) =>
+        Counted([.. Enumerable.Range(0, file.Width).Select(k => new PooledColumn(file.FeatureOf(k), [new(file, k, values)], null))]);
 
     /// <summary>The columns of some files, which are matched by their names.</summary>
     public static PooledTable Of(DataSource source, ColumnOptions options, ReadOptions? reading)
