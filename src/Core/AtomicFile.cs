@@ -17,7 +17,7 @@ internal static class AtomicFile
     /// <summary>The same for text that is written piece by piece, its lines ended by \n.</summary>
     public static void Write(string path, Action<TextWriter> write, CancellationToken stop = default) => WriteBytes(path, to =>
     {
-        using StreamWriter text = new(to, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
+        using StreamWriter text = new(to, new UTF8Encoding(false), bufferSize: 1 << 14, leaveOpen: true) { NewLine = "\n" };
         write(text);
     }, stop);
 

@@ -23,7 +23,13 @@ internal sealed class TrainedNetwork(Network network, FeatureMap features, doubl
     public IReadOnlyList<string> Outputs => features.Classes;
 
     /// <inheritdoc/>
-    public double[][] Predict(Table rows) => new TorchObjective(network, features.Prepare(rows), 0, torch.CPU).Scores(x);
+    public RowOutputs Predict(Table rows)
+    {
+        double[][] scores = new TorchObjective(network, features.Prepare(rows), 0, torch.CPU).Scores(x);
+        RowOutputs found = new(scores.Length, scores.FirstOrDefault()?.Length ?? 0);
+        for (int r = 0; r < scores.Length; r++) scores[r].CopyTo(found.Row(r));
+        return found;
+    }
 
     /// <inheritdoc/>
     public string AddTo(OnnxGraph graph)

@@ -51,7 +51,7 @@ public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
         Read("norm.running_var", 40).ShouldAllBe(variance => variance > 0 && variance < 0.9);
         double[][] rows = [.. File.ReadLines(_lab["rows.csv"]).Select(line => line.Split(',').Select(Number).ToArray())];
         rows.Average(row => CrossEntropy(Scores(row), (int)row[^1])).ShouldBe(summary.Loss!.Value, 1e-5);
-        double[][] predicted = TrainedModels
+        IReadOnlyList<double[]> predicted = TrainedModels
             .Read(_lab["out"])
             .Predict(new("a row", [.. Enumerable.Range(1, 64).Select(k => $"x{k}")], rows[0][..64], [0]));
         predicted[0].ShouldBe(Scores(rows[0]), 1e-4);

@@ -82,7 +82,7 @@ internal static class ScoreCommand
         }
         using ProgressView view = new();
         foreach (string note in rows.Notes) view.Note(note);
-        predictions?.Write(PredictionTable.Of(model, rows, score, kept, copied));
+        predictions?.Write(path => AtomicFile.Write(path, to => new PredictionTable(model, rows, score, to).Write(kept, copied)));
         ScoreFacts facts = ScoreFacts.Of(model, score);
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : facts.ToText());
         return ExitCode.Done;

@@ -18,7 +18,7 @@ internal interface IPredictor
     bool IsClassifier => Loss is { Labels: Labels.Signs or Labels.Classes } and not CoxLoss;
 
     /// <summary>Its numbers for each row.</summary>
-    double[][] Predict(Table rows);
+    RowOutputs Predict(Table rows);
 
     /// <summary>Adds what turns 32-bit <see cref="OnnxGraph.Features"/> into its numbers, one for each class even of two, and returns their name.</summary>
     string AddTo(OnnxGraph graph);

@@ -14,12 +14,17 @@ public sealed record LinearOutput(string Name, double Intercept, IReadOnlyList<d
         return sum;
     }
 
-    /// <summary>The number for a row of a table. Compressed rows stay compressed.</summary>
+    /// <summary>The same with coefficients in an array, which is faster to read than a list.</summary>
+    internal LinearOutput InArray() => Coefficients is double[] ? this : this with { Coefficients = Coefficients.ToArray() };
+
+    /// <summary>The number for a row of a table, once the coefficients are <see cref="InArray"/>. Compressed rows stay so.</summary>
     internal double Of(Table rows, int row)
     {
-        if (rows.Sparse is not { } sparse) return Of(rows[row]);
+        double[] coefficients = (double[])Coefficients;
+        ReadOnlySpan<double> entries = rows.EntriesOf(row);
+        ReadOnlySpan<int> columns = rows.Sparse is { } sparse ? sparse.ColumnsOf(row) : [];
         double sum = Intercept;
-        for (int e = sparse.Starts[row]; e < sparse.Starts[row + 1]; e++) sum += Coefficients[sparse.Columns[e]] * sparse.Values[e];
+        for (int e = 0; e < entries.Length; e++) sum += coefficients[columns.IsEmpty ? e : columns[e]] * entries[e];
         return sum;
     }
 }

@@ -24,6 +24,8 @@ internal static class ModelFeatures
         FeatureMap map = model.Features;
         Dictionary<string, int> place = map.Sources.Zip(places).ToDictionary();
         IReadOnlyList<(string Column, string? Text)> origins = map.Origins;
+        if (ViewOf(data, map, origins, places) is { } view)
+            return view;
         List<Entry> entries = [];
         HashSet<string> newlyFilled = [];
         for (int first = 0, end; first < origins.Count; first = end)
@@ -55,6 +57,18 @@ internal static class ModelFeatures
             notes.Add($"gaps are filled in columns that had none in training: {WordList.Of([.. map.Sources.Intersect(newlyFilled)])}");
         return features;
     }
+
+    /// <summary>The cells themselves, if the features are the first columns and have only numbers; else null.</summary>
+    private static SharedRows? ViewOf(RawData data, FeatureMap map, IReadOnlyList<(string Column, string? Text)> origins, int[] places)
+    {
+        bool areFirst = places.Length > 0 && places.SequenceEqual(Enumerable.Range(0, origins.Count));
+        if (!areFirst || !places.All(k => origins[k].Text is null && HasNumbers(data, k, map.Kinds?.GetValueOrDefault(origins[k].Column))))
+            return null;
+        return new SharedRows(data.Values, data.Width, places.Length) is { HasGaps: false } view ? view : null;
+    }
+
+    private static bool HasNumbers(RawData data, int column, CellKind? kind) =>
+        kind is null or CellKind.Number && !data.Words.ContainsKey(column) && !data.Mixed.ContainsKey(column);
 
     private static SparseRows Sparse(List<Entry> entries, int rows, int width)
     {
@@ -93,7 +107,7 @@ internal static class ModelFeatures
     {
         double[] values = data.Values;
         int width = data.Width;
-        if (kind is null or CellKind.Number && !data.Words.ContainsKey(column) && !data.Mixed.ContainsKey(column))
+        if (HasNumbers(data, column, kind))
             return row => (feature, values[row * width + column] is var cell && double.IsNaN(cell) ? gap() : cell);
         NumberColumn reader = new(data, column, kind, notes);
         return row => (feature, values[row * width + column] is var cell && NumberColumn.IsGap(cell) ? gap() : reader.Read(cell));

@@ -118,8 +118,8 @@ internal sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<stri
             lacking = [.. others.SelectMany(row => Gaps.Lacking(rows, row).Select(k => origins[k].Column).Distinct())];
             rows = rows.Part(kept);
         }
-        (int, string)[] unknown =
-            [.. kept.Index().Where(each => labels?[each.Item] is not null).Select(each => (each.Index, labels![each.Item]!))];
+        (int, string)[] unknown = labels is null ? []
+            : [.. kept.Index().Where(each => labels[each.Item] is not null).Select(each => (each.Index, labels[each.Item]!))];
         bool isLabelled = hasTargets && Gaps.WholeRows(rows, isFeatureNeeded: false).Length > 0;
         if (hasTargets && !isLabelled && unknown.Length < kept.Length) notes.Add("no row has an outcome: nothing is measured");
         return new(isLabelled || !hasTargets || unknown.Length > 0 ? rows : rows.WithUnknownTargets(1), isLabelled, notes)
@@ -199,7 +199,7 @@ internal sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<stri
         ModelScore.RequireRoom(model, data.Rows, data.Source);
         bool isWide = map.Columns.Count > SparseRows.MostDenseColumns && map.Categories.Count + map.Fills.Count == 0;
         if (data.Content is SparseRows && isWide) return OfSparse(data, model, given);
-        if (data.Content is SparseRows) data = data with { Content = new Numbers<double>(data.Values) };
+        data = data with { Content = new Numbers<double>(data.Values) };
         ModelColumns columns = ModelColumns.Of(data, model);
         if (given.IgnoresTargets) columns = columns.WithoutTargets(data);
         columns.RequireWholeLists(data, given, map);
@@ -265,40 +265,47 @@ internal sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<stri
     {
         foreach (int column in columns)
             if (data.Words.ContainsKey(column) || data.Mixed.ContainsKey(column)) data.RequireNumbers(column);
-        double[] values = data.Values;
-        return [.. Enumerable.Range(0, data.Rows).SelectMany(row => columns.Select(column => values[row * data.Width + column]))];
+        double[] numbers = new double[data.Rows * columns.Length];
+        for (int k = 0; k < columns.Length; k++) data.CopyColumn(columns[k], numbers, k, columns.Length);
+        return numbers;
     }
 
     /// <summary>Two targets for each row of Cox's model: 1 for an event or else 0, and the time.</summary>
-    private static (double[], string?[]) Survivals(RawData data, int[] columns, IPredictor model)
+    private static (double[], string?[]?) Survivals(RawData data, int[] columns, IPredictor model)
     {
-        (double[] events, string?[] unknown) = Classes(data, columns[0], model);
+        (double[] events, string?[]? unknown) = Classes(data, columns[0], model);
         double[] times = NearTimes.Tied(Numbers(data, [columns[1]]));
         return ([.. events.Zip(times).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])], unknown);
     }
 
     /// <summary>Labels as the classes of training, which they are told apart by as texts are. Other labels become NaN.</summary>
-    private static (double[] Targets, string?[] Unknown) Classes(RawData data, int column, IPredictor model)
+    private static (double[] Targets, string?[]? Unknown) Classes(RawData data, int column, IPredictor model)
     {
         string[] classes = [.. model.Features.Classes];
         bool isSigned = model.Loss.Labels == Labels.Signs;
-        Dictionary<long, string?> spelt = [];
-        string?[] labels = [.. data.CellsOf(column).Select(LabelOf)];
-        IEnumerable<string> different = spelt.Values.OfType<string>().Distinct();
-        Dictionary<string, int> places = different.ToDictionary(label => label, label => PlaceOf(classes, label));
         bool isOneAgainstRest = isSigned && classes[0] == $"not {classes[1]}";
-        foreach (string label in places.Keys.Where(label => isOneAgainstRest && places[label] < 0).ToList()) places[label] = 0;
-        return ([.. labels.Select(TargetOf)], [.. labels.Select(label => label is not null && places[label] < 0 ? label : null)]);
-
-        string? LabelOf(double cell)
+        Dictionary<long, Label> seen = [];
+        double[] targets = new double[data.Rows];
+        string?[]? unknown = null;
+        data.CopyColumn(column, targets, 0, 1);
+        for (int row = 0; row < targets.Length; row++)
         {
-            long bits = BitConverter.DoubleToInt64Bits(cell);
-            if (spelt.TryGetValue(bits, out string? label)) return label;
-            bool isGap = double.IsNaN(cell) && Cells.TextOf(cell) is null;
-            return spelt[bits] = isGap ? null : data.TextOf(column, cell) ?? cell.ToString(CultureInfo.InvariantCulture);
+            long bits = BitConverter.DoubleToInt64Bits(targets[row]);
+            if (!seen.TryGetValue(bits, out Label? label)) seen[bits] = label = LabelOf(targets[row]);
+            targets[row] = label.Target;
+            if (label.Unknown is not null) (unknown ??= new string?[targets.Length])[row] = label.Unknown;
         }
+        return (targets, unknown);
 
-        double TargetOf(string? label) =>
-            label is null || places[label] < 0 ? double.NaN : isSigned ? 2 * places[label] - 1 : places[label];
+        Label LabelOf(double cell)
+        {
+            if (NumberColumn.IsGap(cell)) return new(double.NaN, null);
+            string text = data.TextOf(column, cell) ?? cell.ToString(CultureInfo.InvariantCulture);
+            int place = Math.Max(PlaceOf(classes, text), isOneAgainstRest ? 0 : -1);
+            return place < 0 ? new(double.NaN, text) : new(isSigned ? 2 * place - 1 : place, null);
+        }
     }
+
+    /// <summary>The target that a cell stands for, and its text if that is no class of the model.</summary>
+    private sealed record Label(double Target, string? Unknown);
 }

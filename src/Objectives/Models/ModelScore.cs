@@ -32,12 +32,12 @@ internal sealed record ModelScore
     public IReadOnlyList<long[]>? Confusion { get; init; }
 
     /// <summary>What is said of each row: its class, a number for each target, or the logarithm of its relative hazard.</summary>
-    public required IReadOnlyList<double[]> Predictions { get; init; }
+    public required RowOutputs Predictions { get; init; }
 
     /// <summary>How sure that is: the probability of each class, or of two the number that the loss makes of the second; empty for numbers.</summary>
-    public required IReadOnlyList<double[]> Scores { get; init; }
+    public required RowOutputs Scores { get; init; }
 
-    /// <summary>Refuses more rows than the memory has room for. Each has some arrays, with their headers.</summary>
+    /// <summary>Refuses more rows than the memory has room for. Each has its outputs, its label, and its place in some lists.</summary>
     internal static void RequireRoom(IPredictor model, int rows, string place)
     {
         long most = Capacity.BytesOnce / ((model.IsClassifier ? 3 : 2) * 32 + 16L * model.Outputs.Count);
@@ -51,41 +51,66 @@ internal sealed record ModelScore
     /// <summary>Predicts all rows, and measures the predictions of those whose targets are known.</summary>
     public static ModelScore Of(IPredictor model, ModelRows data)
     {
-        if (data.Rows.Rows == 0) return new() { Rows = 0, Predictions = [], Scores = [] };
+        if (data.Rows.Rows == 0) return new() { Rows = 0, Predictions = new(0, 0), Scores = new(0, 0) };
         int[] known = data.IsLabelled ? Gaps.WholeRows(data.Rows, isFeatureNeeded: false) : [];
         ModelScore all = Of(model, data.Rows, isLabelled: known.Length == data.Rows.Rows);
-        ModelScore measured = known.Length == 0 || known.Length == all.Rows ? all : Of(model, data.Rows.Take(known), isLabelled: true);
+        ModelScore measured = known.Length == 0 || known.Length == all.Rows ? all : Of(model, data.Rows.Part(known), isLabelled: true);
         return measured with { Rows = all.Rows, MeasuredRows = known.Length, Predictions = all.Predictions, Scores = all.Scores };
     }
 
     private static ModelScore Of(IPredictor model, Table rows, bool isLabelled)
     {
+        RowOutputs found = model.Predict(rows);
         if (model.Loss is CoxLoss)
         {
-            double[][] hazards = model.Predict(rows);
-            double concordance = isLabelled ? Harrell.Concordance(rows, [.. hazards.Select(row => row[0])]) : double.NaN;
-            return new() { Rows = rows.Rows, Predictions = hazards, Scores = [], Concordance = concordance };
+            double concordance = isLabelled ? Harrell.Concordance(rows, [.. found.Select(row => row[0])]) : double.NaN;
+            return new() { Rows = rows.Rows, Predictions = found, Scores = new(0, 0), Concordance = concordance };
         }
         // a model that is nothing but its intercepts has the same loss
         Streams.RowLoss loss = model.Loss.OfRow(model.Loss.Labels == Labels.Vectors ? model.Outputs.Count : model.Features.Classes.Count);
-        double[] one = [1];
-        double[][] found = model.Predict(rows);
-        double[][] told = [.. found.Select(numbers => model.IsClassifier ? [ClassOf(numbers)] : numbers.Select((_, o) => loss.Predict(numbers, one, o)).ToArray())];
-        double[][] scores = !model.IsClassifier ? [] : [.. found.Select(numbers => numbers.Length == 1 ? [loss.Predict(numbers, one, 0)] : Shares(numbers))];
-        ModelScore score = new() { Rows = rows.Rows, Predictions = told, Scores = scores };
+        ModelScore score = model.IsClassifier ? OfClasses(found, loss) : OfNumbers(found, loss);
         if (!isLabelled) return score;
-        score = score with { Loss = found.Select((numbers, r) => loss.Value(numbers, one, rows.Target(r))).Average() };
-        return model.IsClassifier ? score with { Confusion = Confused(model, rows, told) } : WithErrors(score, rows);
+        double sum = 0;
+        for (int r = 0; r < found.Count; r++) sum += loss.Value(found.Row(r), [1], rows.Target(r));
+        score = score with { Loss = sum / found.Count };
+        return model.IsClassifier ? score with { Confusion = Confused(model, rows, score.Predictions) } : WithErrors(score, rows);
+    }
+
+    private static ModelScore OfClasses(RowOutputs found, Streams.RowLoss loss)
+    {
+        RowOutputs classes = new(found.Count, 1);
+        RowOutputs scores = new(found.Count, found.Width);
+        for (int r = 0; r < found.Count; r++)
+        {
+            classes.Row(r)[0] = ClassOf(found.Row(r));
+            if (found.Width == 1) scores.Row(r)[0] = loss.Predict(found.Row(r), [1], 0);
+            else Shares(found[r]).CopyTo(scores.Row(r));
+        }
+        return new() { Rows = found.Count, Predictions = classes, Scores = scores };
+    }
+
+    private static ModelScore OfNumbers(RowOutputs found, Streams.RowLoss loss)
+    {
+        RowOutputs numbers = new(found.Count, found.Width);
+        for (int r = 0; r < found.Count; r++)
+            for (int o = 0; o < found.Width; o++) numbers.Row(r)[o] = loss.Predict(found.Row(r), [1], o);
+        return new() { Rows = found.Count, Predictions = numbers, Scores = new(0, 0) };
     }
 
     /// <summary>The class with the largest number; of two the second, if its number is above 0.</summary>
-    internal static int ClassOf(double[] numbers) => numbers.Length == 1 ? numbers[0] > 0 ? 1 : 0 : Array.IndexOf(numbers, numbers.Max());
+    internal static int ClassOf(ReadOnlySpan<double> numbers)
+    {
+        if (numbers.Length == 1) return numbers[0] > 0 ? 1 : 0;
+        int best = 0;
+        for (int k = 1; k < numbers.Length; k++) best = numbers[k].CompareTo(numbers[best]) > 0 ? k : best;
+        return best;
+    }
 
-    private static long[][] Confused(IPredictor model, Table rows, double[][] told)
+    private static long[][] Confused(IPredictor model, Table rows, RowOutputs told)
     {
         int classes = model.Features.Classes.Count;
         long[][] counts = [.. Enumerable.Range(0, classes).Select(_ => new long[classes])];
-        for (int r = 0; r < rows.Rows; r++) counts[(int)Math.Max(0, rows.Target(r)[0])][(int)told[r][0]]++;
+        for (int r = 0; r < rows.Rows; r++) counts[(int)Math.Max(0, rows.Target(r)[0])][(int)told.Row(r)[0]]++;
         return counts;
     }
 
@@ -102,7 +127,7 @@ internal sealed record ModelScore
         for (int o = 0; o < errors.Length; o++)
         {
             double mean = Enumerable.Range(0, rows.Rows).Average(r => rows.Target(r)[o]);
-            errors[o] = Enumerable.Range(0, rows.Rows).Average(r => Math.Pow(rows.Target(r)[o] - score.Predictions[r][o], 2));
+            errors[o] = Enumerable.Range(0, rows.Rows).Average(r => Math.Pow(rows.Target(r)[o] - score.Predictions.Row(r)[o], 2));
             spreads[o] = Enumerable.Range(0, rows.Rows).Average(r => Math.Pow(rows.Target(r)[o] - mean, 2));
         }
         return score with

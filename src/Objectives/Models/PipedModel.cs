@@ -89,9 +89,9 @@ internal sealed class PipedModel(IPredictor model, Stream requests, Stream answe
             {
                 if (!rows.IsKept[row])
                     continue;
-                score.Predictions[next].CopyTo(numbers, row * width);
+                score.Predictions.Row(next).CopyTo(numbers.AsSpan(row * width));
                 if (model.IsClassifier)
-                    score.Scores[next].CopyTo(numbers, row * width + 1);
+                    score.Scores.Row(next).CopyTo(numbers.AsSpan(row * width + 1));
                 next++;
             }
             JsonObject head = new()

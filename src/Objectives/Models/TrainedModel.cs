@@ -53,20 +53,24 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
         };
     }
 
-    /// <inheritdoc/>
-    public double[][] Predict(Table rows)
+    /// <summary>Its numbers for each row.</summary>
+    public double[][] Predict(Table rows) => [.. ((IPredictor)this).Predict(rows)];
+
+    RowOutputs IPredictor.Predict(Table rows)
     {
         // the numbers of hashed features are cut before they are added up in their slots
         (int Place, double Low, double High)[] ranges = Features is { Ranges.Count: > 0, HashBits: null } ? [.. RangesByPlace()] : [];
-        double[][] found = new double[rows.Rows][];
-        for (int r = 0; r < found.Length; r++)
+        LinearOutput[] terms = [.. Terms.Select(term => term.InArray())];
+        GatedUnit[] units = [.. Units];
+        RowOutputs found = new(rows.Rows, terms.Length);
+        for (int r = 0; r < found.Count; r++)
         {
-            found[r] = new double[Terms.Count];
+            Span<double> numbers = found.Row(r);
             double[]? cut = Cut(rows, r, ranges);
-            for (int o = 0; o < Terms.Count; o++) found[r][o] = cut is null ? Terms[o].Of(rows, r) : Terms[o].Of(cut);
-            foreach (GatedUnit unit in Units)
-                if (unit.Gate.Of(rows[r]) >= 0)
-                    for (int o = 0; o < Terms.Count; o++) found[r][o] += unit.Terms[o].Of(rows[r]);
+            for (int o = 0; o < terms.Length; o++) numbers[o] = cut is null ? terms[o].Of(rows, r) : terms[o].Of(cut);
+            foreach (GatedUnit unit in units)
+                if (unit.Gate.Of(rows.Row(r)) >= 0)
+                    for (int o = 0; o < terms.Length; o++) numbers[o] += unit.Terms[o].Of(rows.Row(r));
         }
         return found;
     }
