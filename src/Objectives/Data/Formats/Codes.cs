@@ -48,6 +48,7 @@ internal static class Codes
             return data;
         if (data.Words.TryGetValue(column, out string[]? words))
             return data.WithWords(column, ClientNames.WithoutFractions(words));
+        data = data.Owned();
         double[] values = data.Values;
         OrderedDictionary<double, string> levels = [];
         for (int at = column; at < values.Length; at += data.Width)
@@ -72,6 +73,7 @@ internal static class Codes
             return data.WithWords(column, levels);
         Dictionary<string, int> places = levels.Index().ToDictionary(level => level.Item, level => level.Index);
         int[] merged = Array.ConvertAll(words, word => places[ByValue(word)]);
+        data = data.Owned();
         double[] values = data.Values;
         for (int at = column; at < values.Length; at += data.Width)
             values[at] = double.IsNaN(values[at]) ? values[at] : merged[(int)values[at]];

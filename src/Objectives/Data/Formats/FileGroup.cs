@@ -7,9 +7,18 @@ namespace Gossip.Objectives.Data.Formats;
 /// <summary>Reads files that belong together. They are written alike, so one file may settle what another leaves in doubt.</summary>
 internal static class FileGroup
 {
-    /// <summary>The cells of all files; decisions that could have been meant otherwise go to <paramref name="notes"/>.</summary>
+    /// <summary>The cells of all files, which may be changed. Decisions that may surprise go to <paramref name="notes"/>.</summary>
     /// <remarks>The last <paramref name="tests"/> files have test rows.</remarks>
     public static RawData[] Read(
+        IReadOnlyList<string> paths,
+        ColumnOptions options,
+        ReadOptions? reading,
+        List<string> notes,
+        int tests = 0
+    ) => Array.ConvertAll(View(paths, options, reading, notes, tests), file => file.Owned());
+
+    /// <summary>The same for a caller that only reads the cells, so that they may be those of the cache.</summary>
+    public static RawData[] View(
         IReadOnlyList<string> paths,
         ColumnOptions options,
         ReadOptions? reading,
@@ -36,7 +45,7 @@ internal static class FileGroup
         files = Array.ConvertAll(files, file => Codes.WithLevels(file, options));
         if (ModelFrame.WithTruths(options.Formula, files) is not { } formula)
             return files;
-        return Array.ConvertAll(files, file => ModelFrame.Of(file, formula, options.ClientColumn));
+        return Array.ConvertAll(files, file => ModelFrame.Of(file.Owned(), formula, options.ClientColumn));
     }
 
     /// <summary>The files with the same codes, gaps, names and truth values in all.</summary>
@@ -64,33 +73,14 @@ internal static class FileGroup
             ? Codes.TargetsOf(file, options).Aggregate(file, TextValues.AsAmounts)
             : file;
 
-    /// <summary>The cells of one file. Tables are prepared in place, so a cache hands out copies.</summary>
-    private static RawData Parse(string path, ColumnOptions options, ReadOptions? reading) =>
-        reading?.Cache is { } cache
-            ? Copy(
-                cache.Get(
-                    $"{path}\n{options with { Formula = null }} {options.FirstIndex} {string.Join(' ', options.Codes)}"
-                        + (options.IsOfTest ? " test" : ""),
-                    () => DataFile.ReadRaw(path, options, reading)
-                )
-            )
-            : DataFile.ReadRaw(path, options, reading);
-
-    private static RawData Copy(RawData file) =>
-        file with
-        {
-            Content = CopyOfCells(file),
-            Labels = file.Labels is { } labels ? Copy(labels) : null,
-        };
-
-    private static Numbers CopyOfCells(RawData file)
+    /// <summary>The cells of one file. A cache only lends them.</summary>
+    private static RawData Parse(string path, ColumnOptions options, ReadOptions? reading)
     {
-        if (file.Content is not Numbers<double>)
-            return file.Content.Take([.. Enumerable.Range(0, file.Rows)], file.Width);
-        Capacity.Require(file.Rows, file.Width, file.Source);
-        double[] copy = LargeArray.Of(file.Values.Length);
-        file.Values.CopyTo(copy, 0);
-        return new Numbers<double>(copy);
+        if (reading?.Cache is not { } cache)
+            return DataFile.ReadRaw(path, options, reading);
+        string key = $"{path}\n{options with { Formula = null }} {options.FirstIndex} {string.Join(' ', options.Codes)} {options.IsOfTest}";
+        RawData kept = cache.Get(key, () => DataFile.ReadRaw(path, options, reading));
+        return kept with { IsLent = true, Labels = kept.Labels?.Copy() };
     }
 
     /// <summary>A site whose numbers only make sense with decimal points keeps them.</summary>
@@ -146,6 +136,7 @@ internal static class FileGroup
                 string name = read[k].FeatureOf(column);
                 if (!read.Any(other => HasZerosAndOnes(other, name)))
                     continue;
+                files[k] = files[k].Owned();
                 double[] values = files[k].Values;
                 for (int at = column; at < values.Length; at += files[k].Width)
                 {

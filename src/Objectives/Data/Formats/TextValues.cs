@@ -52,6 +52,7 @@ internal static class TextValues
     {
         if (!data.Words.TryGetValue(column, out string[]? texts) || !texts.All(text => double.IsFinite(Number(text)))) return data;
         double[] numbers = Array.ConvertAll(texts, Number);
+        data = data.Owned();
         double[] values = data.Values;
         for (int at = column; at < values.Length; at += data.Width)
             if (!double.IsNaN(values[at])) values[at] = numbers[(int)values[at]];

@@ -63,10 +63,11 @@ internal static class GapWords
         string[] words = data.GapWords.Count == 0 ? [] : [.. WordsIn(data, column).Intersect(wanted)];
         if (words.Length == 0)
             return data;
-        double[] values = data.Values;
         string[] before = data.Words.GetValueOrDefault(column) ?? [];
         if (before.Length == 0 && data.CellsOf(column).Any(cell => !double.IsNaN(cell)))
             return data;
+        data = data.Owned();
+        double[] values = data.Values;
         string[] after = [.. before.Union(words).Order(StringComparer.Ordinal)];
         for (int at = column; at < values.Length; at += data.Width)
         {

@@ -86,6 +86,23 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>What could have been meant otherwise, a sentence each.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>Whether others read the same cells. A step that changes cells first asks for <see cref="Owned"/> ones.</summary>
+    public bool IsLent { get; init; }
+
+    /// <summary>The same with cells that may be changed. Only lent ones are copied.</summary>
+    public RawData Owned() => IsLent ? Copy() : this;
+
+    /// <summary>The same with a copy of the cells.</summary>
+    public RawData Copy()
+    {
+        if (Content is not Numbers<double>)
+            return this with { Content = Content.Take([.. Enumerable.Range(0, Rows)], Width), IsLent = false };
+        Capacity.Require(Rows, Width, Source);
+        double[] copy = LargeArray.Of(Values.Length);
+        Values.CopyTo(copy, 0);
+        return this with { Content = new Numbers<double>(copy), IsLent = false };
+    }
+
     /// <summary>The same with targets of another file.</summary>
     public RawData With(RawData labels)
     {
