@@ -104,7 +104,7 @@ internal sealed partial class PooledColumn
     public static PooledTable Of(DataSource source, ColumnOptions options, ReadOptions? reading)
     {
         List<string> notes = [];
-        RawData[] files = FileGroup.Read(source.Files, options, reading, notes);
+        RawData[] files = FileGroup.View(source.Files, options, reading, notes);
         List<(string Name, Part Part)> targets = [];
         List<(string Name, Part Part)> features = [];
         foreach (RawData file in files)
