@@ -79,7 +79,7 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
         return taken.Build(width, FullColumns);
     }
 
-    /// <summary>Some columns, in ascending order. All columns are these rows themselves.</summary>
+    /// <summary>Some columns, in ascending order. If they have all entries, they share the values with these rows.</summary>
     public SparseRows Select(int[] chosen)
     {
         if (chosen.SequenceEqual(Enumerable.Range(0, width)))
@@ -88,12 +88,18 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
         Array.Fill(places, -1);
         for (int k = 0; k < chosen.Length; k++)
             places[chosen[k]] = k;
-        return Rebuilt(chosen.Length, column => places[column]);
+        int[] moved = LargeArray.Of<int>(columns.Length);
+        for (int e = 0; e < moved.Length; e++)
+            moved[e] = places[columns[e]];
+        int[] full = [.. FullColumns.Select(column => places[column]).Where(place => place >= 0)];
+        return moved.Contains(-1)
+            ? Remaining(moved).Build(chosen.Length, full)
+            : new(chosen.Length, starts, moved, values) { FullColumns = full };
     }
 
     /// <summary>The same rows in another width: further columns are 0, and columns beyond it are left out.</summary>
     public SparseRows Resized(int to) =>
-        to >= width ? new(to, starts, columns, values) { FullColumns = FullColumns } : Rebuilt(to, column => column < to ? column : -1);
+        to >= width ? new(to, starts, columns, values) { FullColumns = FullColumns } : Select([.. Enumerable.Range(0, to)]);
 
     /// <summary>The rows with a further column, which has one value in all of them.</summary>
     public SparseRows WithColumn(double value)
@@ -126,19 +132,19 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
 
     public override void CopyTo(int start, Span<float> to) => new Numbers<double>(Wide()).CopyTo(start, to);
 
-    /// <summary>Moves each column to its place, or leaves it out if that is −1.</summary>
-    private SparseRows Rebuilt(int to, Func<int, int> placeOf)
+    /// <summary>The entries in other columns, without those whose column is −1.</summary>
+    private SparseBuilder Remaining(int[] moved)
     {
-        SparseBuilder moved = new(values.Length);
+        SparseBuilder kept = new(moved.Length - moved.Count(-1));
         for (int r = 0; r < Rows; r++)
         {
             for (int e = starts[r]; e < starts[r + 1]; e++)
             {
-                if (placeOf(columns[e]) is >= 0 and var place)
-                    moved.Add(place, values[e]);
+                if (moved[e] >= 0)
+                    kept.Add(moved[e], values[e]);
             }
-            moved.EndRow();
+            kept.EndRow();
         }
-        return moved.Build(to, [.. FullColumns.Select(placeOf).Where(place => place >= 0)]);
+        return kept;
     }
 }
