@@ -52,7 +52,7 @@ internal sealed class TableStream : RowStream, IClippedRows
     public override int Batch => _starts[Round] - _starts[Round - 1];
 
     /// <inheritdoc/>
-    public override ReadOnlySpan<double> Row(int k) => IsCopied ? _turned.AsSpan(k * Features, Features) : _table[Index(k)];
+    public override ReadOnlySpan<double> Row(int k) => IsCopied ? _turned.AsSpan(k * Features, Features) : _table.Row(Index(k));
 
     /// <inheritdoc/>
     public override ReadOnlySpan<double> Target(int k) => _table.Target(Index(k));
@@ -127,7 +127,7 @@ internal sealed class TableStream : RowStream, IClippedRows
             Span<double> to = _turned.AsSpan(b * Features, Features);
             if (Sparse is { } compressed) Replace(compressed, ref _copied[b], Index(b), to);
             else if (_table.Sparse is { } sparse) sparse.CopyRow(Index(b), to);
-            else _table[Index(b)].CopyTo(to);
+            else _table.Row(Index(b)).CopyTo(to);
             for (int k = 0; k + 1 < Features && _options.Turns > 0; k += 2) (to[k], to[k + 1]) = (cos * to[k] - sin * to[k + 1], sin * to[k] + cos * to[k + 1]);
         }
     }

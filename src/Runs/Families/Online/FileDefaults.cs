@@ -145,6 +145,12 @@ internal static class FileDefaults
                 throw InputException.At(table.Place(row), $"a number beyond ±{Key.Text(Largest)}", "smaller units, or a method.domain");
         }
 
-        static bool IsTooLarge(ReadOnlySpan<double> numbers) => numbers.ContainsAnyExceptInRange(-Largest, Largest);
+        static bool IsTooLarge(ReadOnlySpan<double> numbers)
+        {
+            bool areSmall = true;
+            foreach (double number in numbers)
+                areSmall &= Math.Abs(number) <= Largest;
+            return !areSmall;
+        }
     }
 }
