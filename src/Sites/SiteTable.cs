@@ -58,10 +58,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             return Refused(steps);
         if (MemberModel.TablesOf(experiment) is not { } options)
             return guards is { MinCount: null or 1, Columns: null } ? new(null, null) : Refused(Unguarded(guards));
-        if (data is not null && InputFile.IsBarred(data))
-            throw SiteFiles.Unreadable(data);
-        if (data is null || !(File.Exists(data) || GivenRows.IsName(data)))
-            throw InputException.At(data!, Directory.Exists(data) ? "a folder" : "no such file", "this site's table, as one file");
+        data = RequireFile(data);
         ModelFormula? formula = options.Table.Formula is { } given
             ? given with
             {
@@ -77,7 +74,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             SiteProblem.Prepare(options, new([data], PerNode: true, ""), [0], reading);
 
         options = options with { Table = SiteColumns.Agreed([columns], options.Table) };
-        TableSet read = RowSums.ReadPart(options, data, reading);
+        TableSet read = NodeRows.Read(options, data, reading);
         // Ids are sought in all rows, so that an invitation cannot thin them out by holding most rows out.
         if (guards.CheckIds(ColumnTally.Of(read.Tables[0], read.Categories, options), data) is { } ids)
             return Refused(ids);
@@ -101,7 +98,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
 
         ModelGroups GroupsAt(int node)
         {
-            Table training = RowSums.Split(options, read.Tables[0], node).Training;
+            Table training = new NodeRows(options, read, node).Training;
             return new(training, TermsOf(training), read.Tables[0].NumberOf(read.Tables[0].Rows - 1) + 1, options)
             {
                 Name = experiment.Name,
@@ -123,7 +120,8 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
 
         IEnumerable<string> SmallCells(int node)
         {
-            (Table training, Table? test) = RowSums.Split(options, read.Tables[0], node);
+            NodeRows own = new(options, read, node);
+            (Table training, Table? test) = (own.Training, own.Test);
             IEnumerable<string> cells = guards.SmallCells(ColumnTally.Of(training, read.Categories, options));
             if (TermsOf(training) is { } terms)
                 cells = cells.Concat(guards.SmallCells(TalliesOfTerms(terms)));
@@ -256,6 +254,15 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
                 .Select(feature => $"'{table.Columns[feature].Split('=')[0]}'")
                 .Distinct(),
         ];
+
+    private static string RequireFile(string? data)
+    {
+        if (data is not null && InputFile.IsBarred(data))
+            throw SiteFiles.Unreadable(data);
+        if (data is null || !(File.Exists(data) || GivenRows.IsName(data)))
+            throw InputException.At(data!, Directory.Exists(data) ? "a folder" : "no such file", "this site's table, as one file");
+        return data;
+    }
 
     private static SiteTable Refused(InputException why) => new(null, null) { Refusal = why };
 

@@ -20,8 +20,8 @@ public partial class Folders_in_layers
             "Formulas",
             "Data/Tables",
             "Data/Formats",
-            "Losses",
             "Data/Preparation",
+            "Losses",
             "Models",
             "Likelihoods",
             "Programs",
@@ -72,8 +72,6 @@ public partial class Folders_in_layers
         "EdgeEnd: RemoteEdge",
         // The platform makes the parts that a simulation replaces.
         "Platform: ClockThread IPort TcpPort Ticker",
-        // The options of a table carry the sums of all sites.
-        "AllSums: FeatureMap RowSums",
     ];
 
     public static TheoryData<string> Projects => [.. s_layers.Keys];

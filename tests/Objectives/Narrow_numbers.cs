@@ -22,7 +22,7 @@ public sealed class Narrow_numbers : IDisposable
         Table narrow = DataFile.Read(_folder.Write("images.idx", [0, 0, type, 2, 0, 0, 0, rows, 0, 0, 0, width, .. bytes.SelectMany(each => type == 8 ? [each] : Single(each / 3f))]));
         double[] values = [.. bytes.Select(each => type == 8 ? each : (double)(each / 3f))];
         Table wide = new("wide", narrow.Columns, [.. values], [.. narrow.Targets]);
-        foreach (Table table in new[] { narrow, wide }) Preparation.Divide([table], 255);
+        foreach (Table table in new[] { narrow, wide }) table.Divide(255);
 
         Table[] parts = [.. new[] { narrow, wide }.Select(table => new Split(SplitKind.Dirichlet, 1).Over(table, 4, seed: 3)[2])];
         float[] single = new float[parts[0].Rows * width], same = new float[single.Length];
@@ -35,7 +35,7 @@ public sealed class Narrow_numbers : IDisposable
         // from now on they can be changed
         narrow[1][2] = 0.1;
         narrow.Features[width + 2].ShouldBe(0.1);
-        Preparation.Divide([narrow], 2);
+        narrow.Divide(2);
         narrow[1][2].ShouldBe(0.05);
     }
 

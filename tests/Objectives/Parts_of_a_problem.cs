@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Tests;
 
@@ -26,7 +25,7 @@ public sealed class Parts_of_a_problem : IDisposable
         ProblemOptions options = new() { Data = _folder.Path, Loss = loss, Nodes = 4, Classes = classes, TestShare = share, Scale = scale, L2 = 0.1, Batch = 2, Bias = true };
         Problem whole = options.Build();
         foreach (int gone in (int[])[0, 2]) File.Delete(_folder.Of($"node-{gone}.csv"));
-        LocalProblem part = options.BuildFor([3, 1], needsConstants: false);
+        Problem part = options.BuildFor([3, 1], needsConstants: false);
         double[] x = [.. Enumerable.Range(0, Padding.Of(whole.Dimension)).Select(k => k < whole.Dimension ? 0.1 * k - 0.3 : 0)];
         double[] here = new double[x.Length], there = new double[x.Length];
         foreach ((int k, int node) in ((int[])[3, 1]).Index())
@@ -54,7 +53,7 @@ public sealed class Parts_of_a_problem : IDisposable
         Problem whole = options.Build();
         options.WriteSums().Count.ShouldBe(4);
         foreach (int gone in (int[])[0, 2]) File.Delete(_folder.Of($"node-{gone}.csv"));
-        LocalProblem part = options.BuildFor([3, 1], needsConstants: false);
+        Problem part = options.BuildFor([3, 1], needsConstants: false);
         part.Dimension.ShouldBe(whole.Dimension);
         double[] x = [.. Enumerable.Range(0, Padding.Of(whole.Dimension)).Select(k => k < whole.Dimension ? 0.1 * k - 0.3 : 0)];
         double[] here = new double[x.Length], there = new double[x.Length];

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Tests;
@@ -17,7 +17,7 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
         ProblemOptions options = Options(Enumerable.Range(0, 8000).Select(row => $"1,c{row / 2},{row % 2}"), new() { Categories = "4000" });
 
         long before = GC.GetAllocatedBytesForCurrentThread();
-        RowSums sums = RowSums.Of(options, options.Data, 0, null);
+        TableSums sums = RowsOf(options).Sum();
 
         (GC.GetAllocatedBytesForCurrentThread() - before).ShouldBeLessThan(50_000_000);
         sums.Columns["ward"].Count.ShouldBe(8000);
@@ -29,7 +29,7 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
     {
         string[] lines = [.. Enumerable.Range(0, 12).Select(row => $"{row},{(row % 2 == 0 ? "east" : "west")},{row % 2}")];
         ProblemOptions options = Options(lines, new() { Missing = missing }) with { TestShare = 0.25 };
-        Table held = RowSums.Split(options, TableSet.Read(options.Data, options.Table).Tables[0], 0).Test!;
+        Table held = RowsOf(options).Test!;
         SiteRows before = Describe(options);
         (lines[held.NumberOf(0) - 2], lines[held.NumberOf(1) - 2]) = (",Huntington,1", "3,,0");
         Options(lines, options.Table);
@@ -49,7 +49,7 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
     public void Fits_what_an_earlier_release_stored_with_categories_of_dropped_rows()
     {
         ProblemOptions options = Options(["30,east,0", "50,west,1", ",north,1"], new() { Missing = MissingValues.Drop });
-        SiteRows stored = new(2, RowSums.Of(options, options.Data, 0, null).Columns, ["0", "1"], ["age"]);
+        SiteRows stored = new(2, RowsOf(options).Sum().Columns, ["0", "1"], ["age"]);
 
         stored.Columns["ward"].Texts!["north"].ShouldBe(0);
         Describe(options).AreDescribedBy(stored).ShouldBeTrue();
@@ -108,6 +108,18 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
         now.AreDescribedBy(then).ShouldBeTrue();
         now.BoundTo([7]).AreDescribedBy(then.BoundTo([7])).ShouldBeTrue();
     }
+
+    /// <summary>Stored digests and files of sums have the bits of Welford's method, taken one column at a time.</summary>
+    [Fact]
+    public void Has_the_bits_that_studies_have_stored()
+    {
+        double[] ages = [.. Enumerable.Range(0, 200).Select(row => row % 7 == 0 ? double.NaN : 40 + 30 * Math.Sin(row))];
+        IEnumerable<string> lines = ages.Select((age, row) => FormattableString.Invariant($"{age:R},1,{row % 2}"));
+
+        Describe(Options(lines, new() { Missing = MissingValues.Mean })).Columns["age"].ShouldBe(ColumnSums.Of(ages));
+    }
+
+    private static NodeRows RowsOf(ProblemOptions options) => new(options, NodeRows.Read(options, options.Data, null), node: 0);
 
     private static SiteRows Describe(ProblemOptions options) => SiteRows.Of(options, options.Data, 0, null);
 

@@ -28,7 +28,7 @@ internal sealed record ColumnTally(string Name)
     /// <param name="options">How the table was read, and what its targets are.</param>
     public static List<ColumnTally> Of(Table table, IReadOnlyDictionary<string, IReadOnlyList<string>> categories, ProblemOptions options)
     {
-        FeatureMap features = new(table.Columns, [], [], [], false, []) { Categories = categories };
+        FeatureMap features = FeatureMap.Of(table, categories);
         Spread[] spreads = SpreadsOf(table);
         bool fillsGaps = options.Table.Missing is MissingValues.Mean or MissingValues.Indicator;
         List<ColumnTally> columns = [];

@@ -50,7 +50,9 @@ internal sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IR
         IReadOnlyList<Table> tables = [.. Data.SelectMany(maker.Make).Select(Gaps.WithTargets)];
         double[] labels = [.. tables.SelectMany(table => table.Targets).Distinct().Take(Split.MaxClasses + 1)];
         bool areClasses = tables[0].Outputs == 1 && (tables[0].Texts is not null || labels.Length is > 1 and <= Split.MaxClasses && Array.TrueForAll(labels, double.IsInteger));
-        (int classes, IReadOnlyList<string> names) = Preparation.Classes(tables, areClasses ? Labels.Classes : Labels.Vectors, []);
-        return new(isWhole ? split.Over(tables[0], nodes!.Value, seed) : tables, null, classes, FeatureMap.Of(tables[0], 1, null, false, names), []);
+        FeatureFit fit = new(new(tables, null, maker.Categories, []), new(), Merge.Alone);
+        LossTargets targets = LossTargets.Of(fit, areClasses ? Labels.Classes : Labels.Vectors);
+        FeatureMap names = FeatureMap.Of(tables[0]) with { Classes = targets.Names };
+        return new(isWhole ? split.Over(tables[0], nodes!.Value, seed) : tables, null, targets.Count, names, []);
     }
 }

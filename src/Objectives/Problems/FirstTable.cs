@@ -1,4 +1,5 @@
 using System.Globalization;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Models;
@@ -48,19 +49,17 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
     /// <param name="options">How the rows are used, and the site's guards. Only the rows of a fit are described; others are counted.</param>
     public static FirstTable Of(Table table, IReadOnlyDictionary<string, IReadOnlyList<string>> categories, ProblemOptions options)
     {
-        Table kept = table.HasGaps ? Data.Preparation.Gaps.Usable(table, options.Table.Missing, options.Table.AdmitsNoRows) : table;
+        Table kept = Data.Preparation.Gaps.Usable(table, options.Table.Missing, options.Table.AdmitsNoRows);
         Dictionary<string, ColumnSums> sums = new() { [Unused] = Counted(table.Rows - kept.Rows) };
         int width = table.Width - categories.Values.Sum(texts => texts.Count - 1);
         if (!options.Table.IsOfFit || table.Columns is NumberedNames || options.Table.Shape is not null || width > MostColumns)
             return new(sums);
 
-        FeatureMap features = new(table.Columns, [], [], [], false, []) { Categories = categories };
+        FeatureMap features = FeatureMap.Of(table, categories);
         int weights = table.Columns.ToList().IndexOf(options.Table.RowWeights!);
         Dictionary<string, Table>? classes = options.HasLabels && kept.Rows > 0 ? ByClass(kept) : null;
         Dictionary<string, Dictionary<string, ColumnSums>> groups = SumsOf(classes ?? new() { [""] = kept }, features, weights);
-        Dictionary<string, ColumnSums> all = OfTargets(kept, classes, options, weights);
-        foreach (Dictionary<string, ColumnSums> group in groups.Values)
-            Add(all, group);
+        Dictionary<string, ColumnSums> all = ColumnSums.Together([OfTargets(kept, classes, options, weights), .. groups.Values]);
         Put(All, all);
 
         // A text that no training row has is not told.
@@ -88,13 +87,7 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
     }
 
     /// <summary>The table of the rows of several nodes.</summary>
-    public static FirstTable Together(IEnumerable<FirstTable> nodes)
-    {
-        Dictionary<string, ColumnSums> sums = [];
-        foreach (FirstTable node in nodes)
-            Add(sums, node.Sums);
-        return new(sums);
-    }
+    public static FirstTable Together(IEnumerable<FirstTable> nodes) => new(ColumnSums.Together(nodes.Select(node => node.Sums)));
 
     /// <summary>The same without the classes of a column that one of some sites keeps back: a total of the rest could be one site's own.</summary>
     public FirstTable AsFarAsAllTell(IEnumerable<FirstTable> sites)
@@ -120,12 +113,6 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
             Texts = texts.ToDictionary(text => text, text => sums.Texts![text]),
             TextWeights = sums.Weight is null ? null : texts.ToDictionary(text => text, sums.SizeOf),
         };
-
-    private static void Add(Dictionary<string, ColumnSums> total, IReadOnlyDictionary<string, ColumnSums> more)
-    {
-        foreach ((string key, ColumnSums each) in more)
-            total[key] = total.TryGetValue(key, out ColumnSums? before) ? before.With(each) : each;
-    }
 
     private Dictionary<string, ColumnSums> Group(string group) =>
         Sums.Where(each => each.Key.StartsWith(KeyOf(group, ""), StringComparison.Ordinal))
@@ -178,8 +165,8 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
     {
         int output = table.TargetNames.ToList().IndexOf(name);
         return weights < 0
-            ? ColumnSums.Of(Enumerable.Range(0, table.Rows).Select(row => table.Target(row)[output]))
-            : FeatureSums.Weighted(row => table.Target(row)[output], WeightsOf(table, weights));
+            ? TargetSums.SumsOf(table, output)
+            : ColumnSums.Weighted(row => table.Target(row)[output], WeightsOf(table, weights));
     }
 
     /// <summary>The weight of each row. The fit will refuse one that is missing or negative.</summary>
@@ -212,34 +199,15 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
     /// <summary>The sums of the file's columns, from those of their features. The feature <paramref name="weights"/> weighs the rows; −1 for none.</summary>
     private static Dictionary<string, ColumnSums> SumsOf(Table rows, FeatureMap features, int weights)
     {
-        ColumnSums[] moments = FeatureSums.Of(rows);
-        double[]? w = weights < 0 ? null : WeightsOf(rows, weights);
-        Dictionary<string, ColumnSums> columns = [];
-        Dictionary<string, Dictionary<string, int>> indicators = [];
-        int feature = 0;
-        foreach ((string column, string? text) in features.Origins)
-        {
-            int k = feature++;
-            if (text is null)
-                columns[column] = w is null || k == weights ? moments[k] : FeatureSums.Weighted(row => rows.At(row, k), w);
-            else if (text != FeatureMap.Gap)
-            {
-                // The column keeps its place until its levels are counted.
-                columns[column] = Counted(0);
-                indicators.TryAdd(column, []);
-                indicators[column].TryAdd(text, k);
-            }
-        }
-        foreach ((string column, Dictionary<string, int> levels) in indicators)
-        {
-            Dictionary<string, long> counts = levels.ToDictionary(each => each.Key, each => CountOf(moments[each.Value]));
-            Dictionary<string, double>? sizes = w is null ? null : levels.ToDictionary(each => each.Key, each => WeightOf(each.Value));
-            columns[column] = new(counts.Values.Sum(), 0, 0, counts) { Weight = sizes?.Values.Sum(), TextWeights = sizes };
-        }
-        return columns;
-
-        static long CountOf(ColumnSums indicator) => (long)Math.Round(indicator.Count * indicator.Mean);
-
-        double WeightOf(int indicator) => w.Where((_, row) => rows.At(row, indicator) == 1).Sum();
+        FeatureSums moments = FeatureSums.Of(rows);
+        IReadOnlyList<(string Column, string? Text)> origins = features.Origins;
+        if (weights < 0)
+            return NamedSums.OfColumns(origins.Index(), k => moments[k]);
+        double[] w = WeightsOf(rows, weights);
+        return NamedSums.OfColumns(
+            origins.Index(),
+            k => k == weights || origins[k].Text is not null ? moments[k] : ColumnSums.Weighted(row => rows.At(row, k), w),
+            indicator => w.Where((_, row) => rows.At(row, indicator) == 1).Sum()
+        );
     }
 }

@@ -61,14 +61,15 @@ internal static class Leverage
     /// <summary>The rows less their means. Each is valid until the next is taken.</summary>
     private static IEnumerable<double[]> CentredRows(Table table, int[] features)
     {
-        ColumnSums[] sums = FeatureSums.Of(table);
+        FeatureSums sums = FeatureSums.Of(table);
+        double[] means = Array.ConvertAll(features, k => sums[k].Mean);
         double[] row = new double[table.Width];
         double[] z = new double[features.Length];
         for (int r = 0; r < table.Rows; r++)
         {
             table.CopyRow(r, row);
             for (int k = 0; k < z.Length; k++)
-                z[k] = double.IsNaN(row[features[k]]) ? 0 : row[features[k]] - sums[features[k]].Mean;
+                z[k] = double.IsNaN(row[features[k]]) ? 0 : row[features[k]] - means[k];
             yield return z;
         }
     }

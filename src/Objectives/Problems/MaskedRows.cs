@@ -49,7 +49,7 @@ internal static class MaskedRows
             [],
             []
         );
-        if (Problems.TargetSums.Together(open.Select(rows => rows.Targets)) is { } named)
+        if (ColumnSums.Together(open.Select(rows => rows.Targets)) is { Count: > 0 } named)
             total = total with { Targets = await Add(own.Select(rows => rows.Targets!), [named], sum) };
         if (Array.Exists(open, rows => rows.Described is null))
             return total;

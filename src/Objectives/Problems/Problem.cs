@@ -91,6 +91,9 @@ public sealed class Problem
     /// <summary>The loss of rows that it is made of; null where it is of none, or of a network.</summary>
     public RowsLoss? OfRows { get; init; }
 
+    /// <summary>In a part of a problem, the rows of all nodes that have told them; null where none has.</summary>
+    internal IReadOnlyDictionary<int, long>? RowsByNode { get; init; }
+
     /// <summary>r: a penalty, or the set that x has to lie in; null for none.</summary>
     public IProximal? Term { get; init; }
 
@@ -197,6 +200,18 @@ public sealed class Problem
         foreach (IDisposable served in Objectives.OfType<IDisposable>()) served.Dispose();
     }
 
+    /// <summary>The part of some nodes, with the constants of the whole. Test rows that every process has count at node 0.</summary>
+    internal Problem PartOf(IReadOnlyList<int> own) =>
+        new([.. own.Select(node => Objectives[node])], Mu, L, curvature: Curvature)
+        {
+            Start = Start is { } x0 ? [.. own.Select(node => x0[node])] : null,
+            Notes = Notes,
+            Features = Features,
+            OfRows = OfRows,
+            TestSet = own.Contains(0) ? TestSet : null,
+            RowsByNode = Losses.WeightedRows.RowsOf(Objectives),
+        };
+
     /// <summary>Frees the rows that its objectives hold on devices, or have from a file, unless a pool keeps them.</summary>
     /// <remarks>Nobody must share the problem.</remarks>
     internal void FreeRows(Contracts.KeptParts kept) =>
@@ -213,7 +228,7 @@ public sealed class Problem
         new(Objectives, Mu, L, weights, curvature ?? Curvature)
         {
             Earlier = Earlier, Term = term, Start = Start, Notes = Notes, Owners = Owners, TestSet = TestSet,
-            Features = Features, OfRows = OfRows, Measures = Measures, Lost = Lost,
+            Features = Features, OfRows = OfRows, Measures = Measures, Lost = Lost, RowsByNode = RowsByNode,
         };
 
     /// <summary>Of the optima of softmax with free intercepts, the one that methods reach. Rounding moves Newton's steps along the others.</summary>

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
@@ -80,7 +81,7 @@ public sealed record ProblemOptions
     /// <summary>Whether a feature that is always 1 is appended (after standardising; its parameter has the l2 term too).</summary>
     public bool Bias { get; init; }
 
-    /// <summary>How many <see cref="Models.Gates"/> add features, drawn by the seed; null for none.</summary>
+    /// <summary>How many gates add features, drawn by the seed; null for none.</summary>
     public int? Gates { get; init; }
 
     /// <summary>A table with the direction of a gate in each row, to be taken instead of drawn ones; null for none.</summary>
@@ -179,23 +180,18 @@ public sealed record ProblemOptions
             throw InputException.At("loss", $"'{loss}'", string.Join(", ", Losses) + Nearest.Hint(loss, Losses));
 
         var notes = new List<string>();
-        double l2 = L2 ?? (loss == "logistic" && facts?.Task == "logistic" ? facts.Mu : null) ?? 0;
-        if (loss == "quadratic" && (Test is not null || TestShare is not null)) throw InputException.At("test", Test ?? $"{TestShare}", "no test: a quadratic has no rows to hold out");
+        double l2 = L2Of(loss, facts);
         PreparedTables? tables = loss == "quadratic" ? null : PreparedTables.Of(this, source, LossOfRows(loss), null, reading);
         (IObjective[] objectives, TestSet? test, double[]? model) =
             tables is null ? (Quadratics(source, reading), null, null) : FromTables(tables, loss, l2, notes, null);
-        bool apply = facts is not null && Describes(facts, loss, l2);
-        if (facts is not null && !apply)
+        ProblemFacts? fitting = Fitting(facts, loss, l2);
+        if (facts != fitting)
             notes.Add($"mu and L of {ProblemFacts.FileName} are ignored: they belong to other settings");
-        double mu = Mu ?? (apply ? facts!.Mu : null) ?? AssumedMu(tables) ?? objectives.Min(f => f.Mu);
-        // a smoothness that is given stands for what batches show as well
-        double? l = L ?? (SparesL(tables, objectives) ? double.PositiveInfinity : null);
-        Curvature? curvature = tables?.PooledGram is { } gram
-            ? new(mu, l ?? objectives.Max(f => f.L)) { InFile = (gram, [.. objectives.Cast<IRowHessians>()]) }
-            : l is null ? null : new(mu, l.Value);
-        var problem = new Problem(objectives, mu, curvature?.L ?? (apply ? facts!.L : null), curvature: curvature)
+        double mu = Mu ?? fitting?.Mu ?? AssumedMu(tables) ?? objectives.Min(f => f.Mu);
+        Curvature? curvature = CurvatureOf(mu, tables, objectives);
+        var problem = new Problem(objectives, mu, curvature?.L ?? fitting?.L, curvature: curvature)
         {
-            Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
+            Start = model is not null ? [.. objectives.Select(_ => model)] : StartOf(facts, loss, source, own: null, objectives),
             Notes = notes,
             Owners = ClientColumn is null ? null : tables?.Nodes.Select(table => table.Owner).ToArray(),
             TestSet = test,
@@ -209,6 +205,16 @@ public sealed record ProblemOptions
             : throw InputException.At("problem", $"mu {problem.Mu} above L {problem.L}", "mu at most L");
     }
 
+    /// <summary>The curvature of a whole problem; null where it is that of its objectives and their batches.</summary>
+    private Curvature? CurvatureOf(double mu, PreparedTables? tables, IObjective[] objectives)
+    {
+        // a smoothness that is given stands for what batches show as well
+        double? l = L ?? (SparesL(tables, objectives) ? double.PositiveInfinity : null);
+        return tables?.PooledGram is { } gram
+            ? new(mu, l ?? objectives.Max(f => f.L)) { InFile = (gram, [.. objectives.Cast<IRowHessians>()]) }
+            : l is null ? null : new(mu, l.Value);
+    }
+
     /// <summary>
     /// The problem as some of its nodes see it. Where each node has a file of its own and nothing else needs the files of all
     /// (μ and L are given, in <c>problem.json</c> or not asked for; classes are given where there are any; dense rows, not standardised),
@@ -218,7 +224,7 @@ public sealed record ProblemOptions
     /// <param name="own">The nodes.</param>
     /// <param name="needsConstants">Whether μ and L of the whole problem are asked for; where they are not, they may be NaN.</param>
     /// <param name="reading">Who looks on while data are read.</param>
-    internal LocalProblem BuildFor(IReadOnlyList<int> own, bool needsConstants = true, ReadOptions? reading = null)
+    internal Problem BuildFor(IReadOnlyList<int> own, bool needsConstants = true, ReadOptions? reading = null)
     {
         CheckNumbers();
         DataSource? ownFiles = SiteProblem.OwnFiles(this);
@@ -229,12 +235,13 @@ public sealed record ProblemOptions
         if (source.PerNode && Loss != "quadratic" && Nodes is { } n && source.Files.Count <= n)
         {
             DataSource mine = source.Files.Count == n ? source with { Files = [.. own.Select(node => source.Files[node])] } : ownFiles ?? source.Of(own);
-            if ((Known(mine, own, n, source.Files.Count < n, reading) ?? this).Alone(mine, own, needsConstants, reading) is { } local) return local;
+            TableSums? told = source.Files.Count < n ? SumsFile.TryMerge(this, mine, own, reading) : null;
+            if (Alone(mine, own, told, needsConstants, reading) is { } part) return part;
             if (ownFiles is not null && Loss is not null) return SiteProblem.Of(this, ownFiles, needsConstants && !HasStepSize, reading);
             if (source.Files.Count < n)
                 throw InputException.At(Path.Combine(Folder, Data), $"{source.Files.Count} of {n} nodes' files", NeedsAll(mine));
         }
-        return LocalProblem.Of((this with { Held = own }).Build(reading), own);
+        return (this with { Held = own }).Build(reading).PartOf(own);
     }
 
     /// <summary>Writes what other nodes need to know of the rows that are here, a file for each node, beside the data; returns the files' names.</summary>
@@ -244,50 +251,59 @@ public sealed record ProblemOptions
         DataSource source = Find();
         if (!source.PerNode || Loss == "quadratic") throw InputException.At(Path.Combine(Folder, Data), "one file", "a file per node: only these have sums");
         return [.. source.Files.Select((file, k) => Nodes == source.Files.Count ? (file, k) : (file, k: DataSource.NodeOf(file)))
-            .Select(node => RowSums.Of(this, node.file, node.k, reading).Write(source.Folder, node.k))];
+            .Select(node => SumsFile.Write(this, node.file, node.k, source.Folder, reading))];
     }
 
-    /// <summary>The same options with what is known of all nodes' rows, where their files are away and their sums are here; else null.</summary>
-    private ProblemOptions? Known(DataSource mine, IReadOnlyList<int> own, int nodes, bool isPart, ReadOptions? reading)
-    {
-        if (!isPart || Table.Missing == MissingValues.Median || Table.Formula is not null && Standardise || mine.Files.Any(DataFile.IsSparse) || RowSums.TryRead(mine.Folder, nodes, RowSums.SettingsOf(this)) is not { } sums) return null;
-        foreach ((int k, int node) in own.Index())
-            if (!RowSums.Of(this, mine.Files[k], node, reading).Match(sums[node], needsTargets: FreeIntercept))
-                throw InputException.At(mine.Files[k], "other rows than in the sums of this node", "the same; write them again with 'gossip data --sums'");
-        if (FreeIntercept && SumsTargets) RowSums.RequireTargets(sums, mine.Folder);
-        return this with { Table = Table with { All = new(sums) { RowsByNode = sums.Index().ToDictionary(node => node.Index, node => node.Item.Rows) } } };
-    }
-
-    private LocalProblem? Alone(DataSource mine, IReadOnlyList<int> own, bool needsConstants, ReadOptions? reading)
+    /// <summary>The part of some nodes, from their files and those of sums. It is null where other processes must be asked.</summary>
+    private Problem? Alone(DataSource mine, IReadOnlyList<int> own, TableSums? told, bool needsConstants, ReadOptions? reading)
     {
         ProblemFacts? facts = ProblemFacts.TryRead(mine.Folder);
         string loss = Loss ?? ProblemLoss(facts);
-        double l2 = L2 ?? (loss == "logistic" && facts?.Task == "logistic" ? facts.Mu : null) ?? 0;
-        bool apply = facts is not null && Describes(facts, loss, l2);
-        double? mu = Mu ?? (apply ? facts!.Mu : null) ?? (loss is "quadratic" or Network || (OfRows ?? RowsLoss.Named(loss)).IsCurved ? null : l2), l = L ?? (apply ? facts!.L : null);
+        double l2 = L2Of(loss, facts);
+        ProblemFacts? fitting = Fitting(facts, loss, l2);
+        double? mu = Mu ?? fitting?.Mu ?? (LossOfRows(loss) is { IsCurved: false } ? l2 : null), l = L ?? fitting?.L;
         bool knows = loss == Network || !needsConstants || (mu is not null && l is not null);
-        if (!knows || Table.All is null && (Standardise || IsWeighted || SumsTargets || (HasClasses(loss) && Classes is null)) || mine.Files.Any(DataFile.IsSparse)) return null;
+        if (!knows || (told is null && NeedsSums(loss)) || mine.Files.Any(DataFile.IsSparse)) return null;
+        ProblemOptions withSums = this with { Table = Table with { All = told } };
+        if (PreparedTables.Of(withSums, mine, LossOfRows(loss), own, reading) is not { } tables) return null;
+        return Part(tables, loss, l2, own, objectives => StartOf(facts, loss, mine, own, objectives), Known);
 
-        List<string> notes = [];
-        if (PreparedTables.Of(this, mine, LossOfRows(loss), own, reading) is not { } tables) return null;
-        (IObjective[] objectives, TestSet? test, double[]? model) = FromTables(tables, loss, l2, notes, own);
-        mu = Mu ?? AssumedMu(tables) ?? mu;
-        if (loss == Network) (mu, l) = (mu ?? objectives[0].Mu, l ?? objectives[0].L);
-        double[][]? start = Bias || Gates is not null || HasClasses(loss) ? null : facts?.Start;
-        if (start is not null && start.Length != Nodes)
-            throw InputException.At(Path.Combine(mine.Folder, ProblemFacts.FileName) + ", x0", $"{start.Length} points", $"{Nodes}, one per node");
-        double[][]? points = model is not null ? [.. own.Select(_ => model)] : start is null ? null : CheckStart([.. own.Select(node => start[node])], mine, objectives);
-        LocalProblem local = new(objectives, mu ?? double.NaN, l ?? double.NaN, points, notes) { Features = FeaturesOf(tables, loss), OfRows = LinearLoss(loss), Test = test, RowsByNode = Table.All?.RowsByNode };
-        return Batch is null || L is not null ? local : local with { Curvature = new(local.Mu, local.L, () => throw InputException.At("problem.l", "nothing", "a number, or method.step-size: the default for minibatches requires the rows of all nodes")) };
+        Curvature Known(IObjective[] objectives)
+        {
+            (double ownMu, double ownL) = loss == Network ? (objectives[0].Mu, objectives[0].L) : (double.NaN, double.NaN);
+            return new(Mu ?? AssumedMu(tables) ?? mu ?? ownMu, l ?? ownL, Batch is null || L is not null ? null : AllObjectives);
+        }
+
+        static IReadOnlyList<IObjective> AllObjectives() => throw InputException.At(
+            "problem.l", "nothing", "a number, or method.step-size: the default for minibatches requires the rows of all nodes");
     }
 
-    /// <summary>The objectives of some nodes' tables, without μ and L of the whole, unless a network fixes these.</summary>
-    internal LocalProblem Part(PreparedTables tables, double l2, List<string> notes, IReadOnlyList<int> own)
+    /// <summary>The problem of some nodes' tables. Two functions of their objectives give its start and its constants.</summary>
+    internal Problem Part(
+        PreparedTables tables,
+        string loss,
+        double l2,
+        IReadOnlyList<int> own,
+        Func<IObjective[], double[][]?>? start,
+        Func<IObjective[], Curvature> curvatureOf)
     {
-        (IObjective[] objectives, TestSet? test, double[]? model) = FromTables(tables, Loss!, l2, notes, own);
-        (double mu, double l) = Loss == Network ? (objectives[0].Mu, objectives[0].L) : (double.NaN, double.NaN);
-        return new(objectives, mu, l, model is null ? null : [.. own.Select(_ => model)], notes) { Features = FeaturesOf(tables, Loss!), OfRows = LinearLoss(Loss!), Test = test };
+        List<string> notes = [];
+        (IObjective[] objectives, TestSet? test, double[]? model) = FromTables(tables, loss, l2, notes, own);
+        Curvature curvature = curvatureOf(objectives);
+        return new(objectives, curvature.Mu, curvature.L, curvature: curvature)
+        {
+            Start = model is null ? start?.Invoke(objectives) : [.. own.Select(_ => model)],
+            Notes = notes,
+            TestSet = test,
+            Features = FeaturesOf(tables, loss),
+            OfRows = LinearLoss(loss),
+            RowsByNode = tables.Merge.Told?.RowsByNode,
+        };
     }
+
+    private bool NeedsSums(string loss) => Standardise || IsWeighted || SumsTargets || (HasClasses(loss) && Classes is null);
+
+    private double L2Of(string loss, ProblemFacts? facts) => L2 ?? (loss == "logistic" && facts?.Task == "logistic" ? facts.Mu : null) ?? 0;
 
     /// <summary>
     /// The μ that methods take where free intercepts leave the loss without strong convexity; else null. Near the optimum, a class with the
@@ -337,11 +353,12 @@ public sealed record ProblemOptions
     }
 
     /// <summary>
-    /// The nodes' rows, and those of a test set, as objectives are made of them. Quadratics have none.
+    /// The nodes' rows, and those of a test set, as objectives are made of them. Quadratics have none. A site gets only its own rows.
     /// </summary>
     internal PreparedTables ReadTables(ReadOptions? reading = null)
     {
         CheckNumbers();
+        if (SiteProblem.OwnFiles(this) is { } mine) return SiteProblem.Tables(this, mine, reading);
         DataSource source = Find();
         return PreparedTables.Of(this, source, LossOfRows(Loss ?? ProblemLoss(ProblemFacts.TryRead(source.Folder))), null, reading)!;
     }
@@ -436,6 +453,8 @@ public sealed record ProblemOptions
     private IObjective[] Quadratics(DataSource source, ReadOptions? reading)
     {
         if (Batch is not null) throw InputException.At("batch", $"{Batch}", "no batch: a quadratic has no rows to draw from");
+        if (Test is not null || TestShare is not null)
+            throw InputException.At("test", Test ?? $"{TestShare}", "no test: a quadratic has no rows to hold out");
         FileGroup.RefuseUnusedKeys(source.Files, Table);
         var objectives = new List<IObjective>();
         foreach (string file in source.Files)
@@ -483,6 +502,10 @@ public sealed record ProblemOptions
         { } other => throw InputException.At($"{Data}/{ProblemFacts.FileName}, task", $"'{other}'", "linear or logistic"),
     };
 
+    /// <summary>The facts, if they belong to these settings.</summary>
+    private ProblemFacts? Fitting(ProblemFacts? facts, string loss, double l2) =>
+        facts is not null && Describes(facts, loss, l2) ? facts : null;
+
     /// <summary>Whether the facts' μ and L are those of this problem.</summary>
     private bool Describes(ProblemFacts facts, string loss, double l2) =>
         Perturbation is null && !Standardise && Given is null && !Bias && Gates is null && Scale == 1 && TestShare is null && !IsWeighted && loss switch
@@ -498,11 +521,14 @@ public sealed record ProblemOptions
             throw InputException.At(Path.Combine(Folder, Data), $"{count} {what}", $"{nodes}, one for each node of the graph{cure}");
     }
 
-    private static double[][]? CheckStart(double[][]? start, DataSource source, IObjective[] objectives)
+    /// <summary>The points of <c>problem.json</c> from which all nodes start, or those of <paramref name="own"/>; null for none.</summary>
+    private double[][]? StartOf(ProblemFacts? facts, string loss, DataSource source, IReadOnlyList<int>? own, IObjective[] objectives)
     {
-        if (start is null) return null;
+        if (Bias || Gates is not null || HasClasses(loss) || facts?.Start is not { } all) return null;
         string place = Path.Combine(source.Folder, ProblemFacts.FileName) + ", x0";
-        if (start.Length != objectives.Length) throw InputException.At(place, $"{start.Length} points", $"{objectives.Length}, one per node");
+        int nodes = Nodes ?? objectives.Length;
+        if (all.Length != nodes) throw InputException.At(place, $"{all.Length} points", $"{nodes}, one per node");
+        double[][] start = own is null ? all : [.. own.Select(node => all[node])];
         int d = objectives[0].Dimension;
         int wrong = Array.FindIndex(start, point => point.Length != d);
         return wrong < 0 ? start : throw InputException.At(place, $"{start[wrong].Length} numbers for node {wrong}", $"{d}");

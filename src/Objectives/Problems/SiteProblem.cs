@@ -12,6 +12,9 @@ internal static class SiteProblem
     /// <summary>The topic of the set-up in which sites tell what standardises the features of a formula.</summary>
     public const string TermsTopic = "means and squares of terms";
 
+    private const string UnmeasuredTest =
+        "problem.test: a file is not measured where sites have their own data; use a share, or 'gossip score'";
+
     /// <summary>The files of the own nodes, where those of other nodes are not here, or are left to other replicas; else null.</summary>
     public static DataSource? OwnFiles(ProblemOptions options)
     {
@@ -42,8 +45,8 @@ internal static class SiteProblem
         return FileGroup.Read([file], options.Table, reading, [])[0];
     }
 
-    /// <summary>The own tables, prepared as if the tables of all sites had been read together; and what is known of all rows.</summary>
-    public static (PreparedTables Tables, AllSums? All) Tables(ProblemOptions options, DataSource mine, ReadOptions? reading)
+    /// <summary>The own tables, prepared as if the tables of all sites had been read together.</summary>
+    public static PreparedTables Tables(ProblemOptions options, DataSource mine, ReadOptions? reading)
     {
         ISites sites = options.Sites!;
         Dictionary<int, string> files = sites.Own.Zip(mine.Files).ToDictionary();
@@ -63,7 +66,7 @@ internal static class SiteProblem
         IReadOnlyList<NodeShare<SiteRows>> told = options.IsPrivate ? [] : GatherRows(SiteRows.Topic, options, own, files, Misfits);
         IReadOnlyList<NodeShare<SiteRows>> rows = options.IsPrivate ? [] : MaskedRows.WithTotal(told);
         string[] ofClasses = SiteClasses.Differences(SiteRows.ClassesOf(rows), outcome, options);
-        AllSums? all = options.IsPrivate ? null : SiteRows.Together(rows, columns.Shape is not null);
+        TableSums? all = options.IsPrivate ? null : SiteRows.Together(rows, columns.Shape is not null);
         PreparedTables tables = Prepare(options with { Table = options.Table with { All = all } }, mine, sites.Own, reading);
         bool hasPlainTargets = columns.Targets.Count > 0 && options.Table.Formula is null;
         IEnumerable<string> eventless = rows.Where(site =>
@@ -79,6 +82,7 @@ internal static class SiteProblem
             OwnFirstTable = ownTable,
             Notes =
             [
+                .. options.Test is null ? [] : (string[])[UnmeasuredTest],
                 .. told is [{ Value.Notes: { } noted }, ..] ? noted : Differences(SiteRows.FirstTables(told), sites.Own, ownTable),
                 .. ofClasses,
                 .. SiteDifferences.WithoutRows(rows.Where(site => site.Value.Rows == 0).Select(site => site.Site)),
@@ -86,7 +90,7 @@ internal static class SiteProblem
                 .. tables.Notes,
             ],
         };
-        return (tables, all);
+        return tables;
 
         IEnumerable<(string Site, string Why)> Misfits(IReadOnlyList<NodeShare<SiteRows>> shares) =>
             [
@@ -97,7 +101,7 @@ internal static class SiteProblem
     }
 
     /// <summary>What standardises the features of a formula. Sites can only make these once they know each other's levels.</summary>
-    public static AllSums SumsOfTerms(ProblemOptions options, IReadOnlyList<Table> tables, IReadOnlyList<int> nodes)
+    public static TableSums SumsOfTerms(ProblemOptions options, IReadOnlyList<Table> tables, IReadOnlyList<int> nodes)
     {
         Dictionary<int, Table> byNode = nodes.Zip(tables).ToDictionary();
         Dictionary<int, SiteRows> own = byNode.ToDictionary(node => node.Key, node => RowsOf(node.Value));
@@ -105,51 +109,41 @@ internal static class SiteProblem
         return SiteRows.Together(MaskedRows.WithTotal(GatherRows(TermsTopic, options, own, files, SiteRows.Misfits)));
 
         // The tables are scaled already, and the sums of a set-up are not. A feature may have the name of the bias, which comes last.
-        SiteRows RowsOf(Table table) =>
-            new(
-                table.Rows,
-                table.Columns.Zip(FeatureSums.Of(table).Select(Unscaled)).DistinctBy(each => each.First).ToDictionary(),
-                [],
-                []
-            );
-
-        ColumnSums Unscaled(ColumnSums sums) =>
-            sums with
-            {
-                Mean = sums.Mean * options.Scale,
-                Squares = sums.Squares * options.Scale * options.Scale,
-            };
+        SiteRows RowsOf(Table table)
+        {
+            FeatureSums sums = FeatureSums.Of(table);
+            IEnumerable<(int Index, string Item)> features = table.Columns.Index().DistinctBy(feature => feature.Item);
+            return new(table.Rows, features.ToDictionary(each => each.Item, each => sums[each.Index].Scaled(0, options.Scale)), [], []);
+        }
     }
 
     /// <summary>The own nodes' objectives, with μ and L of all nodes where these are needed.</summary>
-    public static LocalProblem Of(ProblemOptions options, DataSource mine, bool needsConstants, ReadOptions? reading)
+    public static Problem Of(ProblemOptions options, DataSource mine, bool needsConstants, ReadOptions? reading)
     {
         ISites sites = options.Sites!;
-        (PreparedTables tables, AllSums? all) = Tables(options, mine, reading);
-        List<string> notes = options.Test is null
-            ? []
-            : ["problem.test: a file is not measured where sites have their own data; use a share, or 'gossip score'"];
-        LocalProblem part = options.Part(tables, options.L2 ?? 0, notes, sites.Own);
-        bool asks = needsConstants && options.Loss != ProblemOptions.Network;
-        double mu = options.Mu ?? options.AssumedMu(tables) ?? (asks ? sites.Min("mu", () => part.Objectives.Min(f => f.Mu)) : part.Mu);
-        double l = options.L ?? (asks ? sites.Max("L", () => part.Objectives.Max(f => f.L)) : part.L);
-        bool batchesCount = asks && options is { Batch: not null, L: null };
-        return part with
+        PreparedTables tables = Tables(options, mine, reading);
+        return options.Part(tables, options.Loss!, options.L2 ?? 0, sites.Own, start: null, CurvatureOf);
+
+        Curvature CurvatureOf(IObjective[] own)
         {
-            Mu = mu,
-            L = l,
-            Curvature = batchesCount ? new(mu, l, () => part.Objectives) { Sites = sites } : new(mu, l),
-            RowsByNode = all?.RowsByNode,
-        };
+            if (options.Loss == ProblemOptions.Network)
+                return new(options.Mu ?? own[0].Mu, options.L ?? own[0].L);
+            double? known = options.Mu ?? options.AssumedMu(tables);
+            if (!needsConstants)
+                return new(known ?? double.NaN, options.L ?? double.NaN);
+            double mu = known ?? sites.Min("mu", () => own.Min(f => f.Mu));
+            double l = options.L ?? sites.Max("L", () => own.Max(f => f.L));
+            return options is { Batch: not null, L: null } ? new(mu, l, () => own) { Sites = sites } : new(mu, l);
+        }
     }
 
     /// <summary>Prepares the own tables with what is known of all rows. A private run knows nothing of them.</summary>
     public static PreparedTables Prepare(ProblemOptions options, DataSource mine, IReadOnlyList<int> own, ReadOptions? reading)
     {
         const string Why = "with privacy, nothing that is counted in a site's rows leaves it";
-        if (options.Table.All is null && options.CountsRows)
+        if (options is { IsPrivate: true, CountsRows: true })
             throw InputException.At("clients.weights", "'samples'", $"uniform, or a list: {Why}");
-        if (options is { Table: { All: null, Levels: null }, Targets: Labels.Classes, Classes: null })
+        if (options is { IsPrivate: true, Table.Levels: null, Targets: Labels.Classes, Classes: null })
             throw InputException.At("problem.classes", "nothing", $"the number of classes: {Why}");
         return PreparedTables.Of(options, mine, options.LossOfRow, own, reading)
             ?? throw InputException.At(

@@ -18,7 +18,7 @@ internal sealed record SiteRows(
     IReadOnlyDictionary<string, ColumnSums> Columns,
     IReadOnlyList<string> Labels,
     IReadOnlyList<string> Gaps
-)
+) : TableSums(Rows, Columns, Labels)
 {
     /// <summary>Above so many categories, a column in which almost every row has its own text holds names of rows.</summary>
     private const int FewTexts = 10;
@@ -40,15 +40,12 @@ internal sealed record SiteRows(
     /// <summary>The sums of the <see cref="FirstTable"/>; a stored study may lack them.</summary>
     public IReadOnlyDictionary<string, ColumnSums>? Described { get; init; }
 
-    /// <inheritdoc cref="RowSums.Targets"/>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyDictionary<string, ColumnSums>? Targets { get; init; }
-
     /// <summary>Describes a site's training rows. A column with more texts than <c>problem.categories</c> admits is refused.</summary>
     public static SiteRows Of(ProblemOptions options, string file, int node, ReadOptions? reading)
     {
-        TableSet read = RowSums.ReadPart(options, file, reading);
-        RowSums sums = RowSums.Of(options, read, node);
+        TableSet read = NodeRows.Read(options, file, reading);
+        NodeRows rows = new(options, read, node);
+        TableSums sums = rows.Sum();
         foreach ((string column, ColumnSums each) in sums.Columns)
             if (each.Texts is { Count: var texts } && AreNames(texts, sums.Rows, options.Table.TextLimit))
                 throw InputException
@@ -66,10 +63,8 @@ internal sealed record SiteRows(
         )
         {
             Targets = sums.Targets,
-            Described = FirstTable.Of(RowSums.HoldOut(options, read.Tables[0], node).Kept, read.Categories, options).Sums,
-            Codes = read.Tables[0].Keys.OutcomeCodes is null
-                ? null
-                : Coding.Of(RowSums.Split(options, read.Tables[0], node).Training, options),
+            Described = FirstTable.Of(rows.WithGaps, read.Categories, options).Sums,
+            Codes = Coding.Of(rows.Training, options),
         };
     }
 
@@ -86,13 +81,10 @@ internal sealed record SiteRows(
     public static IEnumerable<NodeShare<SiteRows>> Kept(IReadOnlyList<NodeShare<SiteRows>> shares)
     {
         NodeShare<FirstTable>[] tables = FirstTables(shares);
-        Dictionary<string, ColumnSums> columns = shares
-            .SelectMany(share => share.Value.Columns)
-            .GroupBy(column => column.Key, column => column.Value)
-            .ToDictionary(column => column.Key, column => column.Aggregate((sums, more) => sums.With(more)));
-        SiteRows total = new(shares.Sum(share => share.Value.Rows), columns, [], [])
+        TableSums all = Together(shares);
+        SiteRows total = new(all.Rows, all.Columns, [], [])
         {
-            Targets = TargetSums.Together(shares.Select(share => share.Value.Targets)),
+            Targets = all.Targets,
             Described = tables.Length == 0 ? null : FirstTable.Together(tables.Select(site => site.Value)).Sums,
             Notes = SiteDifferences.Notes(tables),
         };
@@ -131,13 +123,12 @@ internal sealed record SiteRows(
         );
 
     /// <summary>What is known of the rows of all these sites.</summary>
-    public static AllSums Together(IReadOnlyList<NodeShare<SiteRows>> shares, bool omitsZeros = false) =>
-        new([.. shares.Select(share => share.Value.ToSums())])
+    public static TableSums Together(IReadOnlyList<NodeShare<SiteRows>> shares, bool omitsZeros = false) =>
+        TableSums.Together([.. shares.Select(share => (share.Node, (TableSums)share.Value))]) with
         {
             OmitsZeros = omitsZeros,
-            Gapped = shares.SelectMany(share => share.Value.Gaps).ToHashSet(),
+            Gapped = [.. shares.SelectMany(share => share.Value.Gaps)],
             DroppedRows = FirstTables(shares) is [_, ..] told ? told.Sum(site => site.Value.DroppedRows) : null,
-            RowsByNode = shares.ToDictionary(share => share.Node, share => share.Value.Rows),
         };
 
     /// <summary>The first tables among some shares.</summary>
@@ -156,11 +147,4 @@ internal sealed record SiteRows(
 
     private static bool AreNames(int texts, long rows, int? limit) =>
         limit is { } most ? texts > most : texts > ColumnOptions.MostTexts || (texts > FewTexts && texts >= 0.9 * rows);
-
-    private RowSums ToSums() => new("", Rows, Columns, Labels) { Targets = Targets };
-
-    private string? KindOf(string column) =>
-        Columns.GetValueOrDefault(column) is not { Count: > 0 } sums ? null
-        : sums.Texts is null ? "numbers"
-        : "text";
 }

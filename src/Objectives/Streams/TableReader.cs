@@ -28,21 +28,15 @@ internal sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<stri
     public static TableReader Read(string path, RowsLoss loss, ColumnOptions columns, bool standardise, bool bias, double scale = 1, ReadOptions? reading = null)
     {
         TableSet read = TableSet.Read(path, columns with { HasAmounts = loss.Labels is not (Labels.Classes or Labels.Signs) }, reading);
-        (IReadOnlyList<Table> tables, Table? none, List<string> notes) = (read.Tables, null, [.. read.Notes]);
-        IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref none, columns.Missing, notes);
-        Dictionary<string, double> spare = SpareFills.Of(tables, read, fills, columns);
-        ModelMatrix? matrix = read.Formula is { } formula ? ModelMatrix.Of(formula, tables, read.Categories, areAgreed: false) : null;
-        Table table = matrix?.Apply(tables[0]) ?? tables[0];
-        if (scale != 1) Preparation.Divide([table], scale);
-        Standardisation? standard = standardise ? Preparation.Standardise([table], test: null) : null;
-        notes.AddRange(standard?.Notes ?? []);
-        (int classes, IReadOnlyList<string> names) =
-            Preparation.Classes([table], loss.Labels, notes, positive: columns.Positive, areDeclared: columns.Levels is not null);
-        FeatureMap features = FeatureMap.Of(table, scale, standard, bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
-        features = features.After(matrix).With(read.Spelling) with { SpareFills = spare, Kinds = read.Kinds };
-        if (bias) table = Preparation.WithBias(table);
-        else notes.AddRange(Intercept.Note([table], loss.Labels, classes));
-        return new(table, loss.OfRow(classes), notes, features);
+        FeatureFit fit = new(read, columns, Merge.Alone);
+        fit.MakeFeatures();
+        fit.FindSpareFills(unfitted: []);
+        FeatureMap scaled = fit.Scale(scale, standardise, given: null, unfitted: []);
+        LossTargets targets = LossTargets.Of(fit, loss.Labels);
+        FeatureMap features = (scaled with { HasBias = bias, Classes = targets.Names, Kinds = read.Kinds }).With(read.Spelling);
+        fit.Change(features.Widen);
+        if (!bias) fit.Notes.AddRange(Intercept.Note(fit.Tables, loss.Labels, targets.Count));
+        return new(fit.Tables[0], loss.OfRow(targets.Count), fit.Notes, features);
     }
 
     /// <summary>The count, the mean and the squared deviations of each target.</summary>

@@ -54,21 +54,34 @@ internal static class Problems
         InputException.At(place, "only features that are 0", "a feature that varies between rows, or problem.bias: true");
 
     /// <summary>The part of the problem that some nodes need, with μ and L of the whole where they are needed. A run with secret noise never needs them.</summary>
-    public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants = true, SetupOptions? setup = null) =>
+    public static Problem BuildFor(
+        Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants = true, SetupOptions? setup = null) =>
         PublicCurvature.For(experiment, ReadFor(experiment, nodes, own, needsConstants && !experiment.HasSecretNoise, setup));
 
-    private static LocalProblem ReadFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions? setup) =>
-        experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
+    private static Problem ReadFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions? setup) =>
+        experiment.Problem.IsDispatch ? Dispatch.Read(experiment, setup).PartOf(own)
         : experiment.Problem.Program is null
             ? WithGiven(experiment, OnDevices(experiment, nodes, setup?.Sites, own).BuildFor(own, needsConstants, setup?.Reading))
         : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants, setup ?? new());
 
     /// <summary>The caller's objectives, if any, in the place of those of the data.</summary>
-    private static LocalProblem WithGiven(Experiment experiment, LocalProblem part) => experiment.Given.Objectives is not { } given ? part
-        : part with { Objectives = [.. given.Select(f => f.Fitting(part.Dimension, part.Mu, part.L, $"in {experiment.Problem.Data}"))], Notes = [.. part.Notes, .. Building.GradientCheck.Warnings(experiment, given, null)] };
+    private static Problem WithGiven(Experiment experiment, Problem part)
+    {
+        if (experiment.Given.Objectives is not { } given) return part;
+        IObjective[] objectives = [.. given.Select(f => f.Fitting(part.Dimension, part.Mu, part.L, $"in {experiment.Problem.Data}"))];
+        return new(objectives, part.Mu, part.L, curvature: part.Curvature)
+        {
+            Start = part.Start,
+            Notes = [.. part.Notes, .. GradientCheck.Warnings(experiment, given, null)],
+            Features = part.Features,
+            OfRows = part.OfRows,
+            TestSet = part.TestSet,
+            RowsByNode = part.RowsByNode,
+        };
+    }
 
     /// <summary>The own nodes' part with the numbers of all nodes' rows, where the other nodes' data are at other processes; else null.</summary>
-    public static LocalProblem? Gathered(Experiment experiment, int nodes, bool needsConstants, SetupOptions setup)
+    public static Problem? Gathered(Experiment experiment, int nodes, bool needsConstants, SetupOptions setup)
     {
         if (setup.Sites is not { } sites || experiment is { Problem.IsOfNodes: true, Given.Objectives: null }) return null;
         if (experiment.Problem.Program is not null || experiment.Given.Objectives is not null) return BuildFor(experiment, nodes, sites.Own, needsConstants, setup);

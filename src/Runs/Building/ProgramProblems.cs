@@ -25,7 +25,7 @@ internal static partial class ProgramProblems
     public static Problem Build(Experiment experiment, int nodes, SetupOptions setup)
     {
         if (experiment.Given.Objectives is { } given)
-            return given.Count == nodes ? BuildFor(experiment, nodes, [], needsConstants: false, setup).ToProblem()
+            return given.Count == nodes ? BuildFor(experiment, nodes, [], needsConstants: false, setup)
                 : throw InputException.At("Objectives", $"{given.Count}", $"{nodes}, one for each node");
         int threads = experiment.Runtime.Kind == RuntimeSettings.Actors ? experiment.Runtime.Threads ?? Environment.ProcessorCount : 1;
         ObjectiveProgram program = Start(experiment, nodes, [.. Enumerable.Range(0, nodes)], threads, setup);
@@ -43,22 +43,25 @@ internal static partial class ProgramProblems
     public static Measure[] MeasuresOf(IEnumerable<string> names) => [.. names.Except(s_shared).Select(name => new ProgramMeasure(name))];
 
     /// <summary>The part that some nodes need. μ and L of all nodes come from the file, or from the other processes; without these, the program is asked for all nodes.</summary>
-    public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions setup)
+    public static Problem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions setup)
     {
         bool isKnown = !needsConstants || experiment.Problem is { Mu: not null, L: not null };
-        LocalProblem part = experiment.Given.Objectives is { } given ? OfCaller(experiment, given) : OfProgram(experiment, nodes, own, isKnown || setup.Sites is not null, setup);
+        Problem part = experiment.Given.Objectives is { } given
+            ? OfCaller(experiment, given)
+            : OfProgram(experiment, nodes, own, isKnown || setup.Sites is not null, setup);
         (double mu, double l) = (part.Mu, part.L);
         // the checkpoints of gossip node name μ and L of all nodes wherever the program states them, also beside a step size
         bool matter = setup.Sites is { IsInvited: true } ? !Problems.HasStepSize(experiment) : mu > 0 || double.IsFinite(l);
         if (!isKnown && matter && setup.Sites is { } sites) (mu, l) = (sites.Min("mu", () => mu), sites.Max("L", () => l));
         List<string> faults = setup.Advises ? GradientCheck.Warnings(experiment, part.Objectives, part.Start?[0], own) : [];
-        return new(part.Objectives, mu, l, part.Start, [.. part.Notes, .. faults]) { Curvature = CurvatureOf(part.Objectives, mu, l) };
+        Curvature curvature = CurvatureOf(part.Objectives, mu, l);
+        return new(part.Objectives, mu, l, curvature: curvature) { Start = part.Start, Notes = [.. part.Notes, .. faults] };
     }
 
     private static Curvature CurvatureOf(IReadOnlyList<IObjective> objectives, double mu, double l) =>
         new(mu, l) { IsSingle = objectives[0] is ProgramObjective { IsSingle: true } };
 
-    private static LocalProblem OfProgram(Experiment experiment, int nodes, IReadOnlyList<int> own, bool asksOnlyOwn, SetupOptions setup)
+    private static Problem OfProgram(Experiment experiment, int nodes, IReadOnlyList<int> own, bool asksOnlyOwn, SetupOptions setup)
     {
         int threads = experiment.Runtime.IsReal ? Environment.ProcessorCount : experiment.Runtime.ThreadsEach(nodes);
         IReadOnlyList<int> asked = asksOnlyOwn ? own : [.. own, .. Enumerable.Range(0, nodes).Except(own)];
@@ -66,14 +69,15 @@ internal static partial class ProgramProblems
         int spare = experiment is { Runtime.IsReal: true, Profile.IsOnGraph: true } ? Math.Clamp(own.Count - threads, 0, threads) : 0;
         ObjectiveProgram program = Start(experiment, nodes, asked, Math.Min(threads, own.Count), setup, spare);
         (double mu, double l) = Constants(experiment, program.Objectives);
-        return new([.. program.Objectives.Take(own.Count)], mu, l, [.. own.Select(_ => program.Start)], [.. Notes(experiment, program)]);
+        double[][] start = [.. own.Select(_ => program.Start)];
+        return new([.. program.Objectives.Take(own.Count)], mu, l) { Start = start, Notes = [.. Notes(experiment, program)] };
     }
 
     /// <summary>The program that hosts the nodes serves their objectives itself.</summary>
-    private static LocalProblem OfCaller(Experiment experiment, IReadOnlyList<Config.GivenObjective> given)
+    private static Problem OfCaller(Experiment experiment, IReadOnlyList<Config.GivenObjective> given)
     {
         (double mu, double l) = Constants(experiment, given);
-        return new([.. given.Select(f => f.Fitting(given[0].Dimension, 0, double.PositiveInfinity, $"in {given[0].Place}"))], mu, l, null, []);
+        return new([.. given.Select(f => f.Fitting(given[0].Dimension, 0, double.PositiveInfinity, $"in {given[0].Place}"))], mu, l);
     }
 
     /// <summary>The program whose losses so many learners meet.</summary>

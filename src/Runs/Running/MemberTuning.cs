@@ -2,7 +2,6 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Problems;
 using Gossip.Runs.Building;
 using Gossip.Runs.Inputs;
 
@@ -24,9 +23,9 @@ internal static class MemberTuning
         if (Tuning.OpenKey(experiment) is not { } key)
             return experiment;
         // The rows are agreed on first: a restarted process skips the search, but must ask the same questions.
-        LocalProblem own = Problems.BuildFor(experiment, nodes, sites.Own, needsConstants: false, options);
+        Problem own = Problems.BuildFor(experiment, nodes, sites.Own, needsConstants: false, options);
         double step = sites.Min("step size", () => Search(experiment, key, own, nodes, options));
-        own.ToProblem().FreeRows(experiment.Kept);
+        own.FreeRows(experiment.Kept);
         string told = $"{key}: {Key.Text(step)}, the smallest that a member has found by trials on its own rows; set it to skip them";
         return experiment.With(key, step) with { Choices = [.. experiment.Choices, told] };
     }
@@ -36,18 +35,15 @@ internal static class MemberTuning
         if (experiment.Privacy is not null)
             throw experiment.Refusal("problem.scale", "a number: with privacy, no extreme of the rows leaves a member");
         ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites);
-        double own = experiment.Kept.Of("range of images", node: null, () => Tuning.RangeOfImages(Read().Nodes) ?? 0);
+        double own = experiment.Kept.Of("range of images", node: null, OwnRange);
         double[] ranges = [.. options.Sites!.Gather("range of images", _ => own).Select(share => share.Value)];
         return 2 * ranges.Count(range => range > 0) > ranges.Length ? ranges.Max() : null;
 
-        PreparedTables Read() =>
-            SiteProblem.OwnFiles(problem) is { } mine
-                ? SiteProblem.Tables(problem, mine, options.Reading).Tables
-                : problem.ReadTables(options.Reading);
+        double OwnRange() => Tuning.RangeOfImages(problem.ReadTables(options.Reading).Nodes) ?? 0;
     }
 
     /// <summary>The step size of a run in which the own nodes stand in for all, each with minibatches of its own.</summary>
-    private static double Search(Experiment experiment, string key, LocalProblem own, int nodes, SetupOptions options)
+    private static double Search(Experiment experiment, string key, Problem own, int nodes, SetupOptions options)
     {
         IObjective[] standIns = [.. Enumerable.Range(0, nodes).Select(StandIn)];
         Problem problem = new(standIns) { Start = [.. standIns.Select(_ => own.Start![0])], Features = own.Features };

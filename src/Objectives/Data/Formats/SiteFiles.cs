@@ -1,12 +1,14 @@
 using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Finds the data of each site in folders, and tells the sites' names from the paths.</summary>
 internal static class SiteFiles
 {
+    /// <summary>The file beside the data that describes their problem.</summary>
+    public const string FactsFile = "problem.json";
+
     /// <summary>The data files directly in a folder, in natural order. Lock files and hidden files are left out.</summary>
     public static string[] In(string folder, string pattern = "*")
     {
@@ -118,6 +120,6 @@ internal static class SiteFiles
 
     private static bool IsJsonData(string file) =>
         Unpacking.NameOf(file).EndsWith(".json", StringComparison.OrdinalIgnoreCase)
-        && Path.GetFileName(file) != ProblemFacts.FileName
+        && Path.GetFileName(file) != FactsFile
         && !file.EndsWith(".sums.json", StringComparison.Ordinal);
 }

@@ -7,7 +7,7 @@ using Gossip.Objectives.Data.Tables;
 namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>Labels of any numbers or texts as classes, in place. What could be meant otherwise is noted.</summary>
-internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, List<string> notes, AllSums? sums = null)
+internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, List<string> notes, TableSums? sums = null)
 {
     /// <summary>More are not classes.</summary>
     public const int MostClasses = 100_000;
@@ -114,7 +114,7 @@ internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, Lis
     /// <summary>Whether the other one of two labels is the positive class.</summary>
     public static bool MeansNo(string label) => s_no.Contains(label.ToLowerInvariant());
 
-    private static IEnumerable<double> Elsewhere(Table like, AllSums? sums) => sums is null ? []
+    private static IEnumerable<double> Elsewhere(Table like, TableSums? sums) => sums is null ? []
         : like.Texts is { } texts ? Enumerable.Range(0, texts.Count).Select(k => (double)k) : sums.Labels.Select(label => double.Parse(label, CultureInfo.InvariantCulture));
 
     /// <summary>Refuses rows of a test file whose labels no node learns.</summary>

@@ -14,7 +14,8 @@ public sealed record GivenMoments(IReadOnlyList<KeyValuePair<string?, double>> M
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Means.Count, Deviations.Count);
 
-    internal Standardisation For(IReadOnlyList<string> features) => new(Of(Means, "means", 0, features), [.. Of(Deviations, "deviations", 1, features).Select(deviation => 1 / deviation)], []);
+    internal Standardisation For(IReadOnlyList<string> features) =>
+        new(Of(Means, "means", 0, features), [.. Of(Deviations, "deviations", 1, features).Select(deviation => 1 / deviation)]);
 
     private static double[] Of(IReadOnlyList<KeyValuePair<string?, double>> given, string key, double otherwise, IReadOnlyList<string> features)
     {

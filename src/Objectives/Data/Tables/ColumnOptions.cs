@@ -157,7 +157,7 @@ public sealed record ColumnOptions
         };
 
     /// <summary>What is known of the rows of all nodes, where these files are those of some; null where it is all in them.</summary>
-    internal AllSums? All { get; init; }
+    internal TableSums? All { get; init; }
 
     /// <summary>Whether others have to be known before anything can be said of a column's texts.</summary>
     internal bool IsPart { get; init; }

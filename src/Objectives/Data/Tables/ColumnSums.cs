@@ -40,6 +40,40 @@ internal sealed record ColumnSums(long Count, double Mean, double Squares, IRead
         return new(count, mean, squares, null);
     }
 
+    /// <summary>The weighted sums of one number of each row (West, 1979). A weight that is missing or negative counts as 0.</summary>
+    internal static ColumnSums Weighted(Func<int, double> valueOf, double[] weights)
+    {
+        (long count, double total, double mean, double squares) = (0, 0, 0, 0);
+        for (int row = 0; row < weights.Length; row++)
+        {
+            double value = valueOf(row);
+            count += double.IsNaN(value) ? 0 : 1;
+            if (double.IsNaN(value) || !(weights[row] > 0)) continue;
+            double from = value - mean;
+            total += weights[row];
+            mean += from * weights[row] / total;
+            squares += weights[row] * from * (value - mean);
+        }
+        return new(count, mean, squares, null) { Weight = total };
+    }
+
+    /// <summary>Of a feature that is 1 in some rows, and 0 in the others.</summary>
+    internal static ColumnSums OfIndicator(long ones, long rows) =>
+        new(rows, (double)ones / rows, (double)ones * (rows - ones) / rows, null);
+
+    /// <summary>The total of each column that some nodes name, in the order of the nodes.</summary>
+    internal static Dictionary<string, ColumnSums> Together(IEnumerable<IReadOnlyDictionary<string, ColumnSums>?> nodes)
+    {
+        Dictionary<string, ColumnSums> total = [];
+        foreach ((string name, ColumnSums sums) in nodes.OfType<IReadOnlyDictionary<string, ColumnSums>>().SelectMany(node => node))
+            total[name] = total.TryGetValue(name, out ColumnSums? before) ? before.With(sums) : sums;
+        return total;
+    }
+
+    /// <summary>Of (number − shift)·factor.</summary>
+    internal ColumnSums Scaled(double shift, double factor) =>
+        this with { Mean = (Mean - shift) * factor, Squares = Squares * factor * factor };
+
     /// <summary>Of the rows of both (Chan, Golub and LeVeque, 1979).</summary>
     public ColumnSums With(ColumnSums other)
     {

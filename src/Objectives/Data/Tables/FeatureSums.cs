@@ -1,90 +1,43 @@
-using System.Numerics;
-using System.Runtime.CompilerServices;
-
 namespace Gossip.Objectives.Data.Tables;
 
-/// <summary>The count, mean and squares of each feature of a table, in one pass over its rows. Gaps do not count.</summary>
-internal static class FeatureSums
+/// <summary>The count, mean and squares of each feature. They are made at each look, since sparse rows have millions of features.</summary>
+/// <param name="rows">The number of rows, with or without gaps.</param>
+/// <param name="sumsOf">The sums of a feature.</param>
+internal sealed class FeatureSums(long rows, Func<int, ColumnSums> sumsOf)
 {
-    public static ColumnSums[] Of(Table table)
+    public long Rows => rows;
+
+    public ColumnSums this[int feature] => sumsOf(feature);
+
+    /// <summary>Sums the rows of some tables with the same features.</summary>
+    public static FeatureSums Of(params IReadOnlyList<Table> tables) => Of(tables, isShifted: true);
+
+    /// <summary>The same, where dense rows are summed around their first values or around 0.</summary>
+    public static FeatureSums Of(IReadOnlyList<Table> tables, bool isShifted)
     {
-        int padded = table.Width + Vector<double>.Count;
-        // Sums are taken around a feature's first value, so that a large mean cancels no digits.
-        double[] origins = new double[padded],
-            sums = new double[padded],
-            squares = new double[padded],
-            gaps = new double[padded];
-        foreach (int k in table.Sparse?.FullColumns ?? Enumerable.Range(0, table.Width))
-            origins[k] = FirstValue(table, k);
-        double[] row = new double[padded];
-        for (int r = 0; r < table.Rows; r++)
+        long rows = tables.Sum(table => (long)table.Rows);
+        if (tables[0].Sparse is not null)
         {
-            if (table.Sparse is { } sparse)
-                AddEntries(sparse.ColumnsOf(r), sparse.ValuesOf(r));
-            else
-                AddRow(r);
+            SparseMoments sparse = new([.. tables.Select(table => table.Sparse!)]);
+            return new(rows, k => sparse[k]);
         }
-        ColumnSums[] features = new ColumnSums[table.Width];
-        for (int k = 0; k < features.Length; k++)
-        {
-            double count = table.Rows - gaps[k];
-            double mean = sums[k] / Math.Max(1, count);
-            features[k] = new((long)count, origins[k] + mean, Math.Max(0, squares[k] - mean * sums[k]), null);
-        }
-        return features;
-
-        [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-        void AddRow(int r)
-        {
-            table.CopyRow(r, row.AsSpan(0, table.Width));
-            for (int k = 0; k < table.Width; k += Vector<double>.Count)
-            {
-                Vector<double> apart = new Vector<double>(row, k) - new Vector<double>(origins, k);
-                Vector<double> isGap = Vector.IsNaN(apart);
-                apart = Vector.AndNot(apart, isGap);
-                (new Vector<double>(sums, k) + apart).CopyTo(sums, k);
-                (new Vector<double>(squares, k) + apart * apart).CopyTo(squares, k);
-                (new Vector<double>(gaps, k) + (isGap & Vector<double>.One)).CopyTo(gaps, k);
-            }
-        }
-
-        void AddEntries(ReadOnlySpan<int> columns, ReadOnlySpan<double> values)
-        {
-            for (int e = 0; e < columns.Length; e++)
-            {
-                int k = columns[e];
-                double apart = values[e] - origins[k];
-                if (double.IsNaN(apart))
-                    gaps[k]++;
-                else
-                    (sums[k], squares[k]) = (sums[k] + apart, squares[k] + apart * apart);
-            }
-        }
+        DenseMoments dense = new(tables, isShifted);
+        return new(rows, k => dense[k]);
     }
 
-    /// <summary>The weighted sums of one number of each row (West, 1979). A weight that is missing or negative counts as 0.</summary>
-    public static ColumnSums Weighted(Func<int, double> valueOf, double[] weights)
+    public long GapsOf(int feature) => rows - this[feature].Count;
+
+    /// <summary>The standard deviation of a feature whose gaps are filled with its mean.</summary>
+    public double DeviationOf(int feature) => Math.Sqrt(this[feature].Squares / rows);
+
+    /// <summary>What gives a feature the deviation 1. It is 0 for a constant one: each row may put the mean off by a rounding.</summary>
+    public double FactorOf(int feature)
     {
-        (long count, double total, double mean, double squares) = (0, 0, 0, 0);
-        for (int row = 0; row < weights.Length; row++)
-        {
-            double value = valueOf(row);
-            count += double.IsNaN(value) ? 0 : 1;
-            if (double.IsNaN(value) || !(weights[row] > 0))
-                continue;
-            double from = value - mean;
-            total += weights[row];
-            mean += from * weights[row] / total;
-            squares += weights[row] * from * (value - mean);
-        }
-        return new(count, mean, squares, null) { Weight = total };
+        double rounding = Math.Max(1e-13, 2e-16 * rows);
+        double deviation = DeviationOf(feature);
+        return deviation > rounding * Math.Abs(this[feature].Mean) ? 1 / deviation : 0;
     }
 
-    private static double FirstValue(Table table, int feature)
-    {
-        for (int r = 0; r < table.Rows; r++)
-            if (!double.IsNaN(table.At(r, feature)))
-                return table.At(r, feature);
-        return 0;
-    }
+    /// <summary>The sums after all features are divided by a number.</summary>
+    public FeatureSums DividedBy(double divisor) => new(rows, k => this[k].Scaled(0, 1 / divisor));
 }

@@ -52,6 +52,9 @@ public sealed class Table : IFreesRows
     /// <summary>The rows, where they stay in their file until they are copied; else null.</summary>
     internal RowsInFile? InFile => _features as RowsInFile;
 
+    /// <summary>The features that every row stores. Only these can have gaps.</summary>
+    internal IEnumerable<int> FullColumns => Sparse?.FullColumns ?? Enumerable.Range(0, Width);
+
     /// <summary>What is to be predicted, row after row.</summary>
     public double[] Targets { get; }
 

@@ -298,7 +298,7 @@ internal sealed class FederatedSetup : Setup
         if ((experiment.Clients.Count ?? graph?.Nodes) is not { } n || n != (graph?.Nodes ?? n)) return null;
         IReadOnlyList<int> mine = own(n);
         LocalOptions local = ((ServerOptions)experiment.Method).Local;
-        LocalProblem part;
+        Problem part;
         if (!experiment.Clients.CountsRows && !local.NeedsAll) part = Problems.BuildFor(experiment, n, mine, needsConstants: local.Rate is null, options);
         else if (Problems.Gathered(experiment, n, needsConstants: local.Rate is null, options) is { } gathered) part = gathered;
         else return null;
@@ -311,7 +311,7 @@ internal sealed class FederatedSetup : Setup
             Notes = part.Notes,
             Features = part.Features,
             OfRows = part.OfRows,
-            TestSet = part.Test,
+            TestSet = part.TestSet,
         };
     }
 

@@ -1,9 +1,8 @@
 using Gossip.Methods.Fits;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
-using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Runs.Families.Fits;
 
@@ -27,49 +26,41 @@ internal sealed class FitCentres
     /// <summary>The means of all nodes' rows; null where nothing is to be subtracted.</summary>
     /// <param name="problem">The fit.</param>
     /// <param name="columns">Its features.</param>
-    /// <param name="tables">The rows of all nodes, or those of this site.</param>
-    /// <param name="all">What the sites have told of their rows; null where all rows are here.</param>
-    public static FitCentres? Of(FitProblem problem, FitColumns columns, IReadOnlyList<Table> tables, AllSums? all)
+    /// <param name="tables">The rows that are here.</param>
+    public static FitCentres? Of(FitProblem problem, FitColumns columns, PreparedTables tables)
     {
         bool isAbsorbed = problem.Family is CoxFamily || HasFreeIntercept(problem);
-        bool areUnknown = all is not null && (all.OmitsZeros || columns.Features.Matrix is not null);
-        if (!isAbsorbed || areUnknown || tables[0].Sparse is { FullColumns: [] })
+        bool areUnknown = tables.Merge.Told is { } told && (told.OmitsZeros || tables.Features.Matrix is not null);
+        if (!isAbsorbed || areUnknown || tables.Nodes[0].Sparse is { FullColumns: [] })
             return null;
-        FeatureMap features = columns.Features;
-        double[] means =
-            all is not null ? [.. all.Standard(features, 1).Means.Select((mean, k) => (mean - features.Shifts[k]) * features.Factors[k])]
-            : tables[0].Sparse is null ? DenseScaling.Of(tables).Means
-            : SparseScaling.MomentsOf(tables).Means;
-        double[] centres = new double[features.Width];
+        FeatureSums sums = tables.Merge.ForCentring(tables.Nodes, tables.Features);
+        double[] centres = new double[tables.Features.Width];
         // Compressed rows keep their zeros.
-        foreach (int k in columns.Kept.Intersect(tables[0].Sparse?.FullColumns ?? Enumerable.Range(0, features.Columns.Count)))
-            centres[k] = means[k];
+        foreach (int k in columns.Kept.Intersect(tables.Nodes[0].FullColumns).Where(k => k < tables.Features.Columns.Count))
+            centres[k] = sums[k].Mean;
         return new(centres, columns);
     }
 
     /// <summary>The columns of compressed rows that are still far from 0, since they keep their zeros.</summary>
     /// <inheritdoc cref="Of"/>
-    public static FarColumn[] FarColumns(FitProblem problem, FitColumns columns, IReadOnlyList<Table> tables, AllSums? all)
+    public static FarColumn[] FarColumns(FitProblem problem, FitColumns columns, PreparedTables tables)
     {
-        FeatureMap features = columns.Features;
-        bool isKnown = all is null || features.Matrix is null;
-        if (!HasFreeIntercept(problem) || problem.Penalty.Kinks is not null || tables[0].Sparse is not { } rows || !isKnown)
+        if (!HasFreeIntercept(problem) || problem.Penalty.Kinks is not null || tables.Nodes[0].Sparse is not { } rows)
             return [];
-        Standardisation moments = all?.Standard(features, 1) ?? SparseScaling.MomentsOf(tables);
+        FeatureSums sums = tables.Merge.OfPrepared(tables.Nodes, tables.Features);
         HashSet<int> centred = [.. rows.FullColumns];
         return
         [
             .. from kept in columns.Kept.SkipLast(1).Index()
             let k = kept.Item
-            let deviations = moments.Means[k] * moments.Factors[k]
+            let deviations = sums[k].Mean * sums.FactorOf(k)
             where Math.Abs(deviations) > Far && !centred.Contains(k)
-            select new FarColumn(kept.Index, moments.Means[k] * (all is null ? 1 : features.Factors[k]), deviations),
+            select new FarColumn(kept.Index, sums[k].Mean, deviations),
         ];
     }
 
     /// <summary>Subtracts the means, in place.</summary>
-    public void Centre(IReadOnlyList<Table> tables) =>
-        Preparation.Standardise(tables, new Standardisation(_byFeature, [.. _byFeature.Select(_ => 1.0)], []));
+    public void Centre(Table table) => new Standardisation(_byFeature, [.. _byFeature.Select(_ => 1.0)]).Apply(table);
 
     /// <summary>The parameters that predict the same from the features before they were centred.</summary>
     public double[] Uncentred(double[] x)

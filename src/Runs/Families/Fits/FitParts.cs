@@ -29,20 +29,18 @@ internal sealed class FitParts : IFitNodes
     private readonly KeptParts _kept;
     private string? _dataHash;
 
-    private FitParts(Experiment experiment, GraphFile graph, IReadOnlyList<int>? ofProcess, PreparedTables tables, AllSums? sums)
+    private FitParts(Experiment experiment, GraphFile graph, IReadOnlyList<int>? ofProcess, PreparedTables tables)
     {
         IReadOnlyList<int> own = ofProcess ?? [.. Enumerable.Range(0, graph.Graph.Nodes)];
         _kept = experiment.Kept;
         _inFiles = [.. tables.Nodes.Append(tables.Test).OfType<Table>().Where(table => table.InFile is not null)];
         (Graph, Own, Loss) = (graph.Graph, own, experiment.Problem.OfRows!);
-        bool hasAll = sums is null;
-        RowsByNode = sums?.RowsByNode ?? tables.Nodes.Index().ToDictionary(node => node.Index, node => (long)node.Item.Rows);
+        bool hasAll = tables.Merge.HasAllRows;
+        RowsByNode = tables.Merge.Told?.RowsByNode ?? tables.Nodes.Index().ToDictionary(node => node.Index, node => (long)node.Item.Rows);
         Owners = [.. hasAll ? tables.Nodes.Select(table => table.Owner) : []];
         IsSplit = hasAll && tables.Nodes is [{ Owner: null } first, var second, ..] && first.Source == second.Source;
         HasSites = Graph.Nodes > 1 && !IsSplit && experiment.Problem.ClientColumn is null;
-        string? ofNodes = HasSites ? ModelFormula.Site : experiment.Problem.ClientColumn;
-        IEnumerable<string?> strata = [ofNodes, .. experiment.Problem.ParsedFormula?.Strata ?? []];
-        Strata = Loss is CoxLoss ? [.. strata.OfType<string>().Distinct()] : null;
+        Strata = Loss is CoxLoss ? StrataOf(experiment.Problem) : null;
         // A site does not know which columns the others use.
         Columns = new(experiment, tables.Features, hasAll ? SparseDesign.UsedColumns(tables.Nodes) : null);
         int outputs = Loss.Labels is Labels.Classes or Labels.Vectors ? tables.Classes : 1;
@@ -60,53 +58,22 @@ internal sealed class FitParts : IFitNodes
         {
             // Other tables have the Hessian's diagonal for their scaling.
             Whitens = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape.Width <= FullWhitening.MostColumns,
-            FarColumns = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables.Nodes, sums) : [],
+            FarColumns = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables) : [],
         };
-        Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables.Nodes, sums);
+        Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables);
         Start = ModelStart.Of(experiment, Loss) is { } model ? Columns.ParametersOf(model, outputs, k => Centres?[k] ?? 0) : null;
         // Checkpoints know the rows as they were prepared.
         if (Centres is not null && own.Count == Graph.Nodes)
-            _dataHash = HashOf(NodesOn(null));
-        Centres?.Centre(tables.Test is null ? tables.Nodes : [.. tables.Nodes, tables.Test]);
+            _dataHash = HashOf(NodesOn(null, tables));
+        foreach (Table table in tables.Nodes.Append(tables.Test).OfType<Table>())
+            Centres?.Centre(table);
         ILinearDevices? devices = DeviceChoice.OfLinear(experiment, ofProcess);
-        _nodes = NodesOn(devices);
-        long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
-        MostThreads = devices is null or { IsCpu: true } ? Environment.ProcessorCount : 1;
-        Threads = devices is null or { IsCpu: true } ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
+        _nodes = NodesOn(devices, tables);
+        bool isOnCpu = devices is null or { IsCpu: true };
+        MostThreads = isOnCpu ? Environment.ProcessorCount : 1;
+        Threads = isOnCpu ? ThreadsFor(experiment, tables) : 1;
         (_described, OwnFirstTable) = (tables.Described, tables.OwnFirstTable);
-        Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? [], .. isLbfgs ? NotesOfSteps() : []];
-
-        IEnumerable<string> NotesOfSteps()
-        {
-            if (Whitenings.NoteOfNoEffect(experiment) is { } note)
-                yield return note;
-            else if (Whitenings.IsAsked(experiment) && !Problem.Whitens)
-                yield return "problem.whiten has no effect on this sparse or wide table, whose columns lbfgs scales in any case";
-        }
-
-        Likelihood[] NodesOn(ILinearDevices? holders)
-        {
-            FitRows[] rows = [.. own.Select((node, k) => RowsOf(tables.Nodes[hasAll ? node : k], node, holders))];
-            // Test rows that every process has count at node 0.
-            FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? RowsOf(table, own[0], holders, isTest: true) : null;
-            return [.. rows.Select((training, k) => new Likelihood(Problem.Family, shape, training, k == 0 ? test : null))];
-        }
-
-        FitRows RowsOf(Table all, int node, ILinearDevices? holders, bool isTest = false)
-        {
-            FitRows kept = Columns.RowsOf(all);
-            LinearData data = new(all, Loss, outputs)
-            {
-                Columns = Columns.Kept,
-                Offsets = kept.Offsets,
-                Weights = kept.Weights,
-            };
-            IRowsOnDevice? copy = holders?.Hold(data, node);
-            // Rows that were held out at the own nodes change with these.
-            if (copy is IFreesRows && (hasAll || !isTest))
-                copy = _kept.Of(isTest ? "test rows" : "rows on the device", node, () => copy, rows => [(IFreesRows)rows]);
-            return kept with { Device = copy };
-        }
+        Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? [], .. NotesOfSteps(experiment)];
     }
 
     public Graph Graph { get; }
@@ -150,7 +117,7 @@ internal sealed class FitParts : IFitNodes
 
     public int Threads { get; }
 
-    public IReadOnlyList<string> Notes { get; private set; }
+    public IReadOnlyList<string> Notes { get; }
 
     /// <summary>Reads the data, and builds the nodes.</summary>
     /// <param name="experiment">The experiment.</param>
@@ -177,18 +144,10 @@ internal sealed class FitParts : IFitNodes
             // The centres of other columns would need all rows.
             bool needsRows = experiment.Problem is { Bias: true, Standardise: false };
             problem = problem with { Needs = needsRows ? RowNeeds.Rows : RowNeeds.None, Held = own };
-            return new(experiment, graph, own?.Order().ToArray(), problem.ReadTables(options.Reading), null);
+            return new(experiment, graph, own?.Order().ToArray(), problem.ReadTables(options.Reading));
         }
         problem = problem with { Standardise = problem.Standardise || StandardisesTerms(experiment) };
-        (PreparedTables tables, AllSums? all) = SiteProblem.Tables(problem, mine, options.Reading);
-        FitParts parts = new(experiment, graph, own, tables, all!);
-        if (problem.Test is not null)
-            parts.Notes =
-            [
-                .. parts.Notes,
-                "problem.test: a file is not measured where sites have their own data; use a share, or 'gossip score'",
-            ];
-        return parts;
+        return new(experiment, graph, own, SiteProblem.Tables(problem, mine, options.Reading));
     }
 
     /// <summary>Whether sites standardise the terms of a formula to centre them, since the sums of the columns do not give their means.</summary>
@@ -258,6 +217,53 @@ internal sealed class FitParts : IFitNodes
 
     private static bool IsUnpenalised(Experiment experiment) =>
         experiment.Problem is { L2: null or 0, Regulariser: null, Domain: null or AllSpace };
+
+    private int ThreadsFor(Experiment experiment, PreparedTables tables)
+    {
+        long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
+        return Math.Min(Own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers));
+    }
+
+    private string[] StrataOf(ProblemSettings problem)
+    {
+        IEnumerable<string?> strata = [HasSites ? ModelFormula.Site : problem.ClientColumn, .. problem.ParsedFormula?.Strata ?? []];
+        return [.. strata.OfType<string>().Distinct()];
+    }
+
+    private IEnumerable<string> NotesOfSteps(Experiment experiment)
+    {
+        if (experiment.Method is not LbfgsOptions)
+            yield break;
+        if (Whitenings.NoteOfNoEffect(experiment) is { } note)
+            yield return note;
+        else if (Whitenings.IsAsked(experiment) && !Problem.Whitens)
+            yield return "problem.whiten has no effect on this sparse or wide table, whose columns lbfgs scales in any case";
+    }
+
+    private Likelihood[] NodesOn(ILinearDevices? holders, PreparedTables tables)
+    {
+        bool hasAll = tables.Merge.HasAllRows;
+        FitRows[] rows = [.. Own.Select((node, k) => RowsOf(tables.Nodes[hasAll ? node : k], node))];
+        // Test rows that every process has count at node 0.
+        FitRows? test = tables.Test is { } table && (!hasAll || Own[0] == 0) ? RowsOf(table, Own[0], isTest: true) : null;
+        return [.. rows.Select((training, k) => new Likelihood(Problem.Family, Shape, training, k == 0 ? test : null))];
+
+        FitRows RowsOf(Table all, int node, bool isTest = false)
+        {
+            FitRows kept = Columns.RowsOf(all);
+            LinearData data = new(all, Loss, Shape.Outputs)
+            {
+                Columns = Columns.Kept,
+                Offsets = kept.Offsets,
+                Weights = kept.Weights,
+            };
+            IRowsOnDevice? copy = holders?.Hold(data, node);
+            // Rows that were held out at the own nodes change with these.
+            if (copy is IFreesRows && (hasAll || !isTest))
+                copy = _kept.Of(isTest ? "test rows" : "rows on the device", node, () => copy, held => [(IFreesRows)held]);
+            return kept with { Device = copy };
+        }
+    }
 
     /// <summary>Every row moves the gradient at a point other than 0.</summary>
     private string HashOf(Likelihood[] nodes)

@@ -56,7 +56,7 @@ internal sealed class ObjectiveNodes : IFitNodes
         options = options with { Advises = false };
         Problem problem = own is null
             ? ProgramProblems.Build(experiment, nodes, options)
-            : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants: false, options).ToProblem();
+            : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants: false, options);
         try
         {
             return new(experiment, graph, own ?? [.. Enumerable.Range(0, nodes)], problem);

@@ -121,13 +121,14 @@ internal sealed class GraphParts
         int nodes = graphs[0].Graph.Nodes;
         IReadOnlyList<int>? mine = own?.Invoke(nodes);
         options.Begin("reading the data");
-        LocalProblem? part = mine is null ? null : Problems.BuildFor(experiment, nodes, mine, setup: options);
-        Problem problem = part?.ToProblem() ?? EarlierTasks.Before(Problems.Build(experiment, nodes, options), experiment, options);
+        Problem problem = mine is null
+            ? EarlierTasks.Before(Problems.Build(experiment, nodes, options), experiment, options)
+            : Problems.BuildFor(experiment, nodes, mine, setup: options);
         try
         {
             if (mine is null && !options.OnlyPredicts)
                 experiment = SideWork.Limited(experiment, problem, experiment.Profile.LocalSteps);
-            return new(experiment, options, graphs, problem, mine) { RowsByNode = part?.RowsByNode };
+            return new(experiment, options, graphs, problem, mine) { RowsByNode = problem.RowsByNode };
         }
         catch
         {

@@ -5,6 +5,7 @@ using Gossip.Methods.Online;
 using Gossip.Methods.Online.Learners;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
@@ -47,11 +48,11 @@ internal static class FileDefaults
     /// <summary>The learner of live lines for the rows of a file.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="table">The rows that are here.</param>
-    /// <param name="all">The sums of all sites; null where all rows are here.</param>
+    /// <param name="merge">Gives the sums of all nodes.</param>
     /// <param name="start">The coefficients of the start; empty for none.</param>
     /// <param name="sites">The other processes; null where there are none.</param>
     /// <exception cref="InputException">A number is too large for that learner.</exception>
-    public static TableMethod LiveLearner(Experiment experiment, TableReader table, AllSums? all, double[] start, ISites? sites)
+    public static TableMethod LiveLearner(Experiment experiment, TableReader table, Merge merge, double[] start, ISites? sites)
     {
         RequireSmallNumbers(table.Table);
         StreamSettings stream = experiment.Problem.Stream!;
@@ -60,7 +61,8 @@ internal static class FileDefaults
         // A node that has not seen a target yet would pull its neighbours' intercepts towards 0.
         bool needsMean = isShared && experiment.Problem.Bias && stream.OfRows!.FollowsShifts;
         bool cannotDrift = stream is { Order: "random", LabelShiftPeriods: 0, FeatureRotation: 0 };
-        TableCoding coding = TableCodings.Of(table, isShared, isTurned: stream.FeatureRotation > 0, all, all is null ? null : sites, start);
+        ISites? asked = merge.Told is null ? null : sites;
+        TableCoding coding = TableCodings.Of(table, isShared, isTurned: stream.FeatureRotation > 0, merge, asked, start);
         return new()
         {
             Name = method.Name,

@@ -3,6 +3,7 @@ using Gossip.Experiments;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Problems;
 using Gossip.Objectives.Streams;
@@ -24,8 +25,8 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
     /// <summary>Whether the set-up asks the other processes. A lone member of a pool does so too, for those that come later.</summary>
     public bool AsksSites { get; private init; }
 
-    /// <summary>What the sites have told of their features; null where all rows are here, and with privacy.</summary>
-    public AllSums? All { get; private init; }
+    /// <summary>Gives the sums of all nodes' features.</summary>
+    public Merge Merge { get; private init; } = Merge.Alone;
 
     /// <summary>Reads the nodes' files; null where the stream has no file, or one file that is split.</summary>
     public static NodeTables? Read(Experiment experiment, Graph? graph, SetupOptions setup)
@@ -46,13 +47,14 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
             return Of(options.ReadTables(setup.Reading), options, [.. Enumerable.Range(0, graph.Nodes)], null);
         if (experiment is { Privacy: not null, Stop.Rounds: null })
             throw experiment.Refusal("stop.rounds", "a number: with privacy, sites do not tell each other how many rows they have");
-        (PreparedTables tables, AllSums? all) = SiteProblem.Tables(options, mine, setup.Reading);
+        PreparedTables tables = SiteProblem.Tables(options, mine, setup.Reading);
+        TableSums? all = tables.Merge.Told;
         // The learner of live lines needs the sums of its features. Sites tell those of terms and sparse columns only on request.
         bool areUntold = tables.Features.Matrix is not null || (all is { OmitsZeros: true } && tables.Nodes[0].Sparse is null);
         bool lacksSums = areUntold && !options.Standardise && LiveDefaults.LearnsFile(experiment);
-        AllSums? ofFeatures = lacksSums ? SiteProblem.SumsOfTerms(options, tables.Nodes, setup.Sites!.Own) : tables.Sums;
-        NodeTables own = Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.Nodes);
-        return own with { All = ofFeatures, AsksSites = own.IsPart || setup.Sites.NodesMove };
+        TableSums? ofFeatures = lacksSums ? SiteProblem.SumsOfTerms(options, tables.Nodes, setup.Sites!.Own) : all;
+        NodeTables own = Of(tables, options, setup.Sites!.Own, all?.Rows * graph.Nodes / all?.RowsByNode?.Count);
+        return own with { Merge = tables.Merge with { Told = ofFeatures }, AsksSites = own.IsPart || setup.Sites.NodesMove };
     }
 
     /// <summary>How the files of a stream are read and prepared.</summary>

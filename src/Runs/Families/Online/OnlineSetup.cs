@@ -68,7 +68,8 @@ internal sealed class OnlineSetup : Setup
         _model = ModelStart.Of(experiment);
         Start = StartOf(experiment, _model);
         if (table is not null) _model?.RequireTexts(table.Features);
-        if (LiveDefaults.LearnsFile(experiment)) Method = FileDefaults.LiveLearner(experiment, table!, tables?.All, Start, sites);
+        if (LiveDefaults.LearnsFile(experiment))
+            Method = FileDefaults.LiveLearner(experiment, table!, tables?.Merge ?? Merge.Alone, Start, sites);
         if (Method is GrowingMethod growing && account is null && table is not null)
             Method = FileDefaults.Fitted(growing, experiment, table);
         if (Method is GrowingMethod box) FileDefaults.Record(box, experiment.Source.Derived);

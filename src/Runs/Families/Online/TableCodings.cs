@@ -1,5 +1,6 @@
 using Gossip.Methods.Online;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
@@ -20,16 +21,16 @@ internal static class TableCodings
     /// <param name="table">The rows that are here.</param>
     /// <param name="isShared">Whether the learner has neighbours.</param>
     /// <param name="isTurned">Whether a rotation mixes the columns, which makes numbers of them all.</param>
-    /// <param name="all">The sums of all sites' features; null where all rows are here.</param>
+    /// <param name="merge">Gives the sums of all nodes' features.</param>
     /// <param name="sites">The processes that have the other rows; null where all rows are here.</param>
     /// <param name="start">The coefficients of the start; empty for none.</param>
-    public static TableCoding Of(TableReader table, bool isShared, bool isTurned, AllSums? all, ISites? sites, double[] start)
+    public static TableCoding Of(TableReader table, bool isShared, bool isTurned, Merge merge, ISites? sites, double[] start)
     {
         FeatureMap map = table.Features;
         bool isSparseFile = table.Table.Sparse is not null && map.Categories.Count + map.Fills.Count == 0;
         if (isSparseFile)
             return isShared ? OfSharedSparseFile(table, sites) : OfSparseFile(table);
-        (double Mean, double Deviation)[] moments = isShared ? [.. MomentsOf(table, all)] : [];
+        (double Mean, double Deviation)[] moments = isShared ? [.. MomentsOf(table, merge)] : [];
         CodedColumn[] columns = isShared
             ? [.. moments.Select(each => InFixedUnits(each, map.HasBias))]
             : [.. map.Columns.Select(_ => new CodedColumn(ColumnKind.Number, 0, 1))];
@@ -101,14 +102,9 @@ internal static class TableCodings
     }
 
     /// <summary>The mean and the deviation of each prepared column, over the rows of all nodes.</summary>
-    private static IEnumerable<(double Mean, double Deviation)> MomentsOf(TableReader table, AllSums? all)
+    private static IEnumerable<(double Mean, double Deviation)> MomentsOf(TableReader table, Merge merge)
     {
-        FeatureMap map = table.Features;
-        if (all is null)
-            return FeatureSums.Of(table.Table).Take(map.Columns.Count).Select(sums => (sums.Mean, Math.Sqrt(sums.Squares / sums.Count)));
-        Standardisation ofFile = all.Standard(map, scale: 1);
-        return ofFile.Factors.Select(
-            (factor, k) => ((ofFile.Means[k] - map.Shifts[k]) * map.Factors[k], factor == 0 ? 0 : map.Factors[k] / factor)
-        );
+        FeatureSums sums = merge.OfPrepared([table.Table], table.Features);
+        return Enumerable.Range(0, table.Features.Columns.Count).Select(k => (sums[k].Mean, sums.DeviationOf(k)));
     }
 }

@@ -1,7 +1,6 @@
 using Gossip.Experiments;
 using Gossip.Objectives;
 using Gossip.Objectives.Privacy;
-using Gossip.Objectives.Problems;
 
 namespace Gossip.Runs.Features.Privacy;
 
@@ -13,10 +12,6 @@ internal static class PublicCurvature
     /// <summary>The same problem with public step sizes, where the noise is secret. Its own μ and L remain for reports and the optimum.</summary>
     public static Problem For(Experiment experiment, Problem problem) =>
         experiment.HasSecretNoise ? problem.WithCurvature(Of(experiment, problem.Objectives)) : problem;
-
-    /// <summary>The same part of a problem with public step sizes, where the noise is secret.</summary>
-    public static LocalProblem For(Experiment experiment, LocalProblem problem) =>
-        experiment.HasSecretNoise ? problem with { Curvature = Of(experiment, problem.Objectives) } : problem;
 
     /// <summary>
     /// A stand-in for the smoothness of a loss of rows whose features have about the size 1, so that a row has the length √d.

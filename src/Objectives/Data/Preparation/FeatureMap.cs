@@ -52,7 +52,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>What has made <see cref="Columns"/> of the file's columns, where a formula has; else null.</summary>
     internal ModelMatrix? Matrix { get; init; }
 
-    /// <summary>Where <see cref="Columns"/> are the numbers of slots of a <see cref="FeatureHash"/>, its bits; else null.</summary>
+    /// <summary>Where <see cref="Columns"/> are the numbers of slots of a hash, its bits; else null.</summary>
     internal int? HashBits { get; init; }
 
     /// <summary>Whether names and texts are hashed with composed accents, and not as they are written.</summary>
@@ -70,7 +70,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>How many features a model is given.</summary>
     public int Width => PlainWidth * (1 + Gates.Count);
 
-    /// <summary>The directions of <see cref="Models.Gates"/>, each with a number for every column and for the bias. Their features stand before the bias.</summary>
+    /// <summary>The direction of each gate, with a number for every column and the bias. Gated features stand before the bias.</summary>
     public IReadOnlyList<double[]> Gates { get; init; } = [];
 
     /// <summary>All features but the bias, each with the column or the gate that it comes from.</summary>
@@ -104,13 +104,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>Rows of a file as the model is given them; targets stay as they are.</summary>
     public Table Prepare(Table rows)
     {
-        if (rows.Sparse is not null && rows.Take([.. Enumerable.Range(0, rows.Rows)]) is var copy && SparseScaling.TryApply(copy, Shifts, Factors)) return Widen(copy);
-        Table prepared = rows.With(Columns, 0);
-        for (int r = 0; r < prepared.Rows; r++)
-        {
-            Span<double> row = prepared[r];
-            for (int k = 0; k < Columns.Count; k++) row[k] = (row[k] - Shifts[k]) * Factors[k];
-        }
+        Standardisation standard = new(Shifts as double[] ?? [.. Shifts], Factors as double[] ?? [.. Factors]);
+        Table prepared = standard.KeepsZerosOf(rows) ? rows.Take([.. Enumerable.Range(0, rows.Rows)]) : rows.With(Columns, 0);
+        standard.Apply(prepared);
         return Widen(prepared);
     }
 
@@ -128,25 +124,19 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>Appends gated features and the bias, where there are any.</summary>
     internal Table Widen(Table rows)
     {
-        if (Gates.Count > 0) rows = Models.Gates.Apply(this, rows);
-        return HasBias ? Preparation.WithBias(rows) : rows;
+        if (Gates.Count > 0) rows = Data.Preparation.Gates.Apply(this, rows);
+        if (!HasBias) return rows;
+        return rows.Sparse is { } sparse
+            ? rows.With(new NamesWithLast(rows.Columns, "bias"), sparse.WithColumn(1))
+            : rows.Extended([.. rows.Columns, "bias"], 1);
     }
 
-    /// <summary>What was done to some tables: divided by <paramref name="scale"/>, standardised, given a bias.</summary>
-    /// <param name="like">One of the tables as it was read.</param>
-    /// <param name="scale">What all features were divided by.</param>
-    /// <param name="standard">The means that were subtracted then, and the factors; null where there were none.</param>
-    /// <param name="hasBias">Whether a feature that is always 1 was appended.</param>
-    /// <param name="classes">The labels of the classes.</param>
-    internal static FeatureMap Of(Table like, double scale, Standardisation? standard, bool hasBias, IReadOnlyList<string> classes)
-    {
-        FeatureMap plain = new(like.Columns, like.TargetNames, new double[like.Width], [.. Enumerable.Repeat(1 / scale, like.Width)], hasBias, classes);
-        return standard is null ? plain : plain.With(standard, scale);
-    }
-
-    /// <summary>The same with features that were standardised after they had been divided by <paramref name="scale"/>.</summary>
-    internal FeatureMap With(Standardisation standard, double scale) =>
-        this with { Shifts = [.. standard.Means.Select(mean => mean * scale)], Factors = [.. standard.Factors.Select(factor => factor / scale)] };
+    /// <summary>The names of a table's features and targets, and the texts of its indicators. The map has no shifts and factors.</summary>
+    internal static FeatureMap Of(Table like, IReadOnlyDictionary<string, IReadOnlyList<string>>? categories = null) =>
+        new(like.Columns, like.TargetNames, [], [], false, [])
+        {
+            Categories = categories ?? new Dictionary<string, IReadOnlyList<string>>(),
+        };
 
     /// <summary>The labels of so many classes that are numbers.</summary>
     public static IReadOnlyList<string> Names(Labels labels, int classes) => labels switch

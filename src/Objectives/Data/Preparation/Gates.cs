@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Objectives.Models;
 
-namespace Gossip.Objectives.Models;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>
 /// Gated features: a row a gets a copy a·1[aᵀg ≥ 0] for each gate g. A linear model of them is a two-layer network of gated ReLUs,

@@ -1,8 +1,7 @@
 using System.Globalization;
-using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives.Problems;
+namespace Gossip.Objectives.Data.Preparation;
 
 /// <summary>
 /// What an intercept needs to know of the targets: the means of numbers, or the counts of classes. These sums travel apart from those of
@@ -22,17 +21,6 @@ internal static class TargetSums
         KeyValuePair<double, int>[] counts = [.. table.Targets.CountBy(label => label).OrderBy(count => count.Key)];
         bool areLabels = counts.Length <= ClassLabels.MostClasses && counts.All(count => double.IsInteger(count.Key));
         return areLabels ? counts.ToDictionary(count => NameOf(table, count.Key), count => new ColumnSums(count.Value, 0, 0, null)) : [];
-    }
-
-    /// <summary>The sums of the rows of several nodes; null where no node has any.</summary>
-    public static Dictionary<string, ColumnSums>? Together(IEnumerable<IReadOnlyDictionary<string, ColumnSums>?> nodes)
-    {
-        Dictionary<string, ColumnSums> total = nodes
-            .OfType<IReadOnlyDictionary<string, ColumnSums>>()
-            .SelectMany(sums => sums)
-            .GroupBy(each => each.Key, each => each.Value)
-            .ToDictionary(same => same.Key, same => same.Aggregate((sums, more) => sums.With(more)));
-        return total.Count > 0 ? total : null;
     }
 
     /// <summary>The mean of each target; empty where the sums have none.</summary>
