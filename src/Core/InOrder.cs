@@ -1,6 +1,9 @@
 namespace Gossip.Core;
 
-/// <summary>Sums from the first term to the last, for vectors without padding. Their bits do not depend on the processor.</summary>
+/// <summary>
+/// Sums from the first term to the last. Stored fingerprints hash optima that were found in this order, and short vectors need no
+/// registers. Long vectors are faster with <see cref="Reals"/>.
+/// </summary>
 internal static class InOrder
 {
     /// <summary>Σ aₖbₖ over the length of <paramref name="a"/>.</summary>

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using Gossip.Core;
 
 namespace Gossip.Methods;
 
@@ -56,14 +57,8 @@ public static class Vectors
         return Math.Sqrt(Sum(sum));
     }
 
-    /// <summary>⟨x, y⟩.</summary>
-    public static double Dot(ReadOnlySpan<double> x, ReadOnlySpan<double> y)
-    {
-        ReadOnlySpan<Vector512<double>> left = Of(x), right = Of(y);
-        Vector512<double> sum = default;
-        for (int k = 0; k < left.Length; k++) sum = Vector512.FusedMultiplyAdd(left[k], right[k], sum);
-        return Sum(sum);
-    }
+    /// <summary>⟨x, y⟩ over the length of x. These vectors need no padding.</summary>
+    public static double Dot(ReadOnlySpan<double> x, ReadOnlySpan<double> y) => Reals.Dot(x, y);
 
     /// <summary>|x − y|².</summary>
     public static double SquaredDistance(ReadOnlySpan<double> x, ReadOnlySpan<double> y)

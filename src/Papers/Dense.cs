@@ -1,18 +1,12 @@
+using Gossip.Methods;
+
 namespace Gossip.Papers;
 
 /// <summary>Sums over vectors of any length.</summary>
 internal static class Dense
 {
-    /// <summary>aᵀb, over the length of a.</summary>
-    public static double Dot(ReadOnlySpan<double> a, ReadOnlySpan<double> b)
-    {
-        double sum = 0;
-        for (int k = 0; k < a.Length; k++) sum += a[k] * b[k];
-        return sum;
-    }
-
     /// <summary>|a|.</summary>
-    public static double Length(ReadOnlySpan<double> a) => Math.Sqrt(Dot(a, a));
+    public static double Length(ReadOnlySpan<double> a) => Math.Sqrt(Vectors.Dot(a, a));
 
     /// <summary>y ← y + scale·a, over the length of a.</summary>
     public static void Add(double scale, ReadOnlySpan<double> a, Span<double> y)

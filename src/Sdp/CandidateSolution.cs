@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 using Gossip.Sdp.FirstOrder;
 using Gossip.Sdp.InteriorPoint;
@@ -83,12 +84,12 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
     }
 
     /// <summary>Σ c_e λ_e.</summary>
-    public static double Cost(RateProgram program, RatedGraph rated) => DenseKernels.Dot(program.Costs.AsSpan(), rated.Rates.AsSpan());
+    public static double Cost(RateProgram program, RatedGraph rated) => Reals.Dot(program.Costs.AsSpan(), rated.Rates.AsSpan());
 
     /// <summary>The largest factor that total, caps and budgets leave room for.</summary>
     public static double Room(RateProgram program, double[] rates)
     {
-        double room = 1 / DenseKernels.Dot(program.Costs.AsSpan(), rates);
+        double room = 1 / Reals.Dot(program.Costs.AsSpan(), rates);
         for (int e = 0; e < rates.Length; e++)
             if (rates[e] > 0) room = Math.Min(room, program.Caps[e] / rates[e]);
         double[] load = Load.Of(new(program.Graph, [.. rates]));

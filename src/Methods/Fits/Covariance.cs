@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Methods.Fits;
 
 /// <summary>The covariance of fitted parameters: τH⁻¹, or the sandwich H⁻¹MH⁻¹.</summary>

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Methods.Fits;
 
 /// <summary>The last steps s and changes y of the gradient, which stand for an inverse Hessian (Nocedal, 1980).</summary>

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Gossip.Core;
 using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Methods.Fits;

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Objectives.Likelihoods;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;

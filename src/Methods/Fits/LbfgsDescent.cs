@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Methods.Fits;

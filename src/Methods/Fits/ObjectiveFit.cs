@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Objectives.Likelihoods;
 

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Methods.Fits;
 
 /// <summary>

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Gossip.Core;
 
 namespace Gossip.Methods.Fits;
 

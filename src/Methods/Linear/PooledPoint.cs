@@ -30,10 +30,10 @@ internal sealed record PooledPoint(
     public bool IsFinite => double.IsFinite(Spread);
 
     /// <summary>|v|.</summary>
-    public static double LengthOf(ReadOnlyMemory<double> v) => Math.Sqrt(Dot(v.Span, v.Span));
+    public static double LengthOf(ReadOnlyMemory<double> v) => Reals.Norm(v.Span);
 
     /// <summary>⟨∇F, v⟩.</summary>
-    public double SlopeAlong(ReadOnlyMemory<double> v) => Dot(Gradient.Span, v.Span);
+    public double SlopeAlong(ReadOnlyMemory<double> v) => Reals.Dot(Gradient.Span, v.Span);
 
     /// <summary>⟨∇F, end − start⟩.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -59,14 +59,6 @@ internal sealed record PooledPoint(
         for (int c = RestOf(X.Length); c < X.Length; c++)
             sum += (X.Span[c] - other.X.Span[c]) * (X.Span[c] - other.X.Span[c]);
         return Math.Sqrt(sum);
-    }
-
-    private static double Dot(ReadOnlySpan<double> x, ReadOnlySpan<double> y)
-    {
-        double sum = Vectors.Dot(x, y);
-        for (int c = RestOf(x.Length); c < x.Length; c++)
-            sum += x[c] * y[c];
-        return sum;
     }
 
     /// <summary>The first place after the whole registers.</summary>

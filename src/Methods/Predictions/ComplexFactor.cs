@@ -1,4 +1,5 @@
 using System.Numerics;
+using Gossip.Core;
 
 namespace Gossip.Methods.Predictions;
 
@@ -52,8 +53,8 @@ internal sealed class ComplexFactor
         void Take(int row, int from, int to)
         {
             ReadOnlySpan<double> r = _real[row].AsSpan(from..to), i = _imaginary[row].AsSpan(from..to), x = real.AsSpan(from..to), y = imaginary.AsSpan(from..to);
-            real[row] -= Spans.Dot(r, x) - Spans.Dot(i, y);
-            imaginary[row] -= Spans.Dot(r, y) + Spans.Dot(i, x);
+            real[row] -= Reals.Dot(r, x) - Reals.Dot(i, y);
+            imaginary[row] -= Reals.Dot(r, y) + Reals.Dot(i, x);
         }
     }
 

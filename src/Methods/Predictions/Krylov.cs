@@ -1,4 +1,5 @@
 using System.Numerics;
+using Gossip.Core;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
 
@@ -38,7 +39,7 @@ internal sealed class Krylov
     /// <param name="products">Products that may be spent.</param>
     public Ritz First(Span<double> start, Func<Complex, double> rank, Func<Complex, double> tolerance, int products)
     {
-        double length = Spans.Norm(start);
+        double length = Reals.Norm(start);
         if (!(length > 0)) return new(Complex.Zero, 0, 0);
         Spans.Divide(start, length, _basis[0]);
         _projected.Clear();
@@ -72,15 +73,15 @@ internal sealed class Krylov
     {
         double[] next = _basis[j + 1];
         _map(_basis[j], next);
-        double size = Spans.Norm(next);
+        double size = Reals.Norm(next);
         for (int pass = 0; pass < 2; pass++)
             for (int i = 0; i <= j; i++)
             {
-                double share = Spans.Dot(_basis[i], next);
+                double share = Reals.Dot(_basis[i], next);
                 _projected[i, j] += share;
                 Spans.Add(-share, _basis[i], next);
             }
-        double left = Spans.Norm(next);
+        double left = Reals.Norm(next);
         _projected[j + 1, j] = left;
         if (!(left > 1e-13 * size)) return false;
         Spans.Divide(next, left, next);

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using MathNet.Numerics.Providers.LinearAlgebra;
 
 namespace Gossip.Objectives.Formulas;
@@ -65,14 +66,12 @@ internal sealed class NaturalSpline
     private static double[] NormalOf(double[] vector, int k)
     {
         Array.Clear(vector, 0, k);
-        vector[k] += (vector[k] < 0 ? -1 : 1) * Math.Sqrt(Dot(vector, vector));
-        double length = Math.Sqrt(Dot(vector, vector));
+        vector[k] += (vector[k] < 0 ? -1 : 1) * Math.Sqrt(InOrder.Dot(vector, vector));
+        double length = Math.Sqrt(InOrder.Dot(vector, vector));
         return Array.ConvertAll(vector, each => each / length);
     }
 
-    private static void Reflect(double[] vector, double[] normal) => Add(-2 * Dot(normal, vector), normal, vector);
-
-    private static double Dot(double[] a, double[] b) => LinearAlgebraControl.Provider.DotProduct(a, b);
+    private static void Reflect(double[] vector, double[] normal) => Add(-2 * InOrder.Dot(normal, vector), normal, vector);
 
     private static void Add(double factor, double[] x, double[] to) =>
         LinearAlgebraControl.Provider.AddVectorToScaledVector(to, factor, x, to);

@@ -74,7 +74,7 @@ internal static unsafe class Gram
         var products = new AlignedMatrix(a.Rows, a.Rows, brief: true);
         for (int i = 0; i < a.Rows; i++)
             for (int j = 0; j <= i; j++)
-                products.Row(i)[j] = products.Row(j)[i] = Lanes.Dot(a.Row(i), a.Row(j), Core.Padding.Of(a.Columns));
+                products.Row(i)[j] = products.Row(j)[i] = Reals.Dot(a[i], a[j]);
         return products;
     }
 

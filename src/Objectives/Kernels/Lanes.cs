@@ -25,16 +25,6 @@ internal static class Lanes
         return Quarters(Quarters(Pairs(a, b), Pairs(c, d)), Quarters(Pairs(e, f), Pairs(g, h)));
     }
 
-    /// <summary>Σ aₖbₖ over whole registers; <paramref name="length"/> is a multiple of eight.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static unsafe double Dot(double* a, double* b, int length)
-    {
-        Vector512<double> sum = Vector512<double>.Zero;
-        for (int k = 0; k < length; k += 8)
-            sum = Vector512.FusedMultiplyAdd(Vector512.Load(a + k), Vector512.Load(b + k), sum);
-        return Sum(sum);
-    }
-
     /// <summary>a₀+a₁, b₀+b₁, a₂+a₃, b₂+b₃, …</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector512<double> Pairs(Vector512<double> a, Vector512<double> b) =>

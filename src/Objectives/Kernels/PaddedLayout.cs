@@ -7,9 +7,6 @@ namespace Gossip.Objectives.Kernels;
 /// <summary>The padded-vector contract of <see cref="IObjective"/>, checked once at the edge because kernels read whole registers.</summary>
 internal static unsafe class PaddedLayout
 {
-    /// <summary>⟨a, b⟩, entry by entry.</summary>
-    public static double Dot(ReadOnlySpan<double> a, ReadOnlySpan<double> b) => InOrder.Dot(a, b);
-
     /// <summary>The padded length of a vector of d numbers.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static int Check(int d, ReadOnlySpan<double> x)

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>
@@ -56,7 +58,7 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
         double[] t = new double[_design.Rows + Block];
         for (int first = 0; first < _design.Rows; first += Block)
             _design.Predict(first, 1, padded, t.AsSpan(first, Block));
-        ScoreProducts.Add(1, rows.Offsets, t);
+        Reals.Add(1, rows.Offsets, t);
         return t;
     }
 
@@ -142,9 +144,9 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
             Tie tie = _ties[time];
             if (k == 0)
                 atTimes[time] = (new double[width], new double[width], new double[width]);
-            ScoreProducts.Add(1.0 / tie.Events, m, atTimes[time].Mean);
-            ScoreProducts.Add(tie.Weight / tie.Sum(k), m, atTimes[time].Drift);
-            ScoreProducts.Add(tie.Gone(k) * tie.Weight / tie.Sum(k), m, atTimes[time].Gone);
+            Reals.Add(1.0 / tie.Events, m, atTimes[time].Mean);
+            Reals.Add(tie.Weight / tie.Sum(k), m, atTimes[time].Drift);
+            Reals.Add(tie.Gone(k) * tie.Weight / tie.Sum(k), m, atTimes[time].Gone);
         }
 
         Func<int, double[]> featuresOf = RelativeFeatures();
@@ -153,16 +155,16 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
         for (int time = _ties.Length - 1; time >= 0; time--)
         {
             if (atTimes.TryGetValue(time, out (double[] Mean, double[] Drift, double[] Gone) now))
-                ScoreProducts.Add(1, now.Drift, drift);
+                Reals.Add(1, now.Drift, drift);
             foreach (int row in _sets[time])
             {
                 Array.Clear(score);
-                ScoreProducts.Add((IsEvent(row) ? WeightOf(row) : 0) - expected[row], featuresOf(row), score);
-                ScoreProducts.Add(_risks[row], drift, score);
+                Reals.Add((IsEvent(row) ? WeightOf(row) : 0) - expected[row], featuresOf(row), score);
+                Reals.Add(_risks[row], drift, score);
                 if (IsEvent(row))
                 {
-                    ScoreProducts.Add(-WeightOf(row), now.Mean, score);
-                    ScoreProducts.Add(-_risks[row], now.Gone, score);
+                    Reals.Add(-WeightOf(row), now.Mean, score);
+                    Reals.Add(-_risks[row], now.Gone, score);
                 }
                 meat.AddScore(row, score);
             }
@@ -189,9 +191,9 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
             foreach (int row in _sets[time])
             {
                 double[] a = featuresOf(row);
-                ScoreProducts.Add(_risks[row], a, atRisk);
+                Reals.Add(_risks[row], a, atRisk);
                 if (IsEvent(row))
-                    ScoreProducts.Add(_risks[row], a, ofEvents);
+                    Reals.Add(_risks[row], a, ofEvents);
             }
             Tie tie = _ties[time];
             for (int k = 0; k < tie.Events; k++)
@@ -216,7 +218,7 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
             if (longest != _sets.LongestBeside(row))
                 _design.CopyRow(longest = _sets.LongestBeside(row), origin);
             _design.CopyRow(row, a);
-            ScoreProducts.Add(-1, origin, a);
+            Reals.Add(-1, origin, a);
             return a;
         };
     }

@@ -40,9 +40,9 @@ internal static class BatchNoise
     private static double Uphill(double h, double ascent) => h * (1 + ascent * h);
 
     /// <summary>The greatest eigenvalue of H^(−½)(a·H² + b·mean H_r²)H^(−½). Outputs have a problem each, and all the same one.</summary>
-    private static unsafe double Greatest(IRowHessians f, double a, double b, double ascent)
+    private static double Greatest(IRowHessians f, double a, double b, double ascent)
     {
-        int d = f.Width, length = Padding.Of(d);
+        int d = f.Width;
         double l2 = Uphill(f.L2, ascent);
         double[] once = new double[f.Rows], twice = new double[f.Rows];
         for (int r = 0; r < f.Rows; r++)
@@ -63,25 +63,23 @@ internal static class BatchNoise
         for (int i = 0; i < d; i++)
             for (int j = 0; j <= i; j++)
             {
-                double rest = h[i][j] + (i == j ? 1e-10 * trace : 0) - Lanes.Dot(root.Row(i), root.Row(j), length);
+                double rest = h[i][j] + (i == j ? 1e-10 * trace : 0) - Reals.Dot(root[i][..j], root[j]);
                 root[i][j] = i == j ? Math.Sqrt(rest) : rest / root[j][j];
             }
-        AlignedMatrix both = new(2, d, brief: true);
+        double[] z = new double[d], hz = new double[d];
         return ExtremeEigenvalues.Greatest(d, (from, to) =>
         {
-            double* z = both.Row(0), hz = both.Row(1);
-            for (int i = 0; i < d; i++) z[i] = from[i];
+            from.CopyTo(z);
             for (int i = d - 1; i >= 0; i--)
             {
-                z[i] /= root.Row(i)[i];
-                for (int j = 0; j < i; j++) z[j] -= root.Row(i)[j] * z[i];
+                z[i] /= root[i][i];
+                Reals.Add(-z[i], root[i][..i], z);
             }
-            for (int i = 0; i < d; i++) hz[i] = Lanes.Dot(h.Row(i), z, length);
-            new Span<double>(to, length).Clear();
+            for (int i = 0; i < d; i++) hz[i] = Reals.Dot(h[i], z);
             for (int i = 0; i < d; i++)
             {
-                double product = a * Lanes.Dot(h.Row(i), hz, length) + b * Lanes.Dot(squares.Row(i), z, length);
-                to[i] = (product - Lanes.Dot(root.Row(i), to, length)) / root.Row(i)[i];
+                double product = a * Reals.Dot(h[i], hz) + b * Reals.Dot(squares[i], z);
+                to[i] = (product - Reals.Dot(root[i][..i], to)) / root[i][i];
             }
         });
     }

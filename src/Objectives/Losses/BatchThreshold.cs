@@ -48,19 +48,19 @@ internal static unsafe class BatchThreshold
     /// <summary>next ← C⁻¹DS, of length 1; the quotient ⟨S, DS⟩/⟨S, CS⟩.</summary>
     private static double Turn(AlignedMatrix u, int outputs, double[] w, double l2, double p, AlignedMatrix s, AlignedMatrix next)
     {
-        int d = w.Length, length = Padding.Of(d), rows = u.Rows / outputs;
+        int d = w.Length, rows = u.Rows / outputs;
         AlignedMatrix su = new(outputs, d, brief: true), ue = new(1, d, brief: true);
         for (int i = 0; i < d; i++)
             for (int j = 0; j < d; j++) next[i][j] = ((1 - p) * w[i] * w[j] + p * l2 * (w[i] + w[j] - l2)) * s[i][j];
         for (int r = 0; r < u.Rows; r += outputs)
         {
             for (int c = 0; c < outputs; c++)
-                for (int i = 0; i < d; i++) su.Row(c)[i] = Lanes.Dot(s.Row(i), u.Row(r + c), length);
+                for (int i = 0; i < d; i++) su.Row(c)[i] = Reals.Dot(s[i], u[r + c]);
             for (int c = 0; c < outputs; c++)
             {
                 // Σ_e (u_cᵀSu_e) u_e, and then u_c times it
                 ue[0].Clear();
-                for (int e = 0; e < outputs; e++) Gram.AddScaled(p / rows * Lanes.Dot(su.Row(e), u.Row(r + c), length), u.Row(r + e), ue.Row(0), 0, d);
+                for (int e = 0; e < outputs; e++) Gram.AddScaled(p / rows * Reals.Dot(su[e], u[r + c]), u.Row(r + e), ue.Row(0), 0, d);
                 for (int i = 0; i < d; i++) Gram.AddScaled(u.Row(r + c)[i], ue.Row(0), next.Row(i), 0, d);
             }
         }

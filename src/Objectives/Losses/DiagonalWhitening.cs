@@ -1,5 +1,5 @@
+using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
 
@@ -76,7 +76,7 @@ internal sealed class DiagonalWhitening : Whitening
         for (int k = 0; k < Outputs; k++)
         {
             Span<double> output = x.Slice(k * Width, Width);
-            output[^1] += PaddedLayout.Dot(Shifts, output);
+            output[^1] += InOrder.Dot(Shifts, output);
             for (int j = 0; j < Width; j++)
                 output[j] *= Math.Sqrt(SquaredScales[j]);
         }
@@ -89,6 +89,6 @@ internal sealed class DiagonalWhitening : Whitening
         double last = g[Width - 1];
         for (int j = 0; j < Width; j++)
             g[j] = (g[j] - Shifts[j] * last) / SquaredScales[j];
-        g[Width - 1] -= PaddedLayout.Dot(Shifts, g[..Width]);
+        g[Width - 1] -= InOrder.Dot(Shifts, g[..Width]);
     }
 }

@@ -178,7 +178,7 @@ internal sealed unsafe class FullWhitening : Whitening
         fixed (double* m = column)
         {
             AddProducts(i, 1, m, row);
-            rest = diagonal - Lanes.Dot(m, row, Padding.Of(i));
+            rest = diagonal - Reals.Dot(new(m, Padding.Of(i)), new(row, Padding.Of(i)));
         }
         row[i] = -1;
         double scale = -1 / Math.Sqrt(Math.Max(rest, least));

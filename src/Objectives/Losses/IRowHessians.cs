@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
@@ -21,7 +22,7 @@ internal interface IRowHessians : IFiniteSum, ITwiceDifferentiable
     long NumbersRead => ((long)Rows + 1) * Dimension;
 
     /// <summary>|aᵣ|².</summary>
-    double SquareOf(int row) => PaddedLayout.Dot(Features![row], Features[row]);
+    double SquareOf(int row) => InOrder.Dot(Features![row], Features[row]);
 
     /// <summary>Writes aᵣ with its zeros.</summary>
     void CopyRow(int row, Span<double> to) => Features![row].CopyTo(to);

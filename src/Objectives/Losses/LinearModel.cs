@@ -171,7 +171,7 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
         for (int k = 0; k < Dimension; k++) result[k] += scale * L2 * v[k];
         if (IsQuadratic && (_gramOfProducts ??= KnownGram) is { } gram)
         {
-            for (int k = 0; k < Dimension; k++) result[k] += scale / Rows * _link.MaxCurvature * PaddedLayout.Dot(gram[k], v);
+            for (int k = 0; k < Dimension; k++) result[k] += scale / Rows * _link.MaxCurvature * InOrder.Dot(gram[k], v);
             return;
         }
         for (int r = 0; r < Rows; r++)
@@ -210,10 +210,10 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
     {
         int length = PaddedLayout.Check(Dimension, x);
         AlignedMatrix a = A;
-        double t;
-        fixed (double* from = x) t = Lanes.Dot(a.Row(row), from, length);
+        Vector512<double> t = default;
+        for (int k = 0; k < length; k += 8) t = Vector512.FusedMultiplyAdd(Vector512.Load(a.Row(row) + k), Vector512.Create(x[k..]), t);
         GC.KeepAlive(a);
-        return t;
+        return Lanes.Sum(t);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
 
@@ -43,7 +42,7 @@ internal sealed record Pooling(double MeanWeight, double L2, FreeIntercepts Free
 
     /// <summary>Turns a node's loss at x, which is padded, into that of its pooled objective.</summary>
     public double Correct(ReadOnlySpan<double> x, double value) =>
-        MeanWeight == 1 ? value : OfLoss * value + (OfPenalties - OfLoss) * (L2 / 2 * PaddedLayout.Dot(x, x) - Free.Penalty(x));
+        MeanWeight == 1 ? value : OfLoss * value + (OfPenalties - OfLoss) * (L2 / 2 * InOrder.Dot(x, x) - Free.Penalty(x));
 
     /// <summary>What becomes of a lower or upper bound on the nodes' curvature, such as μ or L.</summary>
     public double Bound(double curvature) =>

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
+using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Kernels;
 
@@ -64,15 +65,15 @@ internal static unsafe class SparseKernels
     /// </summary>
     public static double GreatestOfGram(this SparseRows a)
     {
-        double trace = PaddedLayout.Dot(a.Values, a.Values);
+        double trace = InOrder.Dot(a.Values, a.Values);
         if (!double.IsFinite(trace))
             return double.NaN;
         double[] sum = ArrayPool<double>.Shared.Rent(a.Width);
-        double greatest = ShortLanczos.Greatest(a.Rows, Multiply);
+        double greatest = ExtremeEigenvalues.RoughlyGreatest(a.Rows, Multiply);
         ArrayPool<double>.Shared.Return(sum);
         return Math.Min(trace, greatest);
 
-        void Multiply(double[] v, double[] product)
+        void Multiply(ReadOnlySpan<double> v, Span<double> product)
         {
             Array.Clear(sum, 0, a.Width);
             for (int r = 0; r < a.Rows; r++)

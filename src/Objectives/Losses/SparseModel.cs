@@ -52,7 +52,7 @@ internal abstract unsafe class SparseModel : IRowHessians, IClippedRows, IRowLos
     protected double[] Targets { get; }
 
     /// <summary>f(x), from the loss of each row.</summary>
-    protected double ValueOf(double[] losses, ReadOnlySpan<double> x) => losses.Sum() / Rows + L2 / 2 * PaddedLayout.Dot(x[..Dimension], x);
+    protected double ValueOf(double[] losses, ReadOnlySpan<double> x) => losses.Sum() / Rows + L2 / 2 * InOrder.Dot(x[..Dimension], x);
 
     public double SquareOf(int row) => A.SquareOf(row);
 
@@ -162,7 +162,7 @@ internal abstract unsafe class SparseModel : IRowHessians, IClippedRows, IRowLos
             Predict(r, delta, step);
             sum += DivergenceOf(r, t, step);
         }
-        return sum / Rows + L2 / 2 * PaddedLayout.Dot(delta, delta);
+        return sum / Rows + L2 / 2 * InOrder.Dot(delta, delta);
     }
 
     public void RowFactors(ReadOnlySpan<double> x, int row, Span<double> factors)

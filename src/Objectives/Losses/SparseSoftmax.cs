@@ -1,4 +1,4 @@
-using Gossip.Objectives.Kernels;
+using Gossip.Core;
 
 namespace Gossip.Objectives.Losses;
 
@@ -61,7 +61,7 @@ internal sealed class SparseSoftmax : SparseModel, IClassifier
     protected override void MultiplyByCurvature(int row, double[] t, double[] v)
     {
         Softmax.Normalise(t);
-        double mean = PaddedLayout.Dot(t, v);
+        double mean = InOrder.Dot(t, v);
         for (int c = 0; c < Classes; c++)
             v[c] = t[c] * (v[c] - mean);
     }

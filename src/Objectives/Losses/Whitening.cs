@@ -75,7 +75,7 @@ internal abstract class Whitening(WhitenedModel model)
             double[] curved = SteepestHessianTimes(node, v);
             double[] next = [.. curved];
             PreconditionOutput(next);
-            l = PaddedLayout.Dot(curved, next) / PaddedLayout.Dot(curved, v);
+            l = InOrder.Dot(curved, next) / InOrder.Dot(curved, v);
             if (!(l > 0))
                 return 0;
             v = Array.ConvertAll(next, entry => entry / l);
@@ -93,7 +93,7 @@ internal abstract class Whitening(WhitenedModel model)
     protected abstract void PreconditionOutput(Span<double> g);
 
     /// <summary>Hv for one output, where every row has the greatest curvature of its loss. Both vectors are padded.</summary>
-    private unsafe double[] SteepestHessianTimes(IRowHessians node, double[] v)
+    private double[] SteepestHessianTimes(IRowHessians node, double[] v)
     {
         double[] product = [.. v.Select((entry, i) => i < Width ? model.Penalties[i] * entry : 0)];
         double scale = node.MaxCurvature / node.Rows;
@@ -112,21 +112,14 @@ internal abstract class Whitening(WhitenedModel model)
         if ((WeightedRows.Split(node).Plain as IRowHessians)?.KnownGram is { } gram)
         {
             for (int i = 0; i < Width; i++)
-                product[i] += scale * PaddedLayout.Dot(gram[i], v);
+                product[i] += scale * InOrder.Dot(gram[i], v);
             return product;
         }
         double[] row = new double[v.Length];
-        fixed (
-            double* a = row,
-                from = v,
-                to = product
-        )
+        for (int r = 0; r < node.Rows; r++)
         {
-            for (int r = 0; r < node.Rows; r++)
-            {
-                node.CopyRow(r, row);
-                Gram.AddScaled(scale * Lanes.Dot(a, from, v.Length), a, to, 0, node.Width);
-            }
+            node.CopyRow(r, row);
+            Reals.Add(scale * Reals.Dot(row, v), row, product);
         }
         return product;
     }

@@ -1,5 +1,5 @@
+using Gossip.Core;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Measures;
@@ -52,7 +52,7 @@ internal sealed class ModelEvaluator(Problem problem)
             ModelMetrics own = Of(x, onTraining: true, stop);
             return (double.IsNaN(own.TestLoss) ? own.Loss : own.TestLoss, double.IsNaN(own.TestAccuracy) ? own.Accuracy : own.TestAccuracy);
         }
-        double squares = PaddedLayout.Dot(x[..problem.Dimension], x);
+        double squares = InOrder.Dot(x[..problem.Dimension], x);
         double rows = 0, loss = 0, accuracy = 0;
         foreach (IFiniteSum f in _objectives.Select(each => each.Plain).Cast<IFiniteSum>())
         {
@@ -131,7 +131,7 @@ internal sealed class ModelEvaluator(Problem problem)
 
     private (double Loss, double Accuracy) Of(IObjective f, ReadOnlySpan<double> x) =>
         DeviceOf(f)?.Score(x) is { } score
-            ? (score.Loss + ((IFiniteSum)f).L2 / 2 * PaddedLayout.Dot(x[..problem.Dimension], x), score.Accuracy)
+            ? (score.Loss + ((IFiniteSum)f).L2 / 2 * InOrder.Dot(x[..problem.Dimension], x), score.Accuracy)
         : f is IClassifier classifier ? classifier.Measure(x) : (f.Value(x), double.NaN);
 
     /// <summary>Σ pᵢ times the mean over node i's rows of the squared distance of a target to what is said of it.</summary>

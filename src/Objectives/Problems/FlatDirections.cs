@@ -22,7 +22,7 @@ internal static class FlatDirections
             // The second pass removes what rounding has left of the first.
             Project(direction, orthonormal);
             Project(direction, orthonormal);
-            Divide(direction, Math.Sqrt(Dot(direction, direction)));
+            Divide(direction, Math.Sqrt(Reals.Dot(direction, direction)));
             orthonormal.Add(direction);
         }
         if (orthonormal.Count == 0)
@@ -44,7 +44,7 @@ internal static class FlatDirections
             double rest = h[j, j];
             foreach (double[] earlier in curved)
             {
-                double along = Dot(earlier, column);
+                double along = Reals.Dot(earlier, column);
                 Add(-along, earlier, direction);
                 rest -= along * along;
             }
@@ -61,16 +61,7 @@ internal static class FlatDirections
     private static void Project(double[] x, List<double[]> orthonormal)
     {
         foreach (double[] direction in orthonormal)
-            Add(-Dot(direction, x), direction, x);
-    }
-
-    private static unsafe double Dot(double[] x, double[] y)
-    {
-        fixed (
-            double* left = x,
-                right = y
-        )
-            return Lanes.Dot(left, right, x.Length);
+            Add(-Reals.Dot(direction, x), direction, x);
     }
 
     /// <summary>y ← y + a·x.</summary>

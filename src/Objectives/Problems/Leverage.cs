@@ -43,7 +43,7 @@ internal static class Leverage
         double[][] factor = [.. Enumerable.Range(1, width).Select(length => new double[length])];
         foreach (double[] z in rows)
             for (int k = 0; k < width; k++)
-                Likelihoods.ScoreProducts.Add(z[k], z.AsSpan(0, k + 1), factor[k]);
+                Reals.Add(z[k], z.AsSpan(0, k + 1), factor[k]);
         foreach ((int k, double[] line) in factor.Index())
         {
             for (int j = 0; j < k; j++)

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
-using static Gossip.Objectives.Kernels.PaddedLayout;
+using static Gossip.Core.InOrder;
 
 namespace Gossip.Objectives.Problems;
 

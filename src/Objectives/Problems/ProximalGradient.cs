@@ -27,7 +27,7 @@ internal sealed class ProximalGradient(Problem problem, IProximal term)
             residual = moved / _t;
             // at a linear rate, half as many steps again give the remaining digits
             if (moved <= Near * size) end ??= steps + steps / 2 + 2;
-            if (Dot(y, next, next, x) > 0) θ = 1;
+            if (DotOfDifferences(y, next, next, x) > 0) θ = 1;
             double push = (θ - 1) / (θ = (1 + Math.Sqrt(1 + 4 * θ * θ)) / 2);
             for (int k = 0; k < _length; k++) y[k] = next[k] + push * (next[k] - x[k]);
             x = next;
@@ -45,15 +45,15 @@ internal sealed class ProximalGradient(Problem problem, IProximal term)
             double size = 0;
             for (int k = 0; k < _length; k++) size += Math.Abs(next[k] = y[k] - _t * g[k]);
             term.Prox(next, _t);
-            double moved = Math.Sqrt(Dot(next, y, next, y));
+            double moved = Math.Sqrt(DotOfDifferences(next, y, next, y));
             if (!(moved > Rounding * size)) return (next, moved, size);
             problem.Gradient(next, after);
-            if (double.IsFinite(moved) && _t * Dot(after, g, next, y) <= 0.9 * moved * moved || _t == 0) return (next, moved, size);
+            if (double.IsFinite(moved) && _t * DotOfDifferences(after, g, next, y) <= 0.9 * moved * moved || _t == 0) return (next, moved, size);
         }
     }
 
     /// <summary>⟨a − b, c − d⟩.</summary>
-    private static double Dot(double[] a, double[] b, double[] c, double[] d)
+    private static double DotOfDifferences(double[] a, double[] b, double[] c, double[] d)
     {
         double sum = 0;
         for (int k = 0; k < a.Length; k++) sum += (a[k] - b[k]) * (c[k] - d[k]);

@@ -180,7 +180,7 @@ internal sealed class SmallGroups(IReadOnlyList<ModelGroups> models, int least)
                 continue;
             open.Remove(pivot);
             foreach (double[] row in matrix.Where(row => row != pivot))
-                Likelihoods.ScoreProducts.Add(-row[atom] / pivot[atom], pivot, row);
+                Reals.Add(-row[atom] / pivot[atom], pivot, row);
         }
         return matrix.Except(open).Select(row => atoms.Where((_, k) => !IsZero(row[k])).Sum(atom => atom.Size)).DefaultIfEmpty().Min();
 

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Losses;
 using MathNet.Numerics.LinearAlgebra;
@@ -19,7 +20,7 @@ internal sealed unsafe class Adjoint(IRowHessians f, double[] w, double[] b) : I
 
     public bool IsQuadratic => true;
 
-    public double Value(ReadOnlySpan<double> x) => Divergence(x, new double[b.Length]) - PaddedLayout.Dot(x, b);
+    public double Value(ReadOnlySpan<double> x) => Divergence(x, new double[b.Length]) - InOrder.Dot(x, b);
 
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
     {
@@ -43,7 +44,7 @@ internal sealed unsafe class Adjoint(IRowHessians f, double[] w, double[] b) : I
         double[] delta = new double[b.Length], product = new double[b.Length];
         for (int k = 0; k < Dimension; k++) delta[k] = x[k] - y[k];
         f.AddHessianProduct(w, delta, 1, product);
-        return PaddedLayout.Dot(delta, product) / 2;
+        return InOrder.Dot(delta, product) / 2;
     }
 
     private static SymmetricForm Formed(IRowHessians f, double[] w, double[] b)

@@ -1,5 +1,5 @@
 using Gossip.Objectives.Losses;
-using static Gossip.Objectives.Kernels.PaddedLayout;
+using static Gossip.Core.InOrder;
 
 namespace Gossip.Objectives.Worth;
 

@@ -1,3 +1,4 @@
+using Gossip.Methods;
 using Gossip.Objectives;
 
 namespace Gossip.Papers.Adversarial;
@@ -33,7 +34,7 @@ internal sealed class WorstLogistic(Logistic plain, Table data, int inputs, doub
             double t = lost - Margin(r, x);
             sum += Math.Max(t, 0) + Math.Log(1 + Math.Exp(-Math.Abs(t)));
         }
-        return sum / Rows + L2 / 2 * Dense.Dot(x, x);
+        return sum / Rows + L2 / 2 * Vectors.Dot(x, x);
     }
 
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
@@ -68,7 +69,7 @@ internal sealed class WorstLogistic(Logistic plain, Table data, int inputs, doub
 
     private ReadOnlySpan<double> Row(int r) => _a.AsSpan(r * Dimension, Dimension);
 
-    private double Margin(int r, ReadOnlySpan<double> x) => _b[r] * Dense.Dot(Row(r), x);
+    private double Margin(int r, ReadOnlySpan<double> x) => _b[r] * Vectors.Dot(Row(r), x);
 
     private double Norm(ReadOnlySpan<double> x)
     {

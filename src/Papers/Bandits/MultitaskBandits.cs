@@ -203,7 +203,7 @@ internal sealed record MultitaskBandits(
             private int[] _features = [];
 
             /// <summary>The part of Σ r² that the fit removes.</summary>
-            public double Explained => Dense.Dot(_z, _z);
+            public double Explained => Vectors.Dot(_z, _z);
 
             public void Factor(RoundNode node, int[] features)
             {
@@ -213,7 +213,7 @@ internal sealed record MultitaskBandits(
                     ReadOnlySpan<double> gram = node.Row(Gram + features[i]);
                     for (int j = 0; j <= i; j++)
                     {
-                        double rest = gram[features[j]] - Dense.Dot(_l.AsSpan(i * k, j), _l.AsSpan(j * k));
+                        double rest = gram[features[j]] - Vectors.Dot(_l.AsSpan(i * k, j), _l.AsSpan(j * k));
                         _l[i * k + j] = j < i ? rest / _l[j * k + j] : Math.Sqrt(Math.Max(rest, 0) + node.At(Lambda, features[i]));
                     }
                 }
@@ -223,7 +223,7 @@ internal sealed record MultitaskBandits(
             public double UpperBound(ReadOnlySpan<double> φ, double rest)
             {
                 Solve(φ, _spare);
-                return Dense.Dot(_spare, _z) + Math.Sqrt(rest) * Dense.Length(_spare);
+                return Vectors.Dot(_spare, _z) + Math.Sqrt(rest) * Dense.Length(_spare);
             }
 
             /// <summary>w = L⁻ᵀz at the candidate's features, and zero elsewhere.</summary>
@@ -243,7 +243,7 @@ internal sealed record MultitaskBandits(
             private void Solve(ReadOnlySpan<double> v, double[] result)
             {
                 for (int i = 0; i < k; i++)
-                    result[i] = (v[_features[i]] - Dense.Dot(_l.AsSpan(i * k, i), result)) / _l[i * k + i];
+                    result[i] = (v[_features[i]] - Vectors.Dot(_l.AsSpan(i * k, i), result)) / _l[i * k + i];
             }
         }
     }

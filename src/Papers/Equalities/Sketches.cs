@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Papers.Equalities;
@@ -20,7 +21,7 @@ internal static class Sketches
             int i = left[draws.Below(left.Count)];
             left.Remove(i);
             double[] row = a.Row(i).AsArray();
-            if (Extend(basis, row)) Dense.Add((b[i] - Dense.Dot(row, step.AsArray())) / Dense.Dot(row, basis[^1]), basis[^1], step.AsArray());
+            if (Extend(basis, row)) Dense.Add((b[i] - Vectors.Dot(row, step.AsArray())) / Vectors.Dot(row, basis[^1]), basis[^1], step.AsArray());
         }
         return step;
     }
@@ -39,7 +40,7 @@ internal static class Sketches
     {
         double[] rest = [.. row];
         for (int pass = 0; pass < 2; pass++)
-            foreach (double[] u in basis) Dense.Add(-Dense.Dot(u, rest), u, rest);
+            foreach (double[] u in basis) Dense.Add(-Vectors.Dot(u, rest), u, rest);
         double length = Dense.Length(rest);
         if (!(length > 1e-13 * Dense.Length(row))) return false;
         basis.Add([.. rest.Select(each => each / length)]);

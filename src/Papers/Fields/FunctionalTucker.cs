@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods;
 using Gossip.Objectives;
 
 namespace Gossip.Papers.Fields;
@@ -112,7 +113,7 @@ internal sealed record FunctionalTucker(
             double sum = 0;
             for (int row = 0; row < Rows; row++)
                 sum += Math.Pow(Predict(row, 0, x) - y[row], 2);
-            return sum / Rows + l2 / 2 * Dense.Dot(x, x);
+            return sum / Rows + l2 / 2 * Vectors.Dot(x, x);
         }
 
         public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)

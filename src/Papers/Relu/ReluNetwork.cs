@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods;
 using Gossip.Objectives;
 
 namespace Gossip.Papers.Relu;
@@ -78,6 +79,6 @@ internal sealed record ReluNetwork([Key("H: the hidden units", Least = 1, Most =
         }
 
         /// <summary>⟨a, Uⱼ⟩.</summary>
-        public double Input(int row, int j, ReadOnlySpan<double> x) => Dense.Dot(this[row], x[(j * Width)..]);
+        public double Input(int row, int j, ReadOnlySpan<double> x) => Vectors.Dot(this[row], x[(j * Width)..]);
     }
 }

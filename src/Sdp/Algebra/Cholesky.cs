@@ -1,4 +1,5 @@
 using System.Runtime.Intrinsics;
+using Gossip.Core;
 
 namespace Gossip.Sdp.Algebra;
 
@@ -32,14 +33,14 @@ internal static unsafe class Cholesky
         for (int j = 0; j < a.Rows; j++)
         {
             double* row = a.P + j * a.RowStep;
-            double pivot = row[j] - DenseKernels.Dot(row, row, j);
+            double pivot = row[j] - Reals.Dot(new(row, j), new(row, j));
             if (!(pivot > 0) || !double.IsFinite(pivot)) return false;
             row[j] = Math.Sqrt(pivot);
             double inverse = 1 / row[j];
             for (int i = j + 1; i < a.Rows; i++)
             {
                 double* other = a.P + i * a.RowStep;
-                other[j] = (other[j] - DenseKernels.Dot(other, row, j)) * inverse;
+                other[j] = (other[j] - Reals.Dot(new(other, j), new(row, j))) * inverse;
             }
         }
         return true;
@@ -94,7 +95,7 @@ internal static unsafe class Cholesky
     /// <summary>Solves L y = b in place.</summary>
     public static void Forward(Dense l, double* b)
     {
-        for (int i = 0; i < l.Rows; i++) b[i] = (b[i] - DenseKernels.Dot(l.RowAt(i), b, i)) / l[i, i];
+        for (int i = 0; i < l.Rows; i++) b[i] = (b[i] - Reals.Dot(new(l.RowAt(i), i), new(b, i))) / l[i, i];
     }
 
     /// <summary>Solves Lᵀ x = y in place.</summary>
@@ -121,7 +122,7 @@ internal static unsafe class Cholesky
     /// <summary>y ← L x, for L with or without zeros above.</summary>
     public static void Multiply(Dense l, ReadOnlySpan<double> x, Span<double> y)
     {
-        for (int i = 0; i < l.Rows; i++) y[i] = DenseKernels.Dot(l.Row(i)[..(i + 1)], x[..(i + 1)]);
+        for (int i = 0; i < l.Rows; i++) y[i] = Reals.Dot(l.Row(i)[..(i + 1)], x[..(i + 1)]);
     }
 
     /// <summary>y ← Lᵀ x.</summary>

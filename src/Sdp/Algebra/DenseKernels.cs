@@ -5,26 +5,6 @@ namespace Gossip.Sdp.Algebra;
 /// <summary>Operations on runs of numbers.</summary>
 internal static unsafe class DenseKernels
 {
-    /// <summary>Σ xᵢ yᵢ.</summary>
-    public static double Dot(double* x, double* y, int length)
-    {
-        Vector512<double> first = default, second = default;
-        int i = 0;
-        for (; i + 16 <= length; i += 16)
-        {
-            first = Vector512.FusedMultiplyAdd(Vector512.Load(x + i), Vector512.Load(y + i), first);
-            second = Vector512.FusedMultiplyAdd(Vector512.Load(x + i + 8), Vector512.Load(y + i + 8), second);
-        }
-        if (i + 8 <= length)
-        {
-            first = Vector512.FusedMultiplyAdd(Vector512.Load(x + i), Vector512.Load(y + i), first);
-            i += 8;
-        }
-        double sum = length >= 8 ? Vector512.Sum(first + second) : 0;
-        for (; i < length; i++) sum = Math.FusedMultiplyAdd(x[i], y[i], sum);
-        return sum;
-    }
-
     /// <summary>y ← y + f x.</summary>
     public static void AddScaled(double f, double* x, double* y, int length)
     {
@@ -47,12 +27,6 @@ internal static unsafe class DenseKernels
     {
         x.CopyTo(z);
         AddScaled(f, y, z);
-    }
-
-    /// <summary>Σ xᵢ yᵢ.</summary>
-    public static double Dot(ReadOnlySpan<double> x, ReadOnlySpan<double> y)
-    {
-        fixed (double* p = x, q = y) return Dot(p, q, x.Length);
     }
 
     /// <summary>y ← y + f x.</summary>

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 using Gossip.Topology;
 
@@ -81,7 +82,7 @@ internal sealed class GreenPowers(int n)
     private double Inner(Dense a, Dense b)
     {
         double sum = 0;
-        for (int i = 0; i < n; i++) sum += DenseKernels.Dot(a.Row(i), b.Row(i));
+        for (int i = 0; i < n; i++) sum += Reals.Dot(a.Row(i), b.Row(i));
         return sum;
     }
 }

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Gossip.Sdp.Algebra;
+using Gossip.Core;
 using Gossip.Sdp.InteriorPoint;
 
 namespace Gossip.Sdp.FirstOrder;
@@ -70,7 +70,7 @@ internal class CommunicationsBurden : SpectralCost
         for (int e = 0; e < forms.Length; e++)
             if (_sandwich[e] < 0) beta = Math.Min(beta, (Program.Costs[e] + relief[e] - forms[e]) / -_sandwich[e]);
         double root = Math.Sqrt(beta);
-        return (2 * root * DenseKernels.Dot(omega, _resistances) - limits.Price(Program),
+        return (2 * root * Reals.Dot(omega, _resistances) - limits.Price(Program),
             captured with { Z = z, Omega = [.. omega], Rates = [.. captured.Rates.Select(r => r / root)] });
     }
 }

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Sdp.FirstOrder;
 
 /// <summary>
@@ -81,7 +83,7 @@ internal sealed class ConstraintGauge
     private void Fill(ReadOnlySpan<double> rates)
     {
         int l = 0;
-        if (_total) _shares[l++] = Algebra.DenseKernels.Dot(_program.Costs.AsSpan(), rates);
+        if (_total) _shares[l++] = Reals.Dot(_program.Costs.AsSpan(), rates);
         if (IsCapped) _shares[l++] = 1;
         if (_nodes.Length == 0) return;
         Array.Clear(_load);

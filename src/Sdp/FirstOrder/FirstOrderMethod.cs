@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Sdp.FirstOrder;
 
 /// <summary>
@@ -150,7 +152,7 @@ internal sealed class FirstOrderMethod
         foreach (ref double u in _logRates.AsSpan()) u += Math.Log(factor);
     }
 
-    private double Cost(double[] rates) => Algebra.DenseKernels.Dot(_program.Costs.AsSpan(), rates);
+    private double Cost(double[] rates) => Reals.Dot(_program.Costs.AsSpan(), rates);
 
     private void Record(PenalizedObjective landscape)
     {

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.FirstOrder;
@@ -33,7 +34,7 @@ internal sealed class Lbfgs(ILandscape landscape, double[] u)
             for (int e = 0; e < u.Length; e++) _free[e] = gradient[e] < 0 && u[e] > landscape.Ceiling[e] - Near ? 0 : 1;
             _isAllFree = !_free.Contains(0);
             double[] direction = Direction(gradient);
-            double slope = DenseKernels.Dot(direction, gradient);
+            double slope = Reals.Dot(direction, gradient);
             if (!(slope < 0))
             {
                 if (_pairs.Count == 0) return;
@@ -60,7 +61,7 @@ internal sealed class Lbfgs(ILandscape landscape, double[] u)
             }
             double[] s = new double[u.Length], y = new double[u.Length];
             for (int e = 0; e < u.Length; e++) (s[e], y[e]) = (trial[e] - u[e], next[e] - gradient[e]);
-            if (DenseKernels.Dot(s, y) > -1e-10 * step * slope) _pairs.Add((s, y));
+            if (Reals.Dot(s, y) > -1e-10 * step * slope) _pairs.Add((s, y));
             if (_pairs.Count > Memory) _pairs.RemoveAt(0);
             trial.CopyTo(u, 0);
             (gradient, next) = (next, gradient);
@@ -77,13 +78,13 @@ internal sealed class Lbfgs(ILandscape landscape, double[] u)
         foreach ((double[] s, double[] y) in _pairs)
         {
             double[] free = Masked(s);
-            double product = DenseKernels.Dot(free, y);
-            if (product > 1e-12 * DenseKernels.Dot(s, y)) pairs.Add((free, Masked(y), product));
+            double product = Reals.Dot(free, y);
+            if (product > 1e-12 * Reals.Dot(s, y)) pairs.Add((free, Masked(y), product));
         }
         double[] q = [.. Masked(gradient).Select(g => -g)], alpha = new double[pairs.Count];
         for (int k = pairs.Count - 1; k >= 0; k--)
         {
-            alpha[k] = DenseKernels.Dot(pairs[k].S, q) / pairs[k].Product;
+            alpha[k] = Reals.Dot(pairs[k].S, q) / pairs[k].Product;
             DenseKernels.AddScaled(-alpha[k], pairs[k].Y, q);
         }
         double factor = 1 / (2 * landscape.Power);
@@ -96,7 +97,7 @@ internal sealed class Lbfgs(ILandscape landscape, double[] u)
         }
         for (int e = 0; e < q.Length; e++) q[e] *= factor / landscape.Shares[e];
         for (int k = 0; k < pairs.Count; k++)
-            DenseKernels.AddScaled(alpha[k] - DenseKernels.Dot(pairs[k].Y, q) / pairs[k].Product, pairs[k].S, q);
+            DenseKernels.AddScaled(alpha[k] - Reals.Dot(pairs[k].Y, q) / pairs[k].Product, pairs[k].S, q);
         return q;
     }
 

@@ -1,4 +1,4 @@
-using Gossip.Sdp.Algebra;
+using Gossip.Core;
 
 namespace Gossip.Sdp.FirstOrder;
 
@@ -43,7 +43,7 @@ internal sealed class PenalizedObjective(RateProgram program, SpectralCost burde
     public double Excess(ReadOnlySpan<double> rates) => _gauge.Largest(rates);
 
     /// <summary>log of the value that the rates achieve, to be minimised.</summary>
-    public double LogValue => _costs ? burden.LogHard + Math.Log(DenseKernels.Dot(program.Costs.AsSpan(), Rates)) : LogExcess;
+    public double LogValue => _costs ? burden.LogHard + Math.Log(Reals.Dot(program.Costs.AsSpan(), Rates)) : LogExcess;
 
     /// <summary>Value and gradient; +∞ where λ does not connect the graph.</summary>
     public double At(ReadOnlySpan<double> u, Span<double> gradient)
@@ -62,7 +62,7 @@ internal sealed class PenalizedObjective(RateProgram program, SpectralCost burde
         if (_costs)
         {
             if (IsConstrained && double.IsNaN(_inflation)) _inflation = value + log - LogExcess - Margin / Power;
-            double cost = DenseKernels.Dot(program.Costs.AsSpan(), Rates), excess = IsConstrained ? value + log - _inflation : 0;
+            double cost = Reals.Dot(program.Costs.AsSpan(), Rates), excess = IsConstrained ? value + log - _inflation : 0;
             for (int e = 0; e < m; e++) normal[e] = program.Costs[e] / cost;
             _effective = IsConstrained ? Math.Max(0, _multiplier + Penalty * excess) : 0;
             (_excess, _smoothed) = (excess, value + log);
@@ -97,7 +97,7 @@ internal sealed class PenalizedObjective(RateProgram program, SpectralCost burde
     public double Bound()
     {
         if (!_costs) return burden.Bound(1, _gauge.Duals(1));
-        double cost = DenseKernels.Dot(program.Costs.AsSpan(), Rates);
+        double cost = Reals.Dot(program.Costs.AsSpan(), Rates);
         return burden.Bound(cost * (1 + _effective), _gauge.Duals(cost * _effective));
     }
 

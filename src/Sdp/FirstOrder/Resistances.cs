@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 using Gossip.Topology;
 
@@ -240,8 +241,8 @@ internal sealed unsafe class Resistances
         double[] m = _mass[_shape.Tail..], gm = new double[t];
         double sigma = 0, trace = 0;
         for (int k = 0; k < _shape.Tail; k++) sigma += _mass[k] * _mass[k] / _d[k];
-        for (int i = 0; i < t; i++) gm[i] = DenseKernels.Dot(_green.Row(i), m) / n;
-        double constant = sigma / n / n + DenseKernels.Dot(gm, m) / n;
+        for (int i = 0; i < t; i++) gm[i] = Reals.Dot(_green.Row(i), m) / n;
+        double constant = sigma / n / n + Reals.Dot(gm, m) / n;
         for (int i = 0; i < t; i++) trace += _diagonal[_shape.Tail + i] = constant + _green[i, i] - 2 * gm[i];
         return trace;
     }

@@ -97,7 +97,7 @@ internal sealed class SlowModes
         {
             double[] rest = _block.Images.Row(k).ToArray();
             DenseKernels.AddScaled(-theta[k], _block.Vectors.Row(k), rest);
-            residuals[k] = Math.Sqrt(DenseKernels.Dot(rest, rest)) / theta[k];
+            residuals[k] = Math.Sqrt(Reals.Dot(rest, rest)) / theta[k];
         }
         return (theta, residuals);
     }

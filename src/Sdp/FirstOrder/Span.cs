@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.FirstOrder;
@@ -21,7 +22,7 @@ internal sealed class Span(Dense vectors, Dense? images)
     public Span Beyond(Dense vectors, Dense? images)
     {
         double[] least = new double[vectors.Rows];
-        for (int k = 0; k < least.Length; k++) least[k] = LeastNew * LeastNew * DenseKernels.Dot(vectors.Row(k), vectors.Row(k));
+        for (int k = 0; k < least.Length; k++) least[k] = LeastNew * LeastNew * Reals.Dot(vectors.Row(k), vectors.Row(k));
         (Dense w, Dense? moved) = (vectors, images);
         for (int pass = 0; pass < 2; pass++)
         {
@@ -97,8 +98,8 @@ internal sealed class Span(Dense vectors, Dense? images)
         {
             int k = kept.Count;
             Span<double> row = l.Row(k);
-            for (int j = 0; j < k; j++) row[j] = (gram[i, kept[j]] - DenseKernels.Dot(row[..j], l.Row(j)[..j])) / l[j, j];
-            double pivot = gram[i, i] - DenseKernels.Dot(row[..k], row[..k]);
+            for (int j = 0; j < k; j++) row[j] = (gram[i, kept[j]] - Reals.Dot(row[..j], l.Row(j)[..j])) / l[j, j];
+            double pivot = gram[i, i] - Reals.Dot(row[..k], row[..k]);
             if (!(pivot > Math.Max(1e-12 * gram[i, i], least[i])))
             {
                 row.Clear();

@@ -13,7 +13,7 @@ internal readonly record struct SpectralSummary(double Lambda2, double Chi2, dou
         double[] resistances = new double[rates.Length];
         if (!green.Of(rates, resistances)) throw new ArgumentException("the rates do not connect the graph");
         Dense vector = new(graph.Nodes, 1);
-        double slowest = -SymmetricLanczos.Settled((x, y) =>
+        double slowest = -LeastEigenvalue.Settled((x, y) =>
         {
             double mean = 0;
             foreach (double v in x) mean += v / x.Length;

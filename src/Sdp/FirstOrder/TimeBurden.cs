@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.FirstOrder;
@@ -31,6 +32,6 @@ internal sealed class TimeBurden(RateProgram program, Resistances green) : Commu
         Green.Slope(omega, masses: false, _sandwich);
         DenseKernels.AddScaled(-1, _sandwich, worth);
         double[] prices = NodePrices.Cover(Program.Graph, Program.Costs, worth, [.. captured.Budgets]);
-        return (2 * DenseKernels.Dot(omega, _resistances) / prices.Sum(), captured with { Z = z, Omega = [.. omega], Budgets = [.. prices] });
+        return (2 * Reals.Dot(omega, _resistances) / prices.Sum(), captured with { Z = z, Omega = [.. omega], Budgets = [.. prices] });
     }
 }

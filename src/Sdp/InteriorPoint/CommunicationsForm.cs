@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -21,7 +22,7 @@ internal sealed class CommunicationsForm : Formulation
 
     public override IReadOnlyList<IConstraint> Constraints { get; }
 
-    public override double Value => DenseKernels.Dot(Program.Costs.AsSpan(), Point.Lambda);
+    public override double Value => Reals.Dot(Program.Costs.AsSpan(), Point.Lambda);
 
     public override void AddObjective(NormalEquations equations) =>
         DenseKernels.AddScaled(1, Program.Costs.AsSpan(), equations.Gradient.AsSpan(0, Point.Graph.Edges));

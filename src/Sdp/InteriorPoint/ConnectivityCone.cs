@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -126,10 +127,10 @@ internal sealed unsafe class ConnectivityCone : IConstraint
     public double PrimalStep(ReadOnlySpan<double> dx, Iterate at, double most)
     {
         double[] x = new double[Degree], y = new double[Degree];
-        double least = SymmetricLanczos.Least((from, to) =>
+        double least = LeastEigenvalue.FromBelow((from, to) =>
         {
             Cholesky.MultiplyTransposed(_slackFactor, from, x);
-            for (int i = 0; i < Degree; i++) y[i] = DenseKernels.Dot(_slackDirection.Row(i), x);
+            for (int i = 0; i < Degree; i++) y[i] = Reals.Dot(_slackDirection.Row(i), x);
             Cholesky.Multiply(_slackFactor, y, to);
         }, Degree, 0.02);
         return least * most < -1 ? -1 / least : most;
@@ -140,13 +141,13 @@ internal sealed unsafe class ConnectivityCone : IConstraint
         _dualFactor.CopyFrom(Dual);
         if (!Cholesky.Factor(_dualFactor)) return 0;
         double[] v = new double[Degree];
-        double least = SymmetricLanczos.Least((from, to) =>
+        double least = LeastEigenvalue.FromBelow((from, to) =>
         {
             from.CopyTo(v);
             fixed (double* p = v, q = to)
             {
                 Cholesky.Backward(_dualFactor, p);
-                for (int i = 0; i < v.Length; i++) q[i] = DenseKernels.Dot(_direction.RowAt(i), p, v.Length);
+                for (int i = 0; i < v.Length; i++) q[i] = Reals.Dot(new(_direction.RowAt(i), v.Length), new(p, v.Length));
                 Cholesky.Forward(_dualFactor, q);
             }
         }, Degree, 0.02);

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -83,6 +84,6 @@ internal readonly record struct Duals(double Bound, double Z, double Omega, doub
         point.Sandwich(scaled, sandwich);
         for (int i = 0; i < z.Rows; i++) DenseKernels.AddScaled(1, z.Row(i), sandwich.Row(i));
         point.Graph.Forms(sandwich, load);
-        return (ratio, load, 2 * DenseKernels.Dot(scaled, point.Resistances()));
+        return (ratio, load, 2 * Reals.Dot(scaled, point.Resistances()));
     }
 }

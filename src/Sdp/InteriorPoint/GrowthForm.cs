@@ -1,4 +1,4 @@
-using Gossip.Sdp.Algebra;
+using Gossip.Core;
 
 namespace Gossip.Sdp.InteriorPoint;
 
@@ -18,7 +18,7 @@ internal sealed class GrowthForm : Formulation
         Limits limits = new(program, _s);
         CommunicationsForm.StartEvenly(this);
         LinearRows cost = new([(0, [.. program.Costs.Select((c, e) => (e, c)), (_s, -most)])], apart: true, recomputed: true);
-        double grown = DenseKernels.Dot(program.Costs.AsSpan(), Point.Lambda) / most;
+        double grown = Reals.Dot(program.Costs.AsSpan(), Point.Lambda) / most;
         double[] load = new double[Point.Graph.Nodes];
         for (int e = 0; e < m; e++)
         {

@@ -1,4 +1,5 @@
 using System.Runtime.Intrinsics;
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -127,7 +128,7 @@ internal sealed unsafe class Incidence
             {
                 DenseKernels.Subtract(a.RowAt(_i[e]), a.RowAt(_j[e]), x, n);
                 DenseKernels.Subtract(b.RowAt(_i[e]), b.RowAt(_j[e]), y, n);
-                forms[e] = DenseKernels.Dot(x, y, n);
+                forms[e] = Reals.Dot(new(x, n), new(y, n));
             }
     }
 

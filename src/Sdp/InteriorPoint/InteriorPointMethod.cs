@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -129,7 +130,7 @@ internal sealed class InteriorPointMethod(Formulation form, double gap, int most
         Array.Clear(_left);
         form.AddSlope(_left, _dx);
         foreach (IConstraint c in form.Constraints) c.Balance(_left, _dx, form.Point);
-        return DenseKernels.Dot(_left, _left);
+        return Reals.Dot(_left, _left);
     }
 
     /// <summary>

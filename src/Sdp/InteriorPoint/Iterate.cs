@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -51,9 +52,9 @@ internal sealed class Iterate
     /// <summary>λ₂ of Λ, to three digits if not more, rather below than above.</summary>
     public double Lambda2(double tolerance = 1e-3)
     {
-        double least = SymmetricLanczos.Least((x, y) =>
+        double least = LeastEigenvalue.FromBelow((x, y) =>
         {
-            for (int i = 0; i < y.Length; i++) y[i] = -DenseKernels.Dot(G.Row(i), x);
+            for (int i = 0; i < y.Length; i++) y[i] = -Reals.Dot(G.Row(i), x);
         }, Graph.Nodes, tolerance);
         return -1 / least;
     }

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -63,7 +64,7 @@ internal sealed class NormalEquations(int size)
         _small = new Dense(_rows.Count, _rows.Count);
         for (int k = 0; k < _rows.Count; k++)
         {
-            for (int l = 0; l <= k; l++) _small[k, l] = DenseKernels.Dot(_rows[k].Row, _solvedRows[l]);
+            for (int l = 0; l <= k; l++) _small[k, l] = Reals.Dot(_rows[k].Row, _solvedRows[l]);
             _small[k, k] = _small[k, k] + 1 / _rows[k].Weight;
         }
         return Cholesky.Factor(_small);
@@ -100,7 +101,7 @@ internal sealed class NormalEquations(int size)
     private unsafe double[] Solve(double[] dx)
     {
         SolveH(dx);
-        double[] along = [.. _rows.Select(r => DenseKernels.Dot(r.Row, dx))];
+        double[] along = [.. _rows.Select(r => Reals.Dot(r.Row, dx))];
         fixed (double* p = along)
         {
             Cholesky.Forward(_small!, p);

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -16,7 +17,7 @@ internal sealed class ResistanceLimits(Incidence graph, double kappa) : IConstra
 
     public int Degree => graph.Edges;
 
-    public double Complementarity(Iterate at) => DenseKernels.Dot(Dual, _slack);
+    public double Complementarity(Iterate at) => Reals.Dot(Dual, _slack);
 
     public bool Enter(Iterate at)
     {

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
@@ -17,7 +18,7 @@ internal static class Traces
     public static double Of(Dense a, Dense b)
     {
         double sum = 0;
-        for (int i = 0; i < a.Rows; i++) sum += DenseKernels.Dot(a.Row(i), b.Row(i));
+        for (int i = 0; i < a.Rows; i++) sum += Reals.Dot(a.Row(i), b.Row(i));
         return sum;
     }
 
@@ -26,6 +27,6 @@ internal static class Traces
     {
         double[] forms = new double[graph.Edges];
         graph.Forms(m, forms);
-        return DenseKernels.Dot(w, forms);
+        return Reals.Dot(w, forms);
     }
 }

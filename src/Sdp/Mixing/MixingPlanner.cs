@@ -57,7 +57,7 @@ internal static class MixingPlanner
     private static double Rho(Graph graph, double[] weights) => Math.Max(0, Math.Max(Largest(graph, weights, 1), Largest(graph, weights, -1)));
 
     /// <summary>The largest eigenvalue of ±(Π − Λ). The shift by 2 keeps the relative tolerance meaningful where ρ is 0.</summary>
-    private static double Largest(Graph graph, double[] weights, int sign) => 2 - SymmetricLanczos.Settled((x, y) =>
+    private static double Largest(Graph graph, double[] weights, int sign) => 2 - LeastEigenvalue.Settled((x, y) =>
     {
         double mean = 0;
         foreach (double v in x) mean += v / x.Length;

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 using Gossip.Sdp.FirstOrder;
 using Gossip.Topology;
@@ -53,5 +54,5 @@ internal sealed class EliminatedGreen(Graph graph) : IGreenSource
     }
 
     public Survey Measure(double[]? omega, CancellationToken stop) =>
-        new(SpectralSummary.Of(graph, _green, _rates), omega is null ? 0 : DenseKernels.Dot(omega, _resistances), omega is null ? [] : Slopes(omega));
+        new(SpectralSummary.Of(graph, _green, _rates), omega is null ? 0 : Reals.Dot(omega, _resistances), omega is null ? [] : Slopes(omega));
 }

@@ -48,7 +48,7 @@ internal sealed unsafe class ModeCloud
         for (int b = 0; b < _x.Length; b++) _x[b].CopyFrom(_memory[b]);
         source.Filter(_x, Quotient, power);
         Measure();
-        Quotient = Algebra.DenseKernels.Dot(rates, Forms);
+        Quotient = Reals.Dot(rates, Forms);
         if (!(Quotient > 0)) throw new ArithmeticException("the slow modes are not finite");
         float unit = (float)(share * Math.Sqrt(_graph.Nodes / _traces.Sum()));
         for (int b = 0; b < _x.Length; b++)

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Sdp.Saddle;
 
 /// <summary>
@@ -17,7 +19,7 @@ internal sealed class Multipliers(int count, double power)
     /// <summary>Finds the weights for x, and moves the memory by a share of the way to them.</summary>
     public void Follow(double[] x, double[] shifts, double share)
     {
-        double largest = x.Max(), mean = Algebra.DenseKernels.Dot(_memory, x), factor = double.PositiveInfinity;
+        double largest = x.Max(), mean = Reals.Dot(_memory, x), factor = double.PositiveInfinity;
         double high = largest < Near * mean ? (mean + largest) / 2 : largest, unit = 1 / Math.Max(mean, largest / 100);
         for (int k = 0; k < count; k++)
         {

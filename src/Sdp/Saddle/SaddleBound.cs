@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Sdp.Algebra;
 using Gossip.Sdp.FirstOrder;
 
@@ -28,7 +29,7 @@ internal static class SaddleBound
         double unit = 1 / Highest(program, worth);
         if (program.Objective == RateObjective.Time)
         {
-            double level = DenseKernels.Dot(worth, point.Rates) / DenseKernels.Dot(point.Prices, point.Rates);
+            double level = Reals.Dot(worth, point.Rates) / Reals.Dot(point.Prices, point.Rates);
             prices = NodePrices.Cheapest(new(program.Graph, [.. point.Rates]), program.Costs, worth, [.. point.NodePrices.Select(w => level * w)]);
             unit = 1 / prices.Sum();
         }
@@ -61,7 +62,7 @@ internal static class SaddleBound
         {
             double highest = 0;
             for (int e = 0; e < worth.Length; e++) highest = Math.Max(highest, (worth[e] = trace * point.Modes.Forms[e] + rest[e]) / point.Prices[e]);
-            double mean = DenseKernels.Dot(worth, point.Rates) / DenseKernels.Dot(point.Prices, point.Rates), level = mean + 0.2 * Math.Min(highest - mean, 0.02 * mean);
+            double mean = Reals.Dot(worth, point.Rates) / Reals.Dot(point.Prices, point.Rates), level = mean + 0.2 * Math.Min(highest - mean, 0.02 * mean);
             for (int e = 0; e < worth.Length; e++) limits[e] = (level * point.Prices[e] - rest[e]) / trace;
             point.Modes.Shorten(limits);
         }

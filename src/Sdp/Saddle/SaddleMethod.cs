@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Topology;
 using Gossip.Topology.Spectra;
 
@@ -60,7 +61,7 @@ internal sealed class SaddleMethod(RateProgram program, IGreenSource source, Sol
     /// <summary>The total resistance is smooth and has no duals to wait for: every survey gives a multiplicative step.</summary>
     private void Rescale(Survey survey)
     {
-        double unit = Algebra.DenseKernels.Dot(program.Costs.AsSpan(), _point.Rates) / survey.Energy;
+        double unit = Reals.Dot(program.Costs.AsSpan(), _point.Rates) / survey.Energy;
         for (int e = 0; e < _point.Rates.Length; e++) _point.Rates[e] *= Math.Pow(unit * survey.Slopes[e] / program.Costs[e], 0.8);
         source.Resistances(_point.Rates);
         Tell();

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Gossip.Sdp.Algebra;
+using Gossip.Core;
 using Gossip.Topology;
 
 namespace Gossip.Sdp.Saddle;
@@ -64,7 +64,7 @@ internal sealed class SaddlePoint(RateProgram program, IGreenSource source)
     /// <summary>Moves the rates.</summary>
     public void Move()
     {
-        double cost = DenseKernels.Dot(Prices, Rates), least = LeastRate * DenseKernels.Dot(program.Costs.AsSpan(), Rates) / Rates.Length;
+        double cost = Reals.Dot(Prices, Rates), least = LeastRate * Reals.Dot(program.Costs.AsSpan(), Rates) / Rates.Length;
         double[] shifts = AtEdges(AtNodes(program.Costs.AsSpan()), RateShift);
         for (int e = 0; e < Rates.Length; e++)
         {

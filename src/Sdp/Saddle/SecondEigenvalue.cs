@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Sdp.Algebra;
 using Gossip.Topology;
 
 namespace Gossip.Sdp.Saddle;
@@ -18,31 +17,30 @@ internal static class SecondEigenvalue
     {
         Laplacian laplacian = new(new(graph, [.. rates]));
         int n = graph.Nodes;
-        Draws draws = new CounterStream(0, RandomStreamId.Solver, n).From();
-        double[] v = new double[n], before = new double[n], next = [.. v.Select(_ => draws.Normal())];
-        List<double> alpha = [], beta = [];
-        (double least, double top) = (double.PositiveInfinity, 2 * laplacian.Degrees.ToArray().Max());
-        for (int check = 600; ;)
+        double top = 2 * laplacian.Degrees.ToArray().Max();
+        double least = double.PositiveInfinity;
+        Lanczos lanczos = new(Multiply, Lanczos.Noise(n, id: n), keepsBasis: false);
+        for (int check = 600; ; )
         {
             stop.ThrowIfCancellationRequested();
-            double length = Math.Sqrt(DenseKernels.Dot(next, next));
-            bool isExhausted = alpha.Count > 0 && length < 1e-12 * top;
-            if (isExhausted || alpha.Count == check)
-            {
-                double value = SymmetricTridiagonal.Least([.. alpha], [.. beta[1..]]).Value;
-                if (isExhausted || least - value < 0.05 * Margin * value) return value;
-                (least, check) = (value, check * 3 / 2);
-            }
-            (before, v, next) = (v, next, before);
-            double mean = 0;
-            for (int i = 0; i < n; i++) mean += v[i] /= length;
-            laplacian.Multiply(v, next);
-            // the constant vector is moved to the top of the spectrum
-            mean *= top / n;
-            for (int i = 0; i < n; i++) next[i] += mean - length * before[i];
-            alpha.Add(DenseKernels.Dot(v, next));
-            beta.Add(length);
-            DenseKernels.AddScaled(-alpha[^1], v, next);
+            lanczos.Step();
+            bool isExhausted = lanczos.RestLength < 1e-12 * top;
+            if (!isExhausted && lanczos.Steps < check)
+                continue;
+            double value = lanczos.Projection.Least();
+            if (isExhausted || least - value < 0.05 * Margin * value)
+                return value;
+            least = value;
+            check = check * 3 / 2;
+        }
+
+        // The constant vector is moved to the top of the spectrum.
+        void Multiply(ReadOnlySpan<double> v, Span<double> product)
+        {
+            laplacian.Multiply(v, product);
+            double lift = Reals.Sum(v) * top / n;
+            foreach (ref double entry in product)
+                entry += lift;
         }
     }
 }

@@ -61,7 +61,7 @@ internal sealed class Matcha : GraphGenerator
         for (int step = 0; step < Steps; step++)
         {
             Laplacian mean = Rated(graph, colours, p);
-            Lanczos slowest = Spectrum.Second(mean, LaplacianSolver.For(mean));
+            Eigenpair slowest = Spectrum.Second(mean, LaplacianSolver.For(mean));
             if (1 / slowest.Value > most * (1 + 1e-9)) (most, best) = (1 / slowest.Value, p);
             double[] slope = new double[p.Length];
             foreach ((int e, Edge edge) in graph.Edges.Index()) slope[colours[e]] += Math.Pow(slowest.Vector[edge.I] - slowest.Vector[edge.J], 2);
@@ -80,14 +80,14 @@ internal sealed class Matcha : GraphGenerator
         double[] once = new double[graph.Nodes], twice = new double[graph.Nodes], noise = new double[graph.Nodes];
         return Math.Round(Root(0, 1, α =>
         {
-            double[] worst = Lanczos.Largest((x, y) =>
+            double[] worst = Eigenpair.Largest((x, y) =>
             {
                 Multiply(x);
                 for (int i = 0; i < y.Length; i++) y[i] = 2 * x[i] - 2 * α * once[i] + α * α * (twice[i] + 2 * noise[i]);
             }, graph.Nodes, 1e-8).Vector;
             Multiply(worst);
             // whether the eigenvalue rises with α
-            return α * (VectorKernels.Dot(worst, twice) + 2 * VectorKernels.Dot(worst, noise)) > VectorKernels.Dot(worst, once);
+            return α * (Reals.Dot(worst, twice) + 2 * Reals.Dot(worst, noise)) > Reals.Dot(worst, once);
         }), 6);
 
         void Multiply(ReadOnlySpan<double> x)

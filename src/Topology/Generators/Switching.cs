@@ -43,7 +43,7 @@ internal sealed class Switching
         {
             Laplacian laplacian = new(RatedGraph.Uniform(new(_n, _edges), _edges.Length));
             // rounded, so that equally good graphs are equal
-            double lambda2 = Math.Round(2 * _degree - Lanczos.Largest((x, y) =>
+            double lambda2 = Math.Round(2 * _degree - Eigenpair.Largest((x, y) =>
             {
                 laplacian.Multiply(x, y);
                 for (int i = 0; i < _n; i++) y[i] = 2 * _degree * x[i] - y[i];
@@ -69,8 +69,8 @@ internal sealed class Switching
         for (int i = 0; i < _n; i++) (_p[i], _q[i]) = (ma[i] - md[i], mc[i] - mb[i]);
         for (int i = 0; i < _n; i++)
         {
-            VectorKernels.Add((vv * _p[i] + rest * _q[i]) / ratio, _p, _m[i]);
-            VectorKernels.Add((uu * _q[i] + rest * _p[i]) / ratio, _q, _m[i]);
+            Reals.Add((vv * _p[i] + rest * _q[i]) / ratio, _p, _m[i]);
+            Reals.Add((uu * _q[i] + rest * _p[i]) / ratio, _q, _m[i]);
         }
         Mark(_edges[one], false);
         Mark(_edges[other / 2], false);
@@ -87,13 +87,13 @@ internal sealed class Switching
         {
             double pivot = _m[k][k];
             _m[k][k] = 1;
-            VectorKernels.Scale(1 / pivot, _m[k]);
+            Reals.Scale(1 / pivot, _m[k]);
             for (int i = 0; i < _n; i++)
             {
                 if (i == k) continue;
                 double factor = _m[i][k];
                 _m[i][k] = 0;
-                VectorKernels.Add(-factor, _m[k], _m[i]);
+                Reals.Add(-factor, _m[k], _m[i]);
             }
         }
     }

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using Gossip.Core;
 
 namespace Gossip.Topology.Spectra;
 
@@ -22,18 +23,18 @@ internal sealed class ConjugateGradients(Laplacian laplacian, double tolerance =
         {
             if (step == MostSteps) throw NoConvergence();
             for (int i = 0; i < n; i++) z[i] = r[i] / laplacian.Degrees[i];
-            double next = VectorKernels.Dot(r, z);
+            double next = Reals.Dot(r, z);
             if (step == 0) target = next * tolerance * tolerance;
             if (next <= target) break;
-            VectorKernels.Scale(step == 0 ? 0 : next / rho, p);
-            VectorKernels.Add(1, z, p);
+            Reals.Scale(step == 0 ? 0 : next / rho, p);
+            Reals.Add(1, z, p);
             laplacian.Multiply(p, image);
-            double length = next / VectorKernels.Dot(p, image);
-            VectorKernels.Add(length, p, x);
-            VectorKernels.Add(-length, image, r);
+            double length = next / Reals.Dot(p, image);
+            Reals.Add(length, p, x);
+            Reals.Add(-length, image, r);
             rho = next;
         }
-        VectorKernels.Centre(x);
+        Reals.Centre(x);
     }
 
     /// <summary>Replaces up to eight vectors b by their solutions, which is several times faster than one by one.</summary>
@@ -48,12 +49,12 @@ internal sealed class ConjugateGradients(Laplacian laplacian, double tolerance =
         for (int c = 0; c < columns.Length; c++)
         {
             for (int i = 0; i < r.Length; i++) columns[c][i] = solution[8 * i + c];
-            VectorKernels.Centre(columns[c]);
+            Reals.Centre(columns[c]);
         }
     }
 
     /// <summary>λ₂ of Λ, to a relative <paramref name="precision"/>.</summary>
-    public double Lambda2(double precision) => 1 / Lanczos.Largest(Solve, laplacian.Nodes, precision).Value;
+    public double Lambda2(double precision) => 1 / Eigenpair.Largest(Solve, laplacian.Nodes, precision).Value;
 
     /// <summary>
     /// Upper bounds on the effective resistance of eight edges that exceed it by at most <paramref name="slack"/>, relatively. With v the iterate for

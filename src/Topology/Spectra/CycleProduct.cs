@@ -19,7 +19,7 @@ internal static class CycleProduct
     public static bool IsSymmetric(MixingRounds rounds)
     {
         (double[] x, double[] y) = (Random(rounds.Nodes, 0), Random(rounds.Nodes, 1));
-        return Math.Abs(VectorKernels.Dot(x, Apply(rounds, y)) - VectorKernels.Dot(y, Apply(rounds, x))) <= Zero;
+        return Math.Abs(Reals.Dot(x, Apply(rounds, y)) - Reals.Dot(y, Apply(rounds, x))) <= Zero;
     }
 
     /// <summary>The eigenvalues of I − P, for a symmetric P that contracts.</summary>
@@ -27,10 +27,10 @@ internal static class CycleProduct
     {
         return rounds.Left == 0 ? new(1, 1) : new(2 - Largest(1), Largest(-1));
 
-        double Largest(double sign) => Lanczos.Largest((x, y) =>
+        double Largest(double sign) => Eigenpair.Largest((x, y) =>
         {
             x.CopyTo(y);
-            VectorKernels.Add(sign, Apply(rounds, x), y);
+            Reals.Add(sign, Apply(rounds, x), y);
         }, rounds.Nodes, 1e-11).Value;
     }
 
@@ -38,11 +38,11 @@ internal static class CycleProduct
     internal static double Left(MixingRounds rounds)
     {
         double[] image = Apply(rounds, Random(rounds.Nodes, 0));
-        double square = VectorKernels.Dot(image, image) / rounds.Nodes;
+        double square = Reals.Dot(image, image) / rounds.Nodes;
         if (!(square < 1e100)) return double.PositiveInfinity;
         if (square <= Zero * Zero) return 0;
         MixingRounds both = rounds.ThereAndBack();
-        return Math.Sqrt(Lanczos.Largest((x, y) => Apply(both, x).CopyTo(y), rounds.Nodes, 1e-8).Value);
+        return Math.Sqrt(Eigenpair.Largest((x, y) => Apply(both, x).CopyTo(y), rounds.Nodes, 1e-8).Value);
     }
 
     private static double[] Apply(MixingRounds rounds, ReadOnlySpan<double> start)
@@ -51,8 +51,8 @@ internal static class CycleProduct
         foreach (Laplacian round in rounds.Laplacians)
         {
             round.Multiply(x, change);
-            VectorKernels.Add(-1, change, x);
-            VectorKernels.Centre(x);
+            Reals.Add(-1, change, x);
+            Reals.Centre(x);
         }
         return x;
     }
@@ -62,7 +62,7 @@ internal static class CycleProduct
         Draws draws = new CounterStream(0, RandomStreamId.Solver, 1 + number).From();
         double[] x = new double[nodes];
         for (int i = 0; i < nodes; i++) x[i] = draws.Normal();
-        VectorKernels.Centre(x);
+        Reals.Centre(x);
         return x;
     }
 }

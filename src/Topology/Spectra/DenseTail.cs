@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Topology.Spectra;
 
 /// <summary>
@@ -40,8 +42,8 @@ internal sealed unsafe class DenseTail
                 {
                     Span<double> row = Row(k)[(k + 1)..];
                     for (int m = from; m < k; m++)
-                        VectorKernels.Add(_w[m * Stride + k] / _d[m], Row(m)[(k + 1)..], row);
-                    _d[k] = VectorKernels.Sum(row);
+                        Reals.Add(_w[m * Stride + k] / _d[m], Row(m)[(k + 1)..], row);
+                    _d[k] = Reals.Sum(row);
                 }
                 for (int i = to; i < Size; i++)
                     for (int m = from; m < to; m++) ratio[(i - to) * Block + m - from] = _w[m * Stride + i] / _d[m];
@@ -54,9 +56,9 @@ internal sealed unsafe class DenseTail
     /// <summary>The forward and the backward half of a solve, in place; the ground gets potential zero.</summary>
     public void Solve(Span<double> x)
     {
-        for (int k = 0; k < Size - 1; k++) VectorKernels.Add(x[k] / _d[k], Row(k)[(k + 1)..], x[(k + 1)..]);
+        for (int k = 0; k < Size - 1; k++) Reals.Add(x[k] / _d[k], Row(k)[(k + 1)..], x[(k + 1)..]);
         x[Size - 1] = 0;
-        for (int k = Size - 2; k >= 0; k--) x[k] = (x[k] + VectorKernels.Dot(Row(k)[(k + 1)..], x[(k + 1)..])) / _d[k];
+        for (int k = Size - 2; k >= 0; k--) x[k] = (x[k] + Reals.Dot(Row(k)[(k + 1)..], x[(k + 1)..])) / _d[k];
     }
 
     /// <summary>
@@ -73,17 +75,17 @@ internal sealed unsafe class DenseTail
                 int to = Math.Min(from + Block, Size);
                 Array.Clear(probabilities);
                 for (int k = from; k < Math.Min(to, Size - 1); k++)
-                    VectorKernels.Add(1 / _d[k], Row(k)[(k + 1)..], P(k)[(k + 1)..]);
+                    Reals.Add(1 / _d[k], Row(k)[(k + 1)..], P(k)[(k + 1)..]);
                 if (to < Size)
                     DenseProduct.Add(r + from * Stride + to, Stride, p + to, Stride, r + to * Stride + to, Stride, to - from, Size - to, Size - to);
                 for (int k = Math.Min(to, Size - 1) - 1; k >= from; k--)
                 {
                     // s over the later blocks is there from the product but for this block's own nodes
                     Span<double> row = R(k), later = row[to..];
-                    for (int m = k + 1; m < to; m++) VectorKernels.Add(P(k)[m], R(m)[to..], later);
+                    for (int m = k + 1; m < to; m++) Reals.Add(P(k)[m], R(m)[to..], later);
                     for (int j = k + 1; j < to; j++)
-                        row[j] = VectorKernels.Dot(P(k)[to..], R(j)[to..]) + VectorKernels.Dot(P(k)[(k + 1)..to], R(j)[(k + 1)..to]);
-                    double shift = 1 / _d[k] - VectorKernels.Dot(P(k)[(k + 1)..], row[(k + 1)..]) / 2;
+                        row[j] = Reals.Dot(P(k)[to..], R(j)[to..]) + Reals.Dot(P(k)[(k + 1)..to], R(j)[(k + 1)..to]);
+                    double shift = 1 / _d[k] - Reals.Dot(P(k)[(k + 1)..], row[(k + 1)..]) / 2;
                     for (int j = k + 1; j < Size; j++) row[j] += shift;
                     for (int j = k + 1; j < to; j++) R(j)[k] = row[j];
                 }

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Topology.Spectra;
 
 /// <summary>
@@ -53,7 +55,7 @@ internal sealed class LaplacianFactor : ILaplacianSolver
             y[k] = sum / _d[k];
         }
         for (int i = 0; i < x.Length; i++) x[i] = y[_place[i]];
-        VectorKernels.Centre(x);
+        Reals.Centre(x);
     }
 
     /// <summary>R_e between the ends of each edge of a graph on the same nodes whose edges Λ may fill (its own edges always).</summary>
@@ -161,7 +163,7 @@ internal sealed class LaplacianFactor : ILaplacianSolver
                     (s[a], s[b]) = (s[a] + p[b] * between, s[b] + p[a] * between);
                 }
             }
-            double shift = 1 / _d[k] - VectorKernels.Dot(p.AsSpan(0, column.Length), s.AsSpan(0, column.Length)) / 2;
+            double shift = 1 / _d[k] - Reals.Dot(p.AsSpan(0, column.Length), s.AsSpan(0, column.Length)) / 2;
             for (int a = 0; a < column.Length; a++)
             {
                 r[first[k] + a] = s[a] + shift;

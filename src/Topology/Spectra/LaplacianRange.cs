@@ -16,7 +16,7 @@ public readonly record struct LaplacianRange(double Least, double Greatest)
     public static LaplacianRange Of(RatedGraph rated)
     {
         Laplacian laplacian = new(rated);
-        return new(Spectrum.Lambda2Of(rated, laplacian), Lanczos.Largest(laplacian.Multiply, laplacian.Nodes, Tolerance).Value);
+        return new(Spectrum.Lambda2Of(rated, laplacian), Eigenpair.Largest(laplacian.Multiply, laplacian.Nodes, Tolerance).Value);
     }
 
     /// <summary>The range that covers those of several graphs.</summary>

@@ -25,7 +25,7 @@ internal sealed record Spectrum(double Lambda2, double Lambda2Residual, ReadOnly
         if (Translations.Of(rated) is { } symmetry) return symmetry.Spectrum();
         Laplacian laplacian = new(rated);
         ILaplacianSolver solver = LaplacianSolver.For(laplacian);
-        Lanczos second = Second(laplacian, solver);
+        Eigenpair second = Second(laplacian, solver);
         (double largest, bool exact) = solver is LaplacianFactor factor
             ? (Firing(rated, factor.Resistances(rated.Graph)), true)
             : new ResistanceBounds(rated, laplacian, 1 / second.Value).Largest();
@@ -40,8 +40,8 @@ internal sealed record Spectrum(double Lambda2, double Lambda2Residual, ReadOnly
     }
 
     /// <summary>The largest eigenvalue of Λ⁺, 1/λ₂.</summary>
-    internal static Lanczos Second(Laplacian laplacian, ILaplacianSolver solver) =>
-        Lanczos.Largest(solver.Solve, laplacian.Nodes, solver is LaplacianFactor ? 1e-11 : 1e-9);
+    internal static Eigenpair Second(Laplacian laplacian, ILaplacianSolver solver) =>
+        Eigenpair.Largest(solver.Solve, laplacian.Nodes, solver is LaplacianFactor ? 1e-11 : 1e-9);
 
     private static double Firing(RatedGraph rated, double[] resistances)
     {

@@ -117,7 +117,7 @@ internal static class SpectrumBounds
     private static double ResistanceOfEnd(Laplacian laplacian, int i, double lambda2)
     {
         double d = laplacian.Degrees[i];
-        return 1 / d + VectorKernels.Dot(laplacian.Rates(i), laplacian.Rates(i)) / (d * d * lambda2);
+        return 1 / d + Reals.Dot(laplacian.Rates(i), laplacian.Rates(i)) / (d * d * lambda2);
     }
 
     /// <summary>How far the neighbourhoods of all edges may reach. Their work is about the number of walks that are one hop longer.</summary>
@@ -176,9 +176,9 @@ internal static class SpectrumBounds
             {
                 double before = Steps == 0 ? 0 : _steps[^1].Beta;
                 _laplacian.Multiply(_now, _next);
-                VectorKernels.Add(-before, _before, _next);
-                double alpha = VectorKernels.Dot(_now, _next);
-                VectorKernels.Add(-alpha, _now, _next);
+                Reals.Add(-before, _before, _next);
+                double alpha = Reals.Dot(_now, _next);
+                Reals.Add(-alpha, _now, _next);
                 _steps.Add((alpha, Normalise(_next)));
                 (_before, _now, _next) = (_now, _next, _before);
             }
@@ -189,9 +189,9 @@ internal static class SpectrumBounds
         /// <summary>Centres x, gives it the length one, and returns the length that it had.</summary>
         private static double Normalise(double[] x)
         {
-            VectorKernels.Centre(x);
-            double length = Math.Sqrt(VectorKernels.Dot(x, x));
-            VectorKernels.Scale(1 / length, x);
+            Reals.Centre(x);
+            double length = Math.Sqrt(Reals.Dot(x, x));
+            Reals.Scale(1 / length, x);
             return length;
         }
 

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Topology.Spectra;
 
 /// <summary>
@@ -40,7 +42,7 @@ internal sealed class Translations
         (double least, int[] slowest, double[] resistances) = Measure();
         double[] vector = new double[_nodes];
         for (int i = 0; i < _nodes; i++) vector[i] = Math.Cos(2 * Math.PI * Turns(slowest, Place(i)));
-        VectorKernels.Scale(1 / Math.Sqrt(VectorKernels.Dot(vector, vector)), vector);
+        Reals.Scale(1 / Math.Sqrt(Reals.Dot(vector, vector)), vector);
         return new(least, 0, vector, resistances.Max() / 2, true);
     }
 
@@ -71,7 +73,7 @@ internal sealed class Translations
             for (int s = 0; s < seen.Length; s++) resistances[s] += seen[s] / sum;
             if (sum < least) (least, slowest) = (sum, wave);
         }
-        VectorKernels.Scale(2 / (_nodes * _rate), resistances);
+        Reals.Scale(2 / (_nodes * _rate), resistances);
         return (_rate * least, slowest, resistances);
     }
 

@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Data.Tables;
 
@@ -56,7 +55,7 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
     public Span<double> ValuesOf(int row) => values.AsSpan(starts[row]..starts[row + 1]);
 
     /// <summary>|aᵣ|².</summary>
-    public double SquareOf(int row) => PaddedLayout.Dot(ValuesOf(row), ValuesOf(row));
+    public double SquareOf(int row) => InOrder.Dot(ValuesOf(row), ValuesOf(row));
 
     /// <summary>All numbers with their zeros, if the memory allows it.</summary>
     public override double[] Wide()
