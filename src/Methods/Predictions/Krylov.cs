@@ -14,6 +14,9 @@ internal delegate void MatrixProduct(ReadOnlySpan<double> x, Span<double> y);
 /// </summary>
 internal sealed class Krylov
 {
+    /// <summary>So many numbers of twenty vectors stay in the first cache.</summary>
+    private const int Stretch = 192;
+
     private readonly MatrixProduct _map;
     private readonly double[][] _basis;
     private readonly Matrix<double> _projected;
@@ -68,24 +71,35 @@ internal sealed class Krylov
         }
     }
 
-    /// <summary>One more vector; false where the basis is invariant.</summary>
+    /// <summary>
+    /// One more vector; false where the basis is invariant. Most of a product lies along the last two vectors. Once that part is gone,
+    /// one pass over the basis mostly suffices (Daniel, Gragg, Kaufman and Stewart, 1976).
+    /// </summary>
     private bool Extend(int j)
     {
         double[] next = _basis[j + 1];
         _map(_basis[j], next);
         double size = Reals.Norm(next);
-        for (int pass = 0; pass < 2; pass++)
-            for (int i = 0; i <= j; i++)
-            {
-                double share = Reals.Dot(_basis[i], next);
-                _projected[i, j] += share;
-                Spans.Add(-share, _basis[i], next);
-            }
-        double left = Reals.Norm(next);
+        double before = Orthogonalise(j, first: Math.Max(0, j - 1));
+        double left = Orthogonalise(j, first: 0);
+        if (left < Math.Sqrt(0.5) * before) left = Orthogonalise(j, first: 0);
         _projected[j + 1, j] = left;
         if (!(left > 1e-13 * size)) return false;
-        Spans.Divide(next, left, next);
+        Reals.Scale(1 / left, next);
         return true;
+    }
+
+    /// <summary>Takes some vectors' parts out of the product of vector j, and returns the length that is left.</summary>
+    private double Orthogonalise(int j, int first)
+    {
+        double[] next = _basis[j + 1];
+        for (int i = j; i >= first; i--)
+        {
+            double share = Reals.Dot(_basis[i], next);
+            _projected[i, j] += share;
+            Reals.Add(-share, _basis[i], next);
+        }
+        return Reals.Norm(next);
     }
 
     /// <summary>Keeps the span of the first half of the Ritz vectors, pairs together, and the last vector.</summary>
@@ -103,20 +117,29 @@ internal sealed class Krylov
         Matrix<double> q = columns.QR(QRMethod.Thin).Q;
         int kept = q.ColumnCount;
         Matrix<double> inside = q.TransposeThisAndMultiply(_projected.SubMatrix(0, held, 0, held)) * q;
-        double[][] turned = new double[kept][];
-        for (int j = 0; j < kept; j++)
-        {
-            turned[j] = new double[_basis[0].Length];
-            for (int i = 0; i < held; i++) Spans.Add(q[i, j], _basis[i], turned[j]);
-        }
-        double[] newest = _basis[held];
-        for (int j = 0; j < kept; j++) _basis[j] = turned[j];
-        _basis[held] = _basis[kept];
-        _basis[kept] = newest;
+        Turn(q);
+        (_basis[kept], _basis[held]) = (_basis[held], _basis[kept]);
         _projected.Clear();
         _projected.SetSubMatrix(0, 0, inside);
         for (int j = 0; j < kept; j++) _projected[kept, j] = last * q[held - 1, j];
         return kept;
+    }
+
+    /// <summary>Replaces the first vectors by combinations of all, a stretch at a time, so that each is read from memory once.</summary>
+    private void Turn(Matrix<double> q)
+    {
+        double[] factors = q.ToRowMajorArray();
+        double[] turned = new double[q.ColumnCount * Stretch];
+        for (int start = 0; start < _basis[0].Length; start += Stretch)
+        {
+            int length = Math.Min(Stretch, _basis[0].Length - start);
+            Array.Clear(turned);
+            for (int i = 0; i < q.RowCount; i++)
+            for (int j = 0; j < q.ColumnCount; j++)
+                Reals.Add(factors[i * q.ColumnCount + j], _basis[i].AsSpan(start, length), turned.AsSpan(j * Stretch));
+            for (int j = 0; j < q.ColumnCount; j++)
+                turned.AsSpan(j * Stretch, length).CopyTo(_basis[j].AsSpan(start));
+        }
     }
 
     private void Write(Evd<double> ritz, int k, int held, Span<double> to)

@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using Gossip.Core;
+
 namespace Gossip.Methods.Predictions;
 
 /// <summary>
@@ -39,14 +42,24 @@ internal sealed class MomentOperator
     /// <param name="tolerance">Of λ.</param>
     public double? Growth(double tolerance)
     {
-        double[] start = new double[Size * Size];
-        for (int a = 0; a < Size; a++) start[a * Size + a] = 1;
-        Project(start);
-        Ritz first = new Krylov(Apply, start.Length, Held).First(start, z => z.Real, _ => tolerance, (int)Math.Min(Products, Work / start.Length));
+        double[] s = new double[Size * Size], image = new double[s.Length], start = new double[Size * (Size + 1) / 2];
+        for (int a = 0; a < Size; a++) s[a * Size + a] = 1;
+        Project(s);
+        Pack(s, start);
+        int products = (int)Math.Min(Products, Work / s.Length);
+        Ritz first = new Krylov(OfTriangle, start.Length, Held).First(start, z => z.Real, _ => tolerance, products);
         return first.Residual <= tolerance ? first.Value.Real - _mean.Shift : null;
+
+        void OfTriangle(ReadOnlySpan<double> from, Span<double> to)
+        {
+            Unpack(from, s);
+            Apply(s, image);
+            Pack(image, to);
+        }
     }
 
     /// <summary>The image of a symmetric S under this and <see cref="MeanOperator.Shift"/> times S, within the moments that can be.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Apply(ReadOnlySpan<double> s, Span<double> image)
     {
         int size = Size;
@@ -59,9 +72,6 @@ internal sealed class MomentOperator
         for (int e = 0; e < _mean.Rated.Rates.Length; e++) AddExchange(e, image);
         Spans.Add(_mean.Shift, s, image);
         Project(image);
-        // what rounding leaves of an antisymmetric part has the eigenvalue 0 too
-        for (int a = 0; a < size; a++)
-            for (int b = 0; b < a; b++) image[a * size + b] = image[b * size + a] = (image[a * size + b] + image[b * size + a]) / 2;
     }
 
     /// <summary>S ← PSPᵀ, P being the projection onto the deviations that can be.</summary>
@@ -73,6 +83,28 @@ internal sealed class MomentOperator
         _mean.Project(s, Size);
     }
 
+    /// <summary>Writes the lower triangle of a symmetric matrix. Entries beside the diagonal count √2 times, which keeps all angles.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Pack(ReadOnlySpan<double> s, Span<double> triangle)
+    {
+        for (int a = 0, at = 0, size = Size; a < size; a++)
+        {
+            for (int b = 0; b < a; b++) triangle[at++] = Math.Sqrt(2) * s[a * size + b];
+            triangle[at++] = s[a * size + a];
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Unpack(ReadOnlySpan<double> triangle, Span<double> s)
+    {
+        for (int a = 0, at = 0, size = Size; a < size; a++)
+        {
+            for (int b = 0; b < a; b++) s[a * size + b] = s[b * size + a] = Math.Sqrt(0.5) * triangle[at++];
+            s[a * size + a] = triangle[at++];
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Transpose(Span<double> s)
     {
         int size = Size;
@@ -95,26 +127,32 @@ internal sealed class MomentOperator
         return jump;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddGradient(int node, ReadOnlySpan<double> s, Span<double> image)
     {
-        int d = _mean.Dimension, size = Size, n = _mean.Nodes, height = _changed.Length * d, width = _read.Length * d;
-        double[] jump = _jumps[node], half = new double[height * width];
-        int Index(int[] rows, int a) => (rows[a / d] * n + node) * d + a % d;
-        for (int a = 0; a < height; a++)
-            for (int c = 0; c < width; c++)
+        int size = Size;
+        int[] changed = PlacesOf(_changed, node), read = PlacesOf(_read, node);
+        double[] jump = _jumps[node], half = new double[read.Length];
+        for (int a = 0; a < changed.Length; a++)
+        {
+            Array.Clear(half);
+            for (int c = 0; c < read.Length; c++)
             {
-                double factor = jump[a * width + c];
+                double factor = jump[a * read.Length + c];
                 if (factor == 0) continue;
-                int row = Index(_read, c) * size;
-                for (int b = 0; b < width; b++) half[a * width + b] += factor * s[row + Index(_read, b)];
+                for (int b = 0; b < read.Length; b++) half[b] += factor * s[read[c] * size + read[b]];
             }
-        for (int a = 0; a < height; a++)
-            for (int b = 0; b < height; b++)
-            {
-                double sum = 0;
-                for (int c = 0; c < width; c++) sum += half[a * width + c] * jump[b * width + c];
-                image[Index(_changed, a) * size + Index(_changed, b)] += sum;
-            }
+            for (int b = 0; b < changed.Length; b++) image[changed[a] * size + changed[b]] += Reals.Dot(half, jump.AsSpan(b * read.Length));
+        }
+    }
+
+    /// <summary>Where the entries of some rows of a node stand in s.</summary>
+    private int[] PlacesOf(int[] rows, int node)
+    {
+        int d = _mean.Dimension;
+        int[] places = new int[rows.Length * d];
+        for (int a = 0; a < places.Length; a++) places[a] = (rows[a / d] * _mean.Nodes + node) * d + a % d;
+        return places;
     }
 
     /// <summary>The messages' second moments, nd × nd.</summary>
