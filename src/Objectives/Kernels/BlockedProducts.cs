@@ -1,8 +1,5 @@
 using System.Buffers;
-using System.Numerics;
 using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
-using System.Runtime.Intrinsics.X86;
 
 namespace Gossip.Objectives.Kernels;
 
@@ -27,15 +24,7 @@ internal sealed unsafe class BlockedProducts(AlignedMatrix a, int outputs) : IDi
     /// <summary>Most runs begin at the origin, where all predictions are zero.</summary>
     private bool? _isOrigin;
 
-    /// <summary>One register of rows.</summary>
-    private interface IRegister<TSelf>
-        where TSelf : unmanaged, IRegister<TSelf>
-    {
-        /// <summary>this + features·parameter, rounded once.</summary>
-        TSelf Plus(TSelf features, double parameter);
-    }
-
-    private static int RowsOfTile => 3 * (Avx512F.IsSupported ? Vector512<double>.Count : Vector<double>.Count);
+    private const int RowsOfTile = ProductTile.Columns;
 
     /// <summary>t_c = aᵣᵀx_c. The caller asks for every row in turn, with the same x.</summary>
     public void Predict(int row, ReadOnlySpan<double> x, Span<double> t)
@@ -70,6 +59,7 @@ internal sealed unsafe class BlockedProducts(AlignedMatrix a, int outputs) : IDi
         if (_isOrigin ??= !x.ContainsAnyExcept(0))
             return;
         double** four = stackalloc double*[Four];
+        double** to = stackalloc double*[Four];
         fixed (
             double* model = x,
                 room = _panel,
@@ -92,46 +82,14 @@ internal sealed unsafe class BlockedProducts(AlignedMatrix a, int outputs) : IDi
                         four[i] = model + Math.Min(c + i, outputs - 1) * p + k;
                     for (int r = 0; r < padded; r += RowsOfTile)
                     {
-                        if (Avx512F.IsSupported)
-                            Tile((Wide*)(panel + r * Depth), four, depth, t + c * Block + r);
-                        else
-                            Tile((Usual*)(panel + r * Depth), four, depth, t + c * Block + r);
+                        for (int i = 0; i < Four; i++)
+                            to[i] = t + (c + i) * Block + r;
+                        ProductTile.Add(four, 1, new(panel + r * Depth, RowsOfTile), depth, RowsOfTile, to);
                     }
                 }
             }
         }
         GC.KeepAlive(a);
-    }
-
-    /// <summary>Adds the products of three registers of rows with four outputs' parameters to t.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Tile<T>(T* panel, double** four, int depth, double* t)
-        where T : unmanaged, IRegister<T>
-    {
-        T* t0 = (T*)t;
-        T* t1 = (T*)(t + Block);
-        T* t2 = (T*)(t + 2 * Block);
-        T* t3 = (T*)(t + 3 * Block);
-        (T s00, T s01, T s02) = (t0[0], t0[1], t0[2]);
-        (T s10, T s11, T s12) = (t1[0], t1[1], t1[2]);
-        (T s20, T s21, T s22) = (t2[0], t2[1], t2[2]);
-        (T s30, T s31, T s32) = (t3[0], t3[1], t3[2]);
-        double* x0 = four[0];
-        double* x1 = four[1];
-        double* x2 = four[2];
-        double* x3 = four[3];
-        for (nint k = 0; k < depth; k++, panel += 3)
-        {
-            (T a0, T a1, T a2) = (panel[0], panel[1], panel[2]);
-            (s00, s01, s02) = (s00.Plus(a0, x0[k]), s01.Plus(a1, x0[k]), s02.Plus(a2, x0[k]));
-            (s10, s11, s12) = (s10.Plus(a0, x1[k]), s11.Plus(a1, x1[k]), s12.Plus(a2, x1[k]));
-            (s20, s21, s22) = (s20.Plus(a0, x2[k]), s21.Plus(a1, x2[k]), s22.Plus(a2, x2[k]));
-            (s30, s31, s32) = (s30.Plus(a0, x3[k]), s31.Plus(a1, x3[k]), s32.Plus(a2, x3[k]));
-        }
-        (t0[0], t0[1], t0[2]) = (s00, s01, s02);
-        (t1[0], t1[1], t1[2]) = (s10, s11, s12);
-        (t2[0], t2[1], t2[2]) = (s20, s21, s22);
-        (t3[0], t3[1], t3[2]) = (s30, s31, s32);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -155,23 +113,5 @@ internal sealed unsafe class BlockedProducts(AlignedMatrix a, int outputs) : IDi
                 to[c * p + k] += slopes[c * Block + r] * rows[r][k];
         }
         GC.KeepAlive(a);
-    }
-
-    private readonly struct Wide(Vector512<double> rows) : IRegister<Wide>
-    {
-        private readonly Vector512<double> _rows = rows;
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Wide Plus(Wide features, double parameter) =>
-            new(Avx512F.FusedMultiplyAdd(features._rows, Vector512.Create(parameter), _rows));
-    }
-
-    private readonly struct Usual(Vector<double> rows) : IRegister<Usual>
-    {
-        private readonly Vector<double> _rows = rows;
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Usual Plus(Usual features, double parameter) =>
-            new(Vector.FusedMultiplyAdd(features._rows, Vector.Create(parameter), _rows));
     }
 }

@@ -10,6 +10,9 @@ internal static unsafe class Gram
     /// <summary>The rows that <see cref="AddTriangle"/> multiplies at once.</summary>
     public const int Panel = 256;
 
+    /// <summary>The most rows of <see cref="AddBlock"/>.</summary>
+    public const int Block = 64;
+
     /// <summary>The columns of a panel that stay in the cache while all others meet them.</summary>
     private const int Cached = 16;
 
@@ -59,13 +62,48 @@ internal static unsafe class Gram
     {
         int d = a.Columns;
         var sum = new AlignedMatrix(d, d, brief: true);
-        for (int r = 0; r < a.Rows; r++)
-            for (int i = 0; i < d; i++)
-                AddScaled(weights[r] * a.Row(r)[i], a.Row(r), sum.Row(i), i & -8, d);
+        for (int first = 0; first < a.Rows; first += Block)
+            AddBlock(a, first, weights.Slice(first, Math.Min(Block, a.Rows - first)), RowTiles.Lines.Of(sum, 0), isApart: false);
         for (int i = 0; i < d; i++)
             for (int j = 0; j < i; j++)
-                sum.Row(i)[j] = sum.Row(j)[i];
+                sum.Row(j)[i] = sum.Row(i)[j];
         return sum;
+    }
+
+    /// <summary>Adds Σᵣ weightᵣ aᵣaᵣᵀ of some rows to a matrix. Only its entries on and below the diagonal are meaningful.</summary>
+    /// <param name="a">The rows.</param>
+    /// <param name="first">The first of those that count.</param>
+    /// <param name="weights">A weight for each, at most <see cref="Block"/>.</param>
+    /// <param name="sum">The matrix, whose lines are padded.</param>
+    /// <param name="isApart">Whether the block is summed before it is added, which loses fewer digits over millions of rows.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization), SkipLocalsInit]
+    public static void AddBlock(AlignedMatrix a, int first, ReadOnlySpan<double> weights, RowTiles.Lines sum, bool isApart)
+    {
+        const int Lines = ProductTile.Lines;
+        const int Columns = ProductTile.Columns;
+        // Some columns of weightᵣaᵣ stay in the first cache while all lines of the matrix meet them.
+        double* room = stackalloc double[(Block + 1) * Columns + 8];
+        double* panel = (double*)(((nint)room + 63) & -64);
+        double* beyond = panel + Block * Columns;
+        double* rows = a.Row(first);
+        double** left = stackalloc double*[Lines];
+        double** to = stackalloc double*[Lines];
+        for (int k = 0, d = a.Columns; k < d; k += Columns)
+        {
+            int columns = Math.Min(Columns, Padding.Of(d) - k);
+            for (int lane = 0; lane < columns; lane += 8)
+                Weigh(rows + k + lane, a.Stride, weights, panel + lane);
+            for (int j = k; j < d; j += Lines)
+            {
+                for (int i = 0; i < Lines; i++)
+                {
+                    left[i] = rows + j + i;
+                    to[i] = j + i < d ? sum[j + i] + k : beyond;
+                }
+                ProductTile.Add(left, a.Stride, new(panel, Columns), weights.Length, columns, to, isApart);
+            }
+        }
+        GC.KeepAlive(a);
     }
 
     /// <summary>AAᵀ, m × m.</summary>
@@ -84,6 +122,14 @@ internal static unsafe class Gram
     {
         for (int k = from; k < to; k += 8)
             Vector512.FusedMultiplyAdd(Vector512.Create(c), Vector512.Load(x + k), Vector512.Load(y + k)).Store(y + k);
+    }
+
+    /// <summary>Writes eight numbers of each row, times its weight, into a panel.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    private static void Weigh(double* row, nint stride, ReadOnlySpan<double> weights, double* panel)
+    {
+        for (int r = 0; r < weights.Length; r++, row += stride, panel += ProductTile.Columns)
+            (Vector512.Load(row) * weights[r]).Store(panel);
     }
 
     /// <summary>Writes some rows as columns, eight at a time. Zeros fill the last eight.</summary>

@@ -237,6 +237,8 @@ internal static unsafe class RowTiles
     /// <summary>A line of numbers for each output.</summary>
     internal readonly struct Lines(double* first, nint stride)
     {
+        public nint Stride => stride;
+
         public double* this[int output] => first + output * stride;
 
         /// <summary>The rows of a matrix, from one on.</summary>

@@ -13,7 +13,7 @@ namespace Gossip.Objectives.Likelihoods;
 /// </summary>
 internal sealed unsafe class DenseDesign : Design
 {
-    private const int Pair = 16;
+    private const int Pair = ProductTile.Columns;
 
     /// <summary>The rows of a node are scattered, so the beginning of each is asked for some rows before its turn.</summary>
     private const int RowsAhead = 8,
@@ -26,12 +26,6 @@ internal sealed unsafe class DenseDesign : Design
     /// <summary>Room for a row of a table that stays in its file, and in float32; null for other tables.</summary>
     private readonly double[]? _prepared;
     private int _first = -1;
-
-    /// <summary>Where the rows of the block after <see cref="_first"/> begin. They are only hints, so it does no harm if the table moves.</summary>
-    private readonly nint[] _next = new nint[Block];
-
-    /// <summary>The numbers of each of these rows that <see cref="AddGram"/> has asked for.</summary>
-    private int _prefetched;
 
     public DenseDesign(Table table, int[] columns)
     {
@@ -111,35 +105,11 @@ internal sealed unsafe class DenseDesign : Design
         GC.KeepAlive(this);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization), SkipLocalsInit]
     public override void AddGram(int first, ReadOnlySpan<double> c, Span<double> gram)
     {
         Fetch(first);
-        // Sixteen columns of cᵣaᵣ stay in the first cache while all lines of the matrix meet them.
-        double* room = stackalloc double[Block * Pair + 8];
-        double* panel = (double*)(((nint)room + 63) & -64);
-        double* a = _a.Pointer;
-        for (int r = 0; _prefetched == 0 && r < Block; r++)
-            _next[r] = (nint)StartOf(Math.Min(first + Block + r, Rows - 1));
-        fixed (nint* next = _next)
         fixed (double* to = gram)
-        {
-            for (int k = 0; k < Stride; k += Pair)
-            {
-                for (int r = 0; r < Block; r++)
-                {
-                    (Load(a + r * _a.Stride + k) * c[r]).Store(panel + r * Pair);
-                    (Load(a + r * _a.Stride + k + 8) * c[r]).Store(panel + r * Pair + 8);
-                }
-                // A tile waits for no memory, so meanwhile it asks for one line of the cache of each row of the next block.
-                for (int i = 0; i < Math.Min(k + Pair, Width); i += 8)
-                {
-                    AddGramTile(a + i, panel, to + i * Stride + k, (double**)next, Math.Min(_prefetched, Reach - 1));
-                    _prefetched = Math.Min(_prefetched + 8, Reach);
-                }
-            }
-        }
-        GC.KeepAlive(this);
+            Gram.AddBlock(_a, 0, c[..CountFrom(first)], new(to, Stride), isApart: true);
     }
 
     /// <summary>The stretches of consecutive columns, each with its place in the table and in the design.</summary>
@@ -161,12 +131,11 @@ internal sealed unsafe class DenseDesign : Design
     {
         if (first == _first)
             return;
-        bool isPrefetched = first == _first + Block && _prefetched == Reach;
-        (_first, _prefetched) = (first, 0);
+        _first = first;
         int count = CountFrom(first);
         for (int r = 0; r < count; r++)
         {
-            if (Sse.IsSupported && !isPrefetched && first + r + RowsAhead < Rows)
+            if (Sse.IsSupported && first + r + RowsAhead < Rows)
                 Prefetch(StartOf(first + r + RowsAhead));
             ReadOnlySpan<double> row = RowOf(first + r);
             foreach ((int from, int to, int length) in _runs)
@@ -215,44 +184,6 @@ internal sealed unsafe class DenseDesign : Design
             eight[i] = _a.Row(row + i);
     }
 
-    /// <summary>toⱼ ← toⱼ + Σᵣ aᵣⱼ·panelᵣ, for eight lines j of sixteen numbers, over the rows of a block.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddGramTile(double* a, double* panel, double* to, double** next, nint ahead)
-    {
-        (nint down, nint across) = (_a.Stride, Stride);
-        (Vector512<double> left0, Vector512<double> right0) = (default, default);
-        (Vector512<double> left1, Vector512<double> right1) = (default, default);
-        (Vector512<double> left2, Vector512<double> right2) = (default, default);
-        (Vector512<double> left3, Vector512<double> right3) = (default, default);
-        (Vector512<double> left4, Vector512<double> right4) = (default, default);
-        (Vector512<double> left5, Vector512<double> right5) = (default, default);
-        (Vector512<double> left6, Vector512<double> right6) = (default, default);
-        (Vector512<double> left7, Vector512<double> right7) = (default, default);
-        for (double* end = panel + Block * Pair; panel < end; panel += Pair, a += down)
-        {
-            if (Sse.IsSupported)
-                Sse.Prefetch1(*next++ + ahead);
-            Vector512<double> left = Load(panel);
-            Vector512<double> right = Load(panel + 8);
-            AddProducts(a[0], left, right, ref left0, ref right0);
-            AddProducts(a[1], left, right, ref left1, ref right1);
-            AddProducts(a[2], left, right, ref left2, ref right2);
-            AddProducts(a[3], left, right, ref left3, ref right3);
-            AddProducts(a[4], left, right, ref left4, ref right4);
-            AddProducts(a[5], left, right, ref left5, ref right5);
-            AddProducts(a[6], left, right, ref left6, ref right6);
-            AddProducts(a[7], left, right, ref left7, ref right7);
-        }
-        AddPair(left0, right0, to);
-        AddPair(left1, right1, to + across);
-        AddPair(left2, right2, to + 2 * across);
-        AddPair(left3, right3, to + 3 * across);
-        AddPair(left4, right4, to + 4 * across);
-        AddPair(left5, right5, to + 5 * across);
-        AddPair(left6, right6, to + 6 * across);
-        AddPair(left7, right7, to + 7 * across);
-    }
-
     /// <summary>toₒ ← toₒ + Σᵣ cₒᵣ·aᵣ², for sixteen columns of the outputs 0 and <paramref name="next"/>, which may be the same.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddSquareTile(double* a, ReadOnlySpan<double> c, double* to, int next)
@@ -278,44 +209,8 @@ internal sealed unsafe class DenseDesign : Design
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddTile(double* a, double* c, double* to)
     {
-        (nint down, nint across) = (_a.Stride, Stride);
-        (Vector512<double> left0, Vector512<double> right0) = (default, default);
-        (Vector512<double> left1, Vector512<double> right1) = (default, default);
-        (Vector512<double> left2, Vector512<double> right2) = (default, default);
-        (Vector512<double> left3, Vector512<double> right3) = (default, default);
-        for (double* end = c + Block; c < end; c++, a += down)
-        {
-            Vector512<double> left = Load(a);
-            Vector512<double> right = Load(a + 8);
-            AddProducts(c[0], left, right, ref left0, ref right0);
-            AddProducts(c[Block], left, right, ref left1, ref right1);
-            AddProducts(c[2 * Block], left, right, ref left2, ref right2);
-            AddProducts(c[3 * Block], left, right, ref left3, ref right3);
-        }
-        AddPair(left0, right0, to);
-        AddPair(left1, right1, to + across);
-        AddPair(left2, right2, to + 2 * across);
-        AddPair(left3, right3, to + 3 * across);
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void AddProducts(
-        double c,
-        Vector512<double> left,
-        Vector512<double> right,
-        ref Vector512<double> toLeft,
-        ref Vector512<double> toRight
-    )
-    {
-        Vector512<double> factor = Create(c);
-        toLeft = FusedMultiplyAdd(left, factor, toLeft);
-        toRight = FusedMultiplyAdd(right, factor, toRight);
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void AddPair(Vector512<double> left, Vector512<double> right, double* to)
-    {
-        (Load(to) + left).Store(to);
-        (Load(to + 8) + right).Store(to + 8);
+        double** left = stackalloc double*[] { c, c + Block, c + 2 * Block, c + 3 * Block };
+        double** sums = stackalloc double*[] { to, to + Stride, to + 2 * Stride, to + 3 * Stride };
+        ProductTile.Add(left, 1, new(a, _a.Stride), Block, Pair, sums, isApart: true);
     }
 }
