@@ -45,7 +45,7 @@ internal sealed class RiskSets
     /// <param name="strata">Its stratum, from 0; null for one stratum.</param>
     public RiskSets(double[] times, double[]? weights, int[]? strata = null)
     {
-        IEnumerable<int> rows = Enumerable.Range(0, times.Length).Where(row => weights?[row] != 0).OrderByDescending(row => times[row]);
+        IEnumerable<int> rows = LatestFirst([.. Enumerable.Range(0, times.Length).Where(row => weights?[row] != 0)], times);
         (_order, _strata) = ([.. strata is null ? rows : rows.OrderBy(row => strata[row])], strata);
         _longest = new int[(strata ?? []).DefaultIfEmpty().Max() + 1];
         for (int at = _order.Length - 1; at >= 0; at--)
@@ -71,4 +71,19 @@ internal sealed class RiskSets
 
     /// <summary>Whether a time is the latest of its stratum.</summary>
     public bool IsLatest(int time) => this[time][0] == LongestBeside(this[time][0]);
+
+    /// <summary>Rows of the same time stay in their order. Two sorts of plain numbers are faster than one with a comparer.</summary>
+    private static int[] LatestFirst(int[] rows, double[] times)
+    {
+        double[] keys = Array.ConvertAll(rows, row => -times[row]);
+        Array.Sort(keys, rows);
+        for (int start = 0, end = 1; end <= rows.Length; end++)
+        {
+            if (end < rows.Length && keys[end] == keys[start])
+                continue;
+            Array.Sort(rows, start, end - start);
+            start = end;
+        }
+        return rows;
+    }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Gossip.Core;
 
 namespace Gossip.Objectives.Likelihoods;
@@ -14,6 +15,9 @@ namespace Gossip.Objectives.Likelihoods;
 internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals)
 {
     private const int Block = Design.Block;
+
+    /// <summary>In the order of time the rows are scattered, so each is asked for some rows before its turn.</summary>
+    private const int RowsAhead = 8;
 
     private readonly Design _design = rows.Design;
     private readonly RiskSets _sets = rows.RiskSets!;
@@ -63,6 +67,7 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
     }
 
     /// <summary>Finds the risks and their sums at each time, and returns the loss. A common factor, which cancels, prevents overflow.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private double Weigh(double[] t)
     {
         double largest = double.NegativeInfinity;
@@ -89,6 +94,7 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
     }
 
     /// <summary>e of each row. At its own time, an event is at risk in sₖ only with the share 1 − k/d.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private double[] Expected()
     {
         double[] expected = new double[_design.Rows];
@@ -125,13 +131,28 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
         sums.AsSpan(0, result.Length).CopyTo(result);
     }
 
+    /// <summary>
+    /// All mₖ of a time combine S₁ and E₁, so two outer products give their sum. With uₖ = w̄(S₀/sₖ)², and the mean ḡ of k/d by these
+    /// weights, the vector (S₁ − ḡE₁)/S₀ counts Σ uₖ times, and E₁/S₀ counts Σ uₖ(k/d − ḡ)² times.
+    /// </summary>
     private void AddHessian(double[] expected)
     {
-        Func<int, double[]> featuresOf = RelativeFeatures();
-        foreach (int row in _sets.Rows)
-            ScoreProducts.AddOuter(expected[row], featuresOf(row), totals.Hessian);
-        foreach ((int time, _, double[] m) in Means())
-            ScoreProducts.AddOuter(-_ties[time].Weight, m, totals.Hessian);
+        OuterProducts hessian = new(_design.Width);
+        double[] v = new double[_design.Width];
+        foreach ((int time, double[] atRisk, double[] ofEvents) in SumsOfEvents((row, a) => hessian.Add(expected[row], a)))
+        {
+            Tie tie = _ties[time];
+            (double total, double mean, double spread) = tie.MomentsOfGone();
+            for (int j = 0; j < v.Length; j++)
+                v[j] = (atRisk[j] - mean * ofEvents[j]) / tie.AtRisk;
+            hessian.Add(-total, v);
+            if (tie.Events == 1)
+                continue;
+            for (int j = 0; j < v.Length; j++)
+                v[j] = ofEvents[j] / tie.AtRisk;
+            hessian.Add(-spread, v);
+        }
+        hessian.CopyTo(totals.Hessian);
     }
 
     /// <summary>A row's score is wδ(a − m̄) − ea + ρ Σ w̄ mₖ/sₖ, where the sum runs as that of e does (Lin and Wei, 1989).</summary>
@@ -139,18 +160,23 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
     {
         int width = _design.Width;
         Dictionary<int, (double[] Mean, double[] Drift, double[] Gone)> atTimes = [];
-        foreach ((int time, int k, double[] m) in Means())
+        double[] m = new double[width];
+        foreach ((int time, double[] atRisk, double[] ofEvents) in SumsOfEvents())
         {
             Tie tie = _ties[time];
-            if (k == 0)
-                atTimes[time] = (new double[width], new double[width], new double[width]);
-            Reals.Add(1.0 / tie.Events, m, atTimes[time].Mean);
-            Reals.Add(tie.Weight / tie.Sum(k), m, atTimes[time].Drift);
-            Reals.Add(tie.Gone(k) * tie.Weight / tie.Sum(k), m, atTimes[time].Gone);
+            atTimes[time] = (new double[width], new double[width], new double[width]);
+            for (int k = 0; k < tie.Events; k++)
+            {
+                for (int j = 0; j < m.Length; j++)
+                    m[j] = (atRisk[j] - tie.Gone(k) * ofEvents[j]) / tie.Sum(k);
+                Reals.Add(1.0 / tie.Events, m, atTimes[time].Mean);
+                Reals.Add(tie.Weight / tie.Sum(k), m, atTimes[time].Drift);
+                Reals.Add(tie.Gone(k) * tie.Weight / tie.Sum(k), m, atTimes[time].Gone);
+            }
         }
 
         Func<int, double[]> featuresOf = RelativeFeatures();
-        ScoreProducts meat = new(rows.Clusters, totals);
+        ScoreProducts meat = new(width, rows.Clusters, totals);
         (double[] drift, double[] score) = (new double[width], new double[width]);
         for (int time = _ties.Length - 1; time >= 0; time--)
         {
@@ -174,33 +200,36 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
         meat.Close();
     }
 
-    /// <summary>mₖ of each event. An array is valid until the next one is taken.</summary>
-    private IEnumerable<(int Time, int K, double[] M)> Means()
+    /// <summary>S₁ and E₁ of each time with events. The arrays are valid until the next time is taken.</summary>
+    /// <param name="visit">Gets each row with its features, on the way.</param>
+    private IEnumerable<(int Time, double[] AtRisk, double[] OfEvents)> SumsOfEvents(Action<int, double[]>? visit = null)
     {
         Func<int, double[]> featuresOf = RelativeFeatures();
-        (double[] atRisk, double[] ofEvents, double[] m) = (
-            new double[_design.Width],
-            new double[_design.Width],
-            new double[_design.Width]
-        );
+        double[] atRisk = new double[_design.Width];
+        double[] ofEvents = new double[_design.Width];
+        int ahead = RowsAhead;
         for (int time = 0; time < _ties.Length; time++)
         {
             Array.Clear(ofEvents);
             if (_sets.IsLatest(time))
                 Array.Clear(atRisk);
-            foreach (int row in _sets[time])
+            AddRows(_sets[time]);
+            if (_ties[time].Events > 0)
+                yield return (time, atRisk, ofEvents);
+        }
+
+        [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+        void AddRows(ReadOnlySpan<int> ending)
+        {
+            foreach (int row in ending)
             {
+                if (ahead < _sets.Rows.Length)
+                    _design.Prefetch(_sets.Rows[ahead++]);
                 double[] a = featuresOf(row);
+                visit?.Invoke(row, a);
                 Reals.Add(_risks[row], a, atRisk);
                 if (IsEvent(row))
                     Reals.Add(_risks[row], a, ofEvents);
-            }
-            Tie tie = _ties[time];
-            for (int k = 0; k < tie.Events; k++)
-            {
-                for (int j = 0; j < m.Length; j++)
-                    m[j] = (atRisk[j] - tie.Gone(k) * ofEvents[j]) / tie.Sum(k);
-                yield return (time, k, m);
             }
         }
     }
@@ -231,5 +260,21 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
 
         /// <summary>sₖ.</summary>
         public double Sum(int k) => AtRisk - Gone(k) * OfEvents;
+
+        /// <summary>Σ uₖ, ḡ and Σ uₖ(k/d − ḡ)² of <see cref="AddHessian"/>, by Welford's sums.</summary>
+        public (double Total, double Mean, double Spread) MomentsOfGone()
+        {
+            (double total, double mean, double spread) = (0, 0, 0);
+            for (int k = 0; k < Events; k++)
+            {
+                double ratio = AtRisk / Sum(k);
+                double u = Weight * ratio * ratio;
+                double off = Gone(k) - mean;
+                total += u;
+                mean += u / total * off;
+                spread += u * off * (Gone(k) - mean);
+            }
+            return (total, mean, spread);
+        }
     }
 }

@@ -43,8 +43,16 @@ internal sealed unsafe class DenseDesign : Design
 
     public override int Stride { get; }
 
-    /// <summary>How many numbers of a row are asked for. It may begin anywhere in a line of the cache.</summary>
-    private int Reach => Math.Min(_table.Width + 7, NumbersAhead);
+    /// <summary>A row may begin anywhere in a line of the cache. The address is only a hint, so it does no harm if the table moves.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public override void Prefetch(int row)
+    {
+        if (!Sse.IsSupported || _prepared is not null)
+            return;
+        double* start = (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(_table.Row(row)));
+        for (int k = 0, reach = Math.Min(_table.Width + 7, NumbersAhead); k < reach; k += 8)
+            Sse.Prefetch1(start + k);
+    }
 
     public override void CopyRow(int row, Span<double> features)
     {
@@ -135,8 +143,8 @@ internal sealed unsafe class DenseDesign : Design
         int count = CountFrom(first);
         for (int r = 0; r < count; r++)
         {
-            if (Sse.IsSupported && first + r + RowsAhead < Rows)
-                Prefetch(StartOf(first + r + RowsAhead));
+            if (first + r + RowsAhead < Rows)
+                Prefetch(first + r + RowsAhead);
             ReadOnlySpan<double> row = RowOf(first + r);
             foreach ((int from, int to, int length) in _runs)
                 Copy(row.Slice(from, length), _a.Pointer + r * _a.Stride + to);
@@ -153,17 +161,6 @@ internal sealed unsafe class DenseDesign : Design
             return _table.Row(row);
         _table.CopyRow(row, _prepared);
         return _prepared;
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private double* StartOf(int row) =>
-        _prepared is null ? (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(_table.Row(row))) : _a.Pointer;
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Prefetch(double* row)
-    {
-        for (int k = 0, reach = Reach; k < reach; k += 8)
-            Sse.Prefetch1(row + k);
     }
 
     /// <summary>A call for each short row would cost more than the copy.</summary>

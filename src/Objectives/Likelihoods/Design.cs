@@ -29,6 +29,9 @@ internal abstract class Design
     /// <summary>Writes the <see cref="Width"/> features of one row.</summary>
     public abstract void CopyRow(int row, Span<double> features);
 
+    /// <summary>Asks the processor for a row that will be needed soon.</summary>
+    public virtual void Prefetch(int row) { }
+
     /// <summary>tₒᵣ = aᵣᵀxₒ.</summary>
     public abstract void Predict(int first, int outputs, ReadOnlySpan<double> x, Span<double> t);
 

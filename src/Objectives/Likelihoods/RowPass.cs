@@ -30,7 +30,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
         GramBlocks? factor = request.Wants(Wanted.Kronecker) ? new(_design, 1) : null;
         GramBlocks? hessian = request.Wants(Wanted.Hessian) ? new(_design, _outputs) : null;
         GramBlocks? meat = request.Wants(Wanted.Meat) && rows.Clusters is null ? new(_design, _outputs) : null;
-        ScoreProducts? clustered = request.Wants(Wanted.Meat) && meat is null ? new(rows.Clusters, totals) : null;
+        ScoreProducts? clustered = request.Wants(Wanted.Meat) && meat is null ? new(shape.Dimension, rows.Clusters, totals) : null;
         for (int first = 0; first < _design.Rows; first += Block)
         {
             _design.Predict(first, _outputs, x, _block.Predictions);

@@ -1,28 +1,20 @@
-using System.Runtime.CompilerServices;
 using Gossip.Core;
 
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>The meat Σ uuᵀ of a sandwich, where u is the sum of the scores of a cluster's rows (Liang and Zeger, 1986).</summary>
+/// <param name="dimension">The length of a score.</param>
 /// <param name="clusters">The key of each row's cluster; null makes each row a cluster.</param>
 /// <param name="totals">The sums that get the meat.</param>
-internal sealed class ScoreProducts(long[]? clusters, RowTotals totals)
+internal sealed class ScoreProducts(int dimension, long[]? clusters, RowTotals totals)
 {
     private readonly OrderedDictionary<long, double[]> _sums = [];
-
-    /// <summary>Adds c·vvᵀ to a lower triangle.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static void AddOuter(double c, ReadOnlySpan<double> v, Span<double> triangle)
-    {
-        for (int i = 0, at = 0; i < v.Length; at += ++i)
-            if (v[i] != 0)
-                Reals.Add(c * v[i], v[..(i + 1)], triangle[at..]);
-    }
+    private readonly OuterProducts _meat = new(dimension);
 
     public void AddScore(int row, ReadOnlySpan<double> score)
     {
         if (clusters is null)
-            AddOuter(1, score, totals.Meat);
+            _meat.Add(1, score);
         else if (_sums.TryGetValue(clusters[row], out double[]? sum))
             Reals.Add(1, score, sum);
         else
@@ -33,7 +25,8 @@ internal sealed class ScoreProducts(long[]? clusters, RowTotals totals)
     public void Close()
     {
         foreach (double[] sum in _sums.Values)
-            AddOuter(1, sum, totals.Meat);
+            _meat.Add(1, sum);
+        _meat.CopyTo(totals.Meat);
         totals.Clusters.Fill(_sums.Count);
     }
 }
