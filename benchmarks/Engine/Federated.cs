@@ -57,18 +57,19 @@ internal static class Federated
         Console.WriteLine($"\n{Clients} clients of {Classes}-class softmax, d = {federation.Dimension}, 6 rows each: {run.Updates} updates in {watch.Elapsed.TotalSeconds:F1} s, {process.WorkingSet64 / 1e9:F2} GB resident, data and all");
     }
 
-    private static Softmax Made(int client, int rows, int features, int classes)
+    private static LinearClassifier Made(int client, int rows, int features, int classes)
     {
         Draws draws = new CounterStream(1, RandomStreamId.Start, client).From();
         double[] x = new double[rows * features], y = new double[rows];
         for (int k = 0; k < x.Length; k++) x[k] = draws.Normal();
         for (int k = 0; k < rows; k++) y[k] = draws.Below(classes);
-        return new(new Table("made", [.. Enumerable.Range(1, features).Select(c => $"x{c}")], x, y), classes, 0.01);
+        Table table = new("made", [.. Enumerable.Range(1, features).Select(c => $"x{c}")], x, y);
+        return LinearClassifier.OfSoftmax(table, classes, 0.01);
     }
 
     private static IObjective[] Softmax(int clients, int rows, int features, int classes, int? batch) =>
         [.. Enumerable.Range(0, clients).Select(i => Sampled(Made(i, rows, features, classes), batch, i))];
 
-    private static IObjective Sampled(Softmax full, int? batch, int client) =>
+    private static IObjective Sampled(LinearClassifier full, int? batch, int client) =>
         batch is { } size ? new Minibatch(full, size, new CounterStream(1, RandomStreamId.Minibatch, client)) : full;
 }

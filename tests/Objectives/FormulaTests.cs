@@ -47,7 +47,7 @@ public class FormulaTests
     {
         Table signs = Some.Table(40, 5, 2);
         var classes = new Table("made up", signs.Columns, signs.Features, [.. signs.Targets.Select(b => (b + 1) / 2)]);
-        Softmax softmax = new(classes, 2);
+        LinearClassifier softmax = LinearClassifier.OfSoftmax(classes, 2);
         Logistic logistic = new(signs);
         double[] x = Some.Point(10), difference = new double[8];
         for (int k = 0; k < 5; k++) difference[k] = x[5 + k] - x[k];

@@ -20,10 +20,10 @@ internal static class Losses
         ["logistic 1x1"] = () => new Logistic(Some.Table(1, 1, 2), 0.1),
         ["logistic 1203x7"] = () => new Logistic(Some.Table(1203, 7, 2), 0.01),
         ["logistic 37x150, by rows"] = () => new Logistic(Some.Table(37, 150, 2), 0.2),
-        ["softmax 50x6, 4 classes"] = () => new Softmax(Some.Table(50, 6, 4), 4, 0.1),
-        ["softmax 13x9, 3 classes"] = () => new Softmax(Some.Table(13, 9, 3), 3, 0.1),
-        ["three targets, 100x10"] = () => new MultiOutput(Some.Targets(100, 10, 3), 0.1),
-        ["two targets, 20x45, by rows"] = () => new MultiOutput(Some.Targets(20, 45, 2), 0.3),
+        ["softmax 50x6, 4 classes"] = () => LinearClassifier.OfSoftmax(Some.Table(50, 6, 4), 4, 0.1),
+        ["softmax 13x9, 3 classes"] = () => LinearClassifier.OfSoftmax(Some.Table(13, 9, 3), 3, 0.1),
+        ["three targets, 100x10"] = () => new LeastSquares(Some.Targets(100, 10, 3), 0.1),
+        ["two targets, 20x45, by rows"] = () => new LeastSquares(Some.Targets(20, 45, 2), 0.3),
         ["quadratic"] = () => new Quadratic(2.5, Some.Point(11, seed: 5).AsSpan(0, 11)),
     };
 

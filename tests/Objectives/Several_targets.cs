@@ -31,7 +31,7 @@ public sealed class Several_targets : IDisposable
     public void One_alone_is_least_squares(int m, int d)
     {
         Table rows = Some.Table(m, d);
-        MultiOutput one = new(rows, 0.25);
+        LeastSquares one = new(rows, 0.25);
         LeastSquares whole = new(rows, 0.25);
         double[] x = Some.Point(d), y = Some.Point(d, seed: 9);
         (one.Mu, one.L).ShouldBe((whole.Mu, whole.L));

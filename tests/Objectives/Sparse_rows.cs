@@ -26,7 +26,7 @@ public sealed class Sparse_rows : IDisposable
     public void Give_the_fit_of_scikit_learn(string file)
     {
         Problem problem = Standardised(TestData.Of($"sparse/{file}")).Build();
-        problem.Objectives.ShouldAllBe(f => f is SparseModel);
+        problem.Objectives.ShouldAllBe(f => ((LinearObjective)f).Products is SparseProducts);
         LinearOutput fit = TrainedModel.Of(problem.OfRows!, problem.Features!, problem.Optimum.Point).Terms[0];
         double[] expected =
         [
@@ -52,7 +52,7 @@ public sealed class Sparse_rows : IDisposable
         Table dense = Labelled(loss.Labels);
         dense.MakeDense();
         var plain = (IRowHessians)loss.Of(dense, 0.1, 3);
-        sparse.ShouldBeAssignableTo<SparseModel>();
+        ((LinearObjective)sparse).Products.ShouldBeOfType<SparseProducts>();
 
         (double[] x, double[] v) = (Point(plain.Dimension, 1), Point(plain.Dimension, 2));
         sparse.Value(x).ShouldBe(plain.Value(x), 1e-12);

@@ -38,7 +38,7 @@ public sealed class Wide_models_on_the_CPU
             right += t[label] == most ? 1 : 0;
         }
 
-        ((IClassifier)new Softmax(table, classes)).Measure(x).ShouldBe((loss / rows, right / rows));
+        ((IClassifier)LinearClassifier.OfSoftmax(table, classes)).Measure(x).ShouldBe((loss / rows, right / rows));
     }
 
     /// <summary>Earlier releases took eight rows and one class at a time.</summary>
@@ -79,7 +79,7 @@ public sealed class Wide_models_on_the_CPU
         double[] targets = Made.Point(rows * outputs, 1, 2)[..(rows * outputs)];
         Table several = new("made up", new NumberedNames(width), new Numbers<double>(features), targets, outputs: outputs);
         double[] x = Made.Point(width * outputs, 0.1, 3);
-        foreach (IObjective f in (IObjective[])[new Softmax(Made.Table(rows, width, outputs), outputs), new MultiOutput(several)])
+        foreach (IObjective f in (IObjective[])[LinearClassifier.OfSoftmax(Made.Table(rows, width, outputs), outputs), new LeastSquares(several)])
         {
             double[] gradient = new double[x.Length];
             ((IScoredRows)f).Score(x, 1, gradient).Loss.ShouldBe(f.Value(x), 1e-10);

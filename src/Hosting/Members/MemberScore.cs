@@ -164,7 +164,8 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     private static IObjective RowsOf(IObjective f) => WeightedRows.Split(Minibatch.WholeOf(f)).Plain;
 
     /// <summary>What scores an objective's rows in one pass: its device, or else blocked products; null for neither.</summary>
-    private static IScoredRows? Scorer(IObjective f) => DeviceOf(f) ?? RowsOf(f) as IScoredRows;
+    private static IScoredRows? Scorer(IObjective f) =>
+        DeviceOf(f) ?? (RowsOf(f) is LinearObjective { Outputs: > 1, Products: DenseProducts } rows ? rows : (IScoredRows?)null);
 
     private static IGradientsOnDevice? DeviceOf(IObjective f) =>
         DeviceObjective.Behind(f)?.Device is { HasFailedCheck: false } device ? device : null;

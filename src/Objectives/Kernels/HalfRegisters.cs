@@ -27,13 +27,6 @@ internal static unsafe class HalfRegisters
         }
     }
 
-    /// <summary>tᵣ ← scale·φ′(tᵣ; bᵣ).</summary>
-    [MethodImpl(Apart)]
-    public static void Slopes<TLink>(TLink link, double* b, int count, double scale, double* t) where TLink : struct, IPointwiseLoss
-    {
-        for (int first = 0; first < count; first += 8) (link.Slope(Vector512.Load(t + first), Vector512.Load(b + first)) * scale).Store(t + first);
-    }
-
     /// <summary>gradient ← gradient + Σᵣ tᵣaᵣ.</summary>
     [MethodImpl(Apart)]
     public static void Add(double* data, int count, int features, double* t, double* gradient)

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Likelihoods;
 
@@ -15,21 +16,18 @@ internal sealed class MultinomialFamily : GlmFamily
     public override bool HasDispersion => false;
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public override void Expand(Expansion block, int outputs)
+    public override unsafe void Expand(Expansion block, int outputs)
     {
         (double[] t, double[] p, int end) = (block.Predictions, block.Shares, outputs * Design.Block);
         for (int r = 0; r < Design.Block; r += 8)
         {
-            Vector512<double> largest = Vector512.Create(t, r);
-            for (int at = r; at < end; at += Design.Block)
-                largest = Vector512.Max(largest, Vector512.Create(t, at));
-            Vector512<double> sum = default;
-            for (int at = r; at < end; at += Design.Block)
-            {
-                Vector512<double> share = VectorMath.Exp(Vector512.Max(Vector512.Create(t, at) - largest, Vector512.Create(LeastLogShare)));
-                share.CopyTo(p, at);
-                sum += share;
-            }
+            Vector512<double> largest;
+            Vector512<double> sum;
+            fixed (
+                double* from = &t[r],
+                    to = &p[r]
+            )
+                (largest, sum) = Softmax.Exponentiate(new(from, Design.Block), outputs, LeastLogShare, new(to, Design.Block));
             for (int at = r; at < end; at += Design.Block)
             {
                 Vector512<double> share = Vector512.Create(p, at) / sum;

@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
@@ -16,16 +15,16 @@ internal interface IRowHessians : IFiniteSum, ITwiceDifferentiable
     AlignedMatrix? KnownGram => null;
 
     /// <summary>The number of features.</summary>
-    int Width => Features!.Columns;
+    int Width { get; }
 
     /// <summary>The multiplications of one prediction of all rows, with those of the l2 term.</summary>
-    long NumbersRead => ((long)Rows + 1) * Dimension;
+    long NumbersRead { get; }
 
     /// <summary>|aᵣ|².</summary>
-    double SquareOf(int row) => InOrder.Dot(Features![row], Features[row]);
+    double SquareOf(int row);
 
     /// <summary>Writes aᵣ with its zeros.</summary>
-    void CopyRow(int row, Span<double> to) => Features![row].CopyTo(to);
+    void CopyRow(int row, Span<double> to);
 
     /// <summary>c: H_r − l2·I ≤ c·aᵣaᵣᵀ for each of the model's outputs, everywhere.</summary>
     double MaxCurvature { get; }

@@ -14,13 +14,10 @@ public abstract record LinkLoss<TLink> : RowsLoss
     internal override IPointwiseLoss Pointwise => Link;
 
     /// <inheritdoc/>
-    public override IFiniteSum Of(Table data, double l2, int classes) => (Labels, data.Sparse) switch
-    {
-        (Labels.Signs, null) => new SignModel<TLink>(data, l2, Link),
-        (Labels.Signs, _) => new SparseSigns<TLink>(data, l2, Link),
-        (_, null) => new LinkModel<TLink>(data, l2, Link, Response.Of),
-        _ => new SparseRegression<TLink>(data, l2, Link, Response.Of),
-    };
+    public override IFiniteSum Of(Table data, double l2, int classes) =>
+        Labels == Labels.Signs
+            ? new LinearClassifier(data, RowProducts.Of(data), new PointwiseLoss<TLink>(Link, 1), l2)
+            : new LinearRegression(data, new PointwiseLoss<TLink>(Link, data.Outputs), l2, Response.Of);
 
     /// <inheritdoc/>
     public override RowLoss OfRow(int classes) => new LinkRowLoss<TLink>(Link, Labels, Response.Of);

@@ -3,7 +3,7 @@ using Gossip.Objectives.Streams;
 
 namespace Gossip.Objectives.Losses;
 
-/// <summary><see cref="MultiOutput"/> as a choice.</summary>
+/// <summary><see cref="LeastSquares"/> of several targets as a choice.</summary>
 /// <param name="Outputs">How many targets there are; null takes as many as a file has.</param>
 [Choice("multi-output-least-squares", "|Xᵀa − b|² for several targets b; problem.target lists their columns")]
 internal sealed record MultiOutputLoss([Key("the number of targets y per live line; files define it", Least = 1)] int? Outputs = null)
@@ -19,14 +19,14 @@ internal sealed record MultiOutputLoss([Key("the number of targets y per live li
     public override IFiniteSum Of(Table data, double l2, int classes)
     {
         Check(data.Outputs);
-        return data.Sparse is null ? new MultiOutput(data, l2) : new SparseRegression<SquarePointwise>(data, l2, default, Response.Of);
+        return LeastSquares.Of(data, l2);
     }
 
     /// <inheritdoc/>
     public override RowLoss OfRow(int classes)
     {
         if (classes > 0) Check(classes);
-        return new MultiOutputRowLoss(classes > 0 ? classes : Outputs ?? 1);
+        return new SquareRowLoss(classes > 0 ? classes : Outputs ?? 1);
     }
 
     private void Check(int columns)

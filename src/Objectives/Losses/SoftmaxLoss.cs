@@ -11,7 +11,7 @@ internal sealed record SoftmaxLoss : RowsLoss
     public override Labels Labels => Labels.Classes;
 
     /// <inheritdoc/>
-    public override IFiniteSum Of(Table data, double l2, int classes) => data.Sparse is null ? new Softmax(data, classes, l2) : new SparseSoftmax(data, classes, l2);
+    public override IFiniteSum Of(Table data, double l2, int classes) => LinearClassifier.OfSoftmax(data, classes, l2);
 
     /// <inheritdoc/>
     public override RowLoss OfRow(int classes) => new SoftmaxRowLoss(classes);

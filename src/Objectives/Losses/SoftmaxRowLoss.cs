@@ -16,34 +16,32 @@ internal sealed class SoftmaxRowLoss(int classes) : RowLoss
     /// <inheritdoc/>
     public override double Value(ReadOnlySpan<double> x, ReadOnlySpan<double> a, ReadOnlySpan<double> y)
     {
-        Span<double> scores = Scores(x, a, out double largest);
-        double sum = 0;
-        foreach (double score in scores) sum += Math.Exp(score - largest);
-        return largest + Math.Log(sum) - scores[(int)y[0]];
+        Span<double> scores = Scores(x, a);
+        double own = scores[(int)y[0]];
+        return Softmax.Normalise(scores) - own;
     }
 
     /// <inheritdoc/>
     public override double AddGradient(ReadOnlySpan<double> x, ReadOnlySpan<double> a, ReadOnlySpan<double> y, double factor, Span<double> gradient)
     {
-        Span<double> scores = Scores(x, a, out double largest);
-        double sum = 0, own = scores[(int)y[0]];
-        for (int c = 0; c < classes; c++) sum += scores[c] = Math.Exp(scores[c] - largest);
-        for (int c = 0; c < classes; c++) Add(factor * (scores[c] / sum - (c == (int)y[0] ? 1 : 0)), a, gradient[(c * a.Length)..]);
-        return largest + Math.Log(sum) - own;
+        Span<double> p = Scores(x, a);
+        double own = p[(int)y[0]];
+        double loss = Softmax.Normalise(p) - own;
+        for (int c = 0; c < classes; c++) Add(factor * (p[c] - (c == (int)y[0] ? 1 : 0)), a, gradient[(c * a.Length)..]);
+        return loss;
     }
 
     /// <summary>diag p − ppᵀ for the classes' probabilities p.</summary>
     public override void Curvature(ReadOnlySpan<double> x, ReadOnlySpan<double> a, ReadOnlySpan<double> y, Span<double> to)
     {
-        Span<double> p = Scores(x, a, out double largest);
-        double sum = 0;
-        for (int c = 0; c < classes; c++) sum += p[c] = Math.Exp(p[c] - largest);
+        Span<double> p = Scores(x, a);
+        Softmax.Normalise(p);
         for (int c = 0; c < classes; c++)
-            for (int e = 0; e < classes; e++) to[c * classes + e] = p[c] / sum * ((c == e ? 1 : 0) - p[e] / sum);
+            for (int e = 0; e < classes; e++) to[c * classes + e] = p[c] * ((c == e ? 1 : 0) - p[e]);
     }
 
     /// <summary>The likeliest class.</summary>
-    public override double Predict(ReadOnlySpan<double> x, ReadOnlySpan<double> a, int output) => Scores(x, a, out double largest).IndexOf(largest);
+    public override double Predict(ReadOnlySpan<double> x, ReadOnlySpan<double> a, int output) => LinearClassifier.Chosen(Scores(x, a));
 
     /// <inheritdoc/>
     public override double Smoothness(double square) => square / 2;
@@ -60,12 +58,11 @@ internal sealed class SoftmaxRowLoss(int classes) : RowLoss
     /// <inheritdoc/>
     public override double? Target(double given) => double.IsInteger(given) && given >= 0 && given < classes ? given : null;
 
-    private Span<double> Scores(ReadOnlySpan<double> x, ReadOnlySpan<double> a, out double largest)
+    private Span<double> Scores(ReadOnlySpan<double> x, ReadOnlySpan<double> a)
     {
         if (t_scores is null || t_scores.Length < classes) t_scores = new double[classes];
         Span<double> scores = t_scores.AsSpan(0, classes);
-        largest = double.NegativeInfinity;
-        for (int c = 0; c < classes; c++) largest = Math.Max(largest, scores[c] = Dot(x[(c * a.Length)..], a));
+        for (int c = 0; c < classes; c++) scores[c] = Dot(x[(c * a.Length)..], a);
         return scores;
     }
 }

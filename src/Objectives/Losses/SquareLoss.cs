@@ -11,7 +11,7 @@ internal sealed record SquareLoss : RowsLoss
     public override bool IsCurved => true;
 
     /// <inheritdoc/>
-    public override IFiniteSum Of(Table data, double l2, int classes) => data.Sparse is null ? new LeastSquares(data, l2) : new SparseRegression<SquarePointwise>(data, l2, default, Response.Of);
+    public override IFiniteSum Of(Table data, double l2, int classes) => LeastSquares.Of(data, l2);
 
     /// <inheritdoc/>
     public override RowLoss OfRow(int classes) => new SquareRowLoss();

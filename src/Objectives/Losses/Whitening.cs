@@ -84,7 +84,8 @@ internal abstract class Whitening(WhitenedModel model)
     }
 
     /// <summary>The compressed rows of a node; null for dense ones.</summary>
-    protected static SparseRows? SparseRowsOf(IRowHessians node) => (WeightedRows.Split(node).Plain as SparseModel)?.A;
+    protected static SparseRows? SparseRowsOf(IRowHessians node) =>
+        WeightedRows.Split(node).Plain is LinearObjective { Products: SparseProducts sparse } ? sparse.A : null;
 
     /// <summary>The diagonal entry of S: how far a coefficient moves with its own coordinate.</summary>
     protected abstract double StepOf(int column);

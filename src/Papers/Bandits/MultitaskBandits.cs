@@ -38,7 +38,7 @@ internal sealed record MultitaskBandits(
     {
         int d = facts.Dimension;
         LocalRules.RefuseBatches(facts, Name);
-        if (facts.Objectives[0] is not LeastSquares { L2: var l2 })
+        if (facts.Objectives[0] is not LeastSquares { Outputs: 1, L2: var l2 })
             throw facts.Refusal("problem.loss", $"least-squares on a dense table, without weights of nodes: {Name} plays its rows");
         if (l2 != 0)
             throw facts.Refusal("problem.l2", $"0: {Name} takes its ridge from method.noise");

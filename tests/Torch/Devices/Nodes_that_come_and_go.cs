@@ -86,7 +86,7 @@ public sealed class Nodes_that_come_and_go : OnTheStandIn
         const int Width = 20;
         const int Classes = 3;
         Table table = Made.Table(60, Width, Classes);
-        Softmax loss = new(table, Classes, l2: 0.1);
+        LinearClassifier loss = LinearClassifier.OfSoftmax(table, Classes, l2: 0.1);
         LinearRows rows = (LinearRows)new LinearDevices("cuda:1", "device", true).Hold(new(table, new SoftmaxLoss(), Classes), 0)!;
         double[] gram = FullWhitening.GramOf([loss]);
         double[] expected = DeviceCheck.Normals(Width * Classes);

@@ -21,7 +21,9 @@ internal abstract class LiveRegret
     /// <param name="domain">Where the best point is looked for.</param>
     /// <param name="seed">The root seed, by which rounds are sampled if they are too many to be kept.</param>
     public static LiveRegret Of(RowStream stream, Domain domain, ulong seed) =>
-        stream.Loss is SquareRowLoss && stream.Features <= BestPoint.MostCurved ? new SquaresRegret(domain, stream.Features) : new SampledRegret(stream, domain, seed);
+        stream.Loss is SquareRowLoss { Outputs: 1 } && stream.Features <= BestPoint.MostCurved
+            ? new SquaresRegret(domain, stream.Features)
+            : new SampledRegret(stream, domain, seed);
 
     /// <summary>Rounds so far.</summary>
     public long Rounds { get; private set; }
