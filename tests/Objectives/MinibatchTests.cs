@@ -71,7 +71,8 @@ public class MinibatchTests
     [Fact]
     public void The_same_draw_has_the_same_bits_and_allocates_nothing()
     {
-        var f = new Minibatch(LinearClassifier.OfSoftmax(Some.Table(50, 6, 4), 4, 0.1), 16, new CounterStream(1, RandomStreamId.Minibatch, 0));
+        LinearClassifier full = LinearClassifier.OfSoftmax(Some.Table(50, 6, 4), 4, 0.1);
+        var f = new Minibatch(full, 16, new CounterStream(1, RandomStreamId.Minibatch, 0));
         double[] x = Some.Point(24), first = Some.Gradient(f, x, 3), other = Some.Gradient(f, x, 4);
         other.ShouldNotBe(first);
         long before = GC.GetAllocatedBytesForCurrentThread();

@@ -74,6 +74,7 @@ public class SpectrumTests
     {
         const int n = 320;
         double[] features = [.. Enumerable.Range(0, n * n).Select(k => common + (k / n != k % n ? 0 : common == 1 ? 1 : (k / n + 1.0) / n))];
-        LinearClassifier.OfSoftmax(new("wide", new NumberedNames(n), features, new double[n]), 2).L.ShouldBe(greatest / (2 * n), 1e-13 * greatest);
+        Table table = new("wide", new NumberedNames(n), features, new double[n]);
+        LinearClassifier.OfSoftmax(table, 2).L.ShouldBe(greatest / (2 * n), 1e-13 * greatest);
     }
 }

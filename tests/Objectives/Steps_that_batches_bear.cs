@@ -37,7 +37,12 @@ public sealed class Steps_that_batches_bear
     {
         double[] features = [1, 0, 0, 0, 2, 0, 0, 0, 3], targets = loss == "softmax" ? [0, 1, 2] : [1, -1, 1];
         Table table = new("made up", ["a", "b", "c"], features, targets);
-        IFiniteSum sum = loss switch { "least-squares" => new LeastSquares(table), "logistic" => new Logistic(table), _ => LinearClassifier.OfSoftmax(table, 3) };
+        IFiniteSum sum = loss switch
+        {
+            "least-squares" => new LeastSquares(table),
+            "logistic" => new Logistic(table),
+            _ => LinearClassifier.OfSoftmax(table, 3),
+        };
         new Minibatch(sum, 1, new(1, Core.RandomStreamId.Minibatch, 0)).StableRate(() => new double[Core.Padding.Of(sum.Dimension)])!.Value.Rate.ShouldBe(2 / (9 * curvature), 1e-10);
     }
 

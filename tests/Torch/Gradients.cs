@@ -26,7 +26,8 @@ public class Gradients : NeedsLibtorch
     public void Of_minibatches_take_the_same_rows_as_the_managed_softmax()
     {
         CounterStream stream = new(3, RandomStreamId.Minibatch, 2);
-        Minibatch network = new(Softmax(), 10, stream), managed = new(LinearClassifier.OfSoftmax(WithOnes(Data), Classes, 0.03), 10, stream);
+        Minibatch network = new(Softmax(), 10, stream);
+        Minibatch managed = new(LinearClassifier.OfSoftmax(WithOnes(Data), Classes, 0.03), 10, stream);
         double[] x = Made.Point(network.Dimension);
         foreach (long draw in (long[])[0, 1, 17])
             Made.Distance(Made.Gradient(network, x, draw), Made.Padded(ToNetwork(Made.Gradient(managed, ToManaged(x), draw)))).ShouldBeLessThan(1e-10);

@@ -79,7 +79,9 @@ public sealed class Wide_models_on_the_CPU
         double[] targets = Made.Point(rows * outputs, 1, 2)[..(rows * outputs)];
         Table several = new("made up", new NumberedNames(width), new Numbers<double>(features), targets, outputs: outputs);
         double[] x = Made.Point(width * outputs, 0.1, 3);
-        foreach (IObjective f in (IObjective[])[LinearClassifier.OfSoftmax(Made.Table(rows, width, outputs), outputs), new LeastSquares(several)])
+        foreach (
+            IObjective f in (IObjective[])[LinearClassifier.OfSoftmax(Made.Table(rows, width, outputs), outputs), new LeastSquares(several)]
+        )
         {
             double[] gradient = new double[x.Length];
             ((IScoredRows)f).Score(x, 1, gradient).Loss.ShouldBe(f.Value(x), 1e-10);

@@ -83,7 +83,7 @@ internal sealed class MomentOperator
         _mean.Project(s, Size);
     }
 
-    /// <summary>Writes the lower triangle of a symmetric matrix. Entries beside the diagonal count √2 times, which keeps all angles.</summary>
+    /// <summary>Writes the lower triangle of S. Entries beside the diagonal count √2 times, which keeps all angles.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Pack(ReadOnlySpan<double> s, Span<double> triangle)
     {

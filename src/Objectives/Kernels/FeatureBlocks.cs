@@ -99,7 +99,8 @@ internal sealed unsafe class FeatureBlocks
         {
             double* d0 = data + (long)feature * count, d1 = d0 + count, d2 = d1 + count, d3 = d2 + count;
             double* d4 = d3 + count, d5 = d4 + count, d6 = d5 + count, d7 = d6 + count;
-            Vector512<double> s0 = default, s1 = default, s2 = default, s3 = default, s4 = default, s5 = default, s6 = default, s7 = default;
+            Vector512<double> s0 = default, s1 = default, s2 = default, s3 = default;
+            Vector512<double> s4 = default, s5 = default, s6 = default, s7 = default;
             for (int s = 0; s < count; s += 8)
             {
                 Vector512<double> slope = Vector512.Load(slopes + s);

@@ -43,7 +43,7 @@ internal sealed unsafe class DenseDesign : Design
 
     public override int Stride { get; }
 
-    /// <summary>A row may begin anywhere in a line of the cache. The address is only a hint, so it does no harm if the table moves.</summary>
+    /// <summary>A row may begin anywhere in a line of the cache. Its address is only a hint, so the table may move.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public override void Prefetch(int row)
     {

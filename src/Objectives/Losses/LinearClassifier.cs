@@ -3,7 +3,7 @@ using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives;
 
-/// <summary>A linear model of classes. The sign of one prediction decides between the targets −1 and 1; of several, the largest decides.</summary>
+/// <summary>A linear model of classes. One prediction chooses −1 or 1 by its sign. Of several, the largest wins.</summary>
 public class LinearClassifier : LinearObjective, IClassifier
 {
     internal LinearClassifier(Table data, RowProducts rows, PredictionLoss loss, double l2)

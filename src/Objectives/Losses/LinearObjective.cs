@@ -246,7 +246,10 @@ public abstract unsafe class LinearObjective : IRowHessians, IPrefetchable, ICli
     private double[][] Curvatures(ReadOnlySpan<double> x, int column, double scale)
     {
         if (IsQuadratic)
-            return [[.. Enumerable.Repeat(scale / Rows * _loss.MaxCurvature, Rows)]];
+            return
+            [
+                [.. Enumerable.Repeat(scale / Rows * _loss.MaxCurvature, Rows)],
+            ];
         double[][] entries = [.. Enumerable.Range(0, Outputs).Select(_ => new double[Rows])];
         double[] v = new double[Outputs];
         using Predictions t = new(this, x);

@@ -4,7 +4,7 @@ using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;
 
-/// <summary>A convex loss φ(t; b) of a row's predictions t and its targets b. It never sees features. Its methods may overwrite t.</summary>
+/// <summary>A convex loss φ(t; b) of a row's predictions t and its targets b. It sees no features, and may overwrite t.</summary>
 /// <param name="outputs">The predictions of a row.</param>
 /// <param name="targets">The targets of a row.</param>
 internal abstract class PredictionLoss(int outputs, int targets)

@@ -63,15 +63,27 @@ internal abstract unsafe class RowProducts(int rows, int width)
     }
 
     /// <summary>sum ← sum + scale·Σ ∇φ(tᵣ; bᵣ) ⊗ aᵣ over a batch. The targets have a line each.</summary>
-    public virtual void AddGradients(PredictionLoss loss, AlignedMatrix targets, RowBatch batch, ReadOnlySpan<double> x, Span<double> sum) =>
-        AddRowByRow(loss, targets, batch, x, clip: null, sum);
+    public virtual void AddGradients(
+        PredictionLoss loss,
+        AlignedMatrix targets,
+        RowBatch batch,
+        ReadOnlySpan<double> x,
+        Span<double> sum
+    ) => AddRowByRow(loss, targets, batch, x, clip: null, sum);
 
     /// <summary>
     /// The same, where each row's gradient may be shortened: its length is the product of those of slopes and features.
     /// Eight rows share one call of the loss, and are still in the cache when their gradients are added.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void AddRowByRow(PredictionLoss loss, AlignedMatrix targets, RowBatch batch, ReadOnlySpan<double> x, double? clip, Span<double> sum)
+    public void AddRowByRow(
+        PredictionLoss loss,
+        AlignedMatrix targets,
+        RowBatch batch,
+        ReadOnlySpan<double> x,
+        double? clip,
+        Span<double> sum
+    )
     {
         int outputs = loss.Outputs;
         int size = 9 * outputs + 8 * loss.Targets;

@@ -48,7 +48,8 @@ internal sealed class ProximalGradient(Problem problem, IProximal term)
             double moved = Math.Sqrt(DotOfDifferences(next, y, next, y));
             if (!(moved > Rounding * size)) return (next, moved, size);
             problem.Gradient(next, after);
-            if (double.IsFinite(moved) && _t * DotOfDifferences(after, g, next, y) <= 0.9 * moved * moved || _t == 0) return (next, moved, size);
+            if (double.IsFinite(moved) && _t * DotOfDifferences(after, g, next, y) <= 0.9 * moved * moved || _t == 0)
+                return (next, moved, size);
         }
     }
 

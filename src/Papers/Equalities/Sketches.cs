@@ -21,7 +21,8 @@ internal static class Sketches
             int i = left[draws.Below(left.Count)];
             left.Remove(i);
             double[] row = a.Row(i).AsArray();
-            if (Extend(basis, row)) Dense.Add((b[i] - Vectors.Dot(row, step.AsArray())) / Vectors.Dot(row, basis[^1]), basis[^1], step.AsArray());
+            if (Extend(basis, row))
+                Dense.Add((b[i] - Vectors.Dot(row, step.AsArray())) / Vectors.Dot(row, basis[^1]), basis[^1], step.AsArray());
         }
         return step;
     }

@@ -54,5 +54,7 @@ internal sealed class EliminatedGreen(Graph graph) : IGreenSource
     }
 
     public Survey Measure(double[]? omega, CancellationToken stop) =>
-        new(SpectralSummary.Of(graph, _green, _rates), omega is null ? 0 : Reals.Dot(omega, _resistances), omega is null ? [] : Slopes(omega));
+        new(SpectralSummary.Of(graph, _green, _rates),
+            omega is null ? 0 : Reals.Dot(omega, _resistances),
+            omega is null ? [] : Slopes(omega));
 }

@@ -57,7 +57,9 @@ internal sealed class IteratedGreen(RateProgram program) : IGreenSource
         _hasMeasured = true;
         return new(
             new((1 - SecondEigenvalue.Margin) * lambda2, pass.HighResistances.Max() / 2, (1 + GreenPass.Margin) * _graph.Nodes * pass.Trace),
-            omega is null ? (1 - GreenPass.Margin) * pass.Trace : 2 * Reals.Dot(omega, pass.Resistances) - Reals.Dot(omega, pass.HighResistances),
+            omega is null
+                ? (1 - GreenPass.Margin) * pass.Trace
+                : 2 * Reals.Dot(omega, pass.Resistances) - Reals.Dot(omega, pass.HighResistances),
             pass.HighSecond);
     }
 

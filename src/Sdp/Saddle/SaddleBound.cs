@@ -62,7 +62,8 @@ internal static class SaddleBound
         {
             double highest = 0;
             for (int e = 0; e < worth.Length; e++) highest = Math.Max(highest, (worth[e] = trace * point.Modes.Forms[e] + rest[e]) / point.Prices[e]);
-            double mean = Reals.Dot(worth, point.Rates) / Reals.Dot(point.Prices, point.Rates), level = mean + 0.2 * Math.Min(highest - mean, 0.02 * mean);
+            double mean = Reals.Dot(worth, point.Rates) / Reals.Dot(point.Prices, point.Rates);
+            double level = mean + 0.2 * Math.Min(highest - mean, 0.02 * mean);
             for (int e = 0; e < worth.Length; e++) limits[e] = (level * point.Prices[e] - rest[e]) / trace;
             point.Modes.Shorten(limits);
         }

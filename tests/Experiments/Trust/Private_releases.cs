@@ -37,7 +37,8 @@ public class Private_releases
     public void Of_linear_models_are_those_of_whole_gradients_row_by_row_and_allocate_nothing()
     {
         Table rows = Cancer.Table(Cancer.Split(8)[0]), classes = Cancer.Table([.. Cancer.Split(8)[0].Select((row, r) => (double[])[.. row[..6], r % 3])]);
-        foreach (IFiniteSum f in (IFiniteSum[])[new Logistic(rows, 0.1), new LeastSquares(rows, 0.1), LinearClassifier.OfSoftmax(classes, 3, 0.1)])
+        IFiniteSum[] losses = [new Logistic(rows, 0.1), new LeastSquares(rows, 0.1), LinearClassifier.OfSoftmax(classes, 3, 0.1)];
+        foreach (IFiniteSum f in losses)
         {
             double[] x = Padding.Copy([.. Enumerable.Range(0, f.Dimension).Select(k => Math.Sin(k))]), fast = new double[x.Length], plain = new double[x.Length];
             ((IClippedRows)f).AddClipped(x, [.. Enumerable.Range(3, 21)], 0.9, fast);
