@@ -59,14 +59,6 @@ internal static class Reals
             x[i] *= c;
     }
 
-    /// <summary>x + c·step.</summary>
-    public static double[] Along(ReadOnlySpan<double> x, double c, ReadOnlySpan<double> step)
-    {
-        double[] y = x.ToArray();
-        Add(c, step, y);
-        return y;
-    }
-
     /// <summary>Σ x.</summary>
     public static double Sum(ReadOnlySpan<double> x)
     {

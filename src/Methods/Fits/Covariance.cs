@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Methods.Fits;
 
 /// <summary>The covariance of fitted parameters: τH⁻¹, or the sandwich H⁻¹MH⁻¹.</summary>
@@ -16,7 +14,7 @@ internal sealed class Covariance(Factor hessian, double scale, Symmetric? meat)
         foreach ((int i, double[] c) in combinations.Index())
         {
             double[] left = meat?.Times(solved[i]) ?? Array.ConvertAll(c, each => scale * each);
-            triangle.AddRange(solved.Take(i + 1).Select(right => Reals.Dot(left, right)));
+            triangle.AddRange(solved.Take(i + 1).Select(right => FitVectors.Dot(left, right)));
         }
         return [.. triangle];
     }

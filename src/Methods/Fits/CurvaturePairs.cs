@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Methods.Fits;
 
 /// <summary>The last steps s and changes y of the gradient, which stand for an inverse Hessian (Nocedal, 1980).</summary>
@@ -28,13 +26,13 @@ internal sealed class CurvaturePairs(int dimension, int memory)
         if (_pairs.Count == memory)
             _pairs.RemoveAt(0);
         to.CopyTo(s, 0);
-        Reals.Add(-1, from, s);
+        FitVectors.Add(-1, from, s);
         after.CopyTo(y);
-        Reals.Add(-1, before, y);
+        FitVectors.Add(-1, before, y);
         for (int k = 0; ofMovingOnly && k < dimension; k++)
             y[k] = s[k] == 0 ? 0 : y[k];
-        double product = Reals.Dot(s, y);
-        HasLast = product > LeastChange * Math.Abs(Reals.Dot(before, s));
+        double product = FitVectors.Dot(s, y);
+        HasLast = product > LeastChange * Math.Abs(FitVectors.Dot(before, s));
         if (HasLast)
             _pairs.Add((s, y, product));
     }
@@ -51,12 +49,12 @@ internal sealed class CurvaturePairs(int dimension, int memory)
         double[] α = new double[_pairs.Count];
         for (int i = _pairs.Count - 1; i >= 0; i--)
         {
-            α[i] = Reals.Dot(_pairs[i].S, q) / _pairs[i].Product;
-            Reals.Add(-α[i], _pairs[i].Y, q);
+            α[i] = FitVectors.Dot(_pairs[i].S, q) / _pairs[i].Product;
+            FitVectors.Add(-α[i], _pairs[i].Y, q);
         }
         preconditioner.Solve(ScaleOf(preconditioner), q, q);
         for (int i = 0; i < _pairs.Count; i++)
-            Reals.Add(α[i] - Reals.Dot(_pairs[i].Y, q) / _pairs[i].Product, _pairs[i].S, q);
+            FitVectors.Add(α[i] - FitVectors.Dot(_pairs[i].Y, q) / _pairs[i].Product, _pairs[i].S, q);
     }
 
     private double ScaleOf(Preconditioner preconditioner)
@@ -64,6 +62,6 @@ internal sealed class CurvaturePairs(int dimension, int memory)
         if (_pairs is not [.., var last])
             return 1;
         preconditioner.Solve(1, last.Y, _room);
-        return last.Product / Reals.Dot(last.Y, _room);
+        return last.Product / FitVectors.Dot(last.Y, _room);
     }
 }

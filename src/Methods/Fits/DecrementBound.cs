@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Gossip.Core;
 using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Methods.Fits;
@@ -59,7 +58,7 @@ internal sealed class DecrementBound
         Factor c = new(new(_free.Length, at.OutputFactor), [.. Enumerable.Range(0, _free.Length)], OwnCurvature);
         if (c.Kept.Count < _rank)
             return double.PositiveInfinity;
-        double a = Reals.Dot(g0, c.Solve(g0));
+        double a = FitVectors.Dot(g0, c.Solve(g0));
         double root = Math.Sqrt(Least(g)) + Math.Sqrt(a * Trace(at.Diagonal));
         return a + root * root;
     }

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Gossip.Core;
 
 namespace Gossip.Methods.Fits;
 
@@ -26,8 +25,8 @@ internal sealed class Factor
             Span<double> entries = matrix[column];
             double[] row = new double[_kept.Count + 1];
             for (int j = 0; j < _kept.Count; j++)
-                row[j] = (entries[_kept[j]] - Reals.Dot(row.AsSpan(0, j), _rows[j])) / _rows[j][j];
-            double left = entries[column] - Reals.Dot(row, row);
+                row[j] = (entries[_kept[j]] - FitVectors.Dot(row.AsSpan(0, j), _rows[j])) / _rows[j][j];
+            double left = entries[column] - FitVectors.Dot(row, row);
             if (!(left > least * entries[column]))
                 continue;
             row[^1] = Math.Sqrt(left);
@@ -46,11 +45,11 @@ internal sealed class Factor
         double[] y = new double[_kept.Count];
         double[] x = new double[b.Length];
         for (int i = 0; i < y.Length; i++)
-            y[i] = (b[_kept[i]] - Reals.Dot(y.AsSpan(0, i), _rows[i])) / _rows[i][i];
+            y[i] = (b[_kept[i]] - FitVectors.Dot(y.AsSpan(0, i), _rows[i])) / _rows[i][i];
         for (int i = y.Length - 1; i >= 0; i--)
         {
             x[_kept[i]] = y[i] / _rows[i][i];
-            Reals.Add(-x[_kept[i]], _rows[i].AsSpan(0, i), y);
+            FitVectors.Add(-x[_kept[i]], _rows[i].AsSpan(0, i), y);
         }
         return x;
     }

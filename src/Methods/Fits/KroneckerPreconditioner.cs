@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Objectives.Likelihoods;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
@@ -45,13 +44,13 @@ internal sealed class KroneckerPreconditioner : Preconditioner
         {
             double[] part = new double[_width];
             for (int o = 0; o < solved.Length; o++)
-                Reals.Add(_basis[o, mode], v.AsSpan(o * _width, _width), part);
+                FitVectors.Add(_basis[o, mode], v.AsSpan(o * _width, _width), part);
             solved[mode] = _factors[mode].Solve(part);
         }
         Array.Clear(result);
         for (int mode = 0; mode < solved.Length; mode++)
         for (int o = 0; o < solved.Length; o++)
-            Reals.Add(c * _basis[o, mode] / _values[mode], solved[mode], result.AsSpan(o * _width));
+            FitVectors.Add(c * _basis[o, mode] / _values[mode], solved[mode], result.AsSpan(o * _width));
     }
 
     /// <summary>The factor of G + l2/s.</summary>

@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Methods.Fits;
@@ -56,7 +55,7 @@ internal abstract class LbfgsDescent(FitProblem problem, int memory) : Fit(probl
                 }
                 size *= factor;
             }
-            HasKeptSlope = Penalty.Kinks is null && Reals.Dot(At.Gradient, _uphill) > Steep * decrement;
+            HasKeptSlope = Penalty.Kinks is null && FitVectors.Dot(At.Gradient, _uphill) > Steep * decrement;
             reach = HasKeptSlope ? 4 * size : 1;
             EndStep(step);
         }
@@ -83,7 +82,7 @@ internal abstract class LbfgsDescent(FitProblem problem, int memory) : Fit(probl
     /// <summary>The point at a multiple of the direction.</summary>
     protected virtual double[] Trial(double size)
     {
-        double[] trial = Reals.Along(X, -size, _uphill);
+        double[] trial = FitVectors.Along(X, -size, _uphill);
         for (int k = 0; k < Penalty.Kinks?.Length; k++)
             trial[k] = Penalty.Kinks[k].Stop(X[k], trial[k]);
         return trial;
@@ -101,7 +100,7 @@ internal abstract class LbfgsDescent(FitProblem problem, int memory) : Fit(probl
         // A coordinate that rests may leave only downhill.
         for (int k = 0; k < kinks.Length; k++)
             _uphill[k] = kinks[k].Holds(X[k]) && _uphill[k] * Slopes[k] <= 0 ? 0 : _uphill[k];
-        return Reals.Dot(Slopes, _uphill);
+        return FitVectors.Dot(Slopes, _uphill);
     }
 
     private void Move(double[] trial)

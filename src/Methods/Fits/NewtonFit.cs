@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Methods.Fits;
@@ -65,7 +64,7 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
         for (int idle = 0; !Certify() && idle < MostIdleSteps; )
         {
             (double[] target, double slope) = Damped(ref damping);
-            double[] step = Reals.Along(target, -1, X);
+            double[] step = FitVectors.Along(target, -1, X);
             double size = 1;
             yield return new(trial = target, expansion);
             // The model of a quadratic loss is exact. Comparing its values would only see the rounding of large targets.
@@ -74,7 +73,7 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
                 if (IsRounding(size * slope))
                     yield break;
                 size *= Shortening(ValueAt(trial), size * slope);
-                yield return new(trial = Penalty.Clamp(Reals.Along(X, size, step)), expansion);
+                yield return new(trial = Penalty.Clamp(FitVectors.Along(X, size, step)), expansion);
             }
             // After a shortened step, μ adds the curvature that the model lacked along it.
             double lacking = (1 / size - 1) * (_hessian!.Form(step) / _first.Form(step) + damping);
@@ -90,7 +89,7 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
         _hessian = Problem.Family.IsQuadratic ? _first : HessianOf(At);
         Symmetric h = _hessian.Plus(LeastDamping, _first);
         _target = Minimiser(h);
-        _step = Reals.Along(_target, -1, X);
+        _step = FitVectors.Along(_target, -1, X);
         (_earlierDistance, Distance) = (Distance, Math.Sqrt(Math.Max(0, h.Form(_step)) / Scale(_free.Length)));
         return HasConverged = Distance <= tolerance;
     }
@@ -101,7 +100,7 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
         for (; ; damping *= 10)
         {
             double[] target = damping > LeastDamping ? Minimiser(_hessian!.Plus(damping, _first)) : _target;
-            double slope = Reals.Dot(Reals.Along(target, -1, X), At.Gradient) + Penalty.KinkValue(target) - Penalty.KinkValue(X);
+            double slope = FitVectors.Dot(FitVectors.Along(target, -1, X), At.Gradient) + Penalty.KinkValue(target) - Penalty.KinkValue(X);
             if (!Problem.Family.IsNonnegative || damping >= 1 || -slope <= 4 * Value)
                 return (target, slope);
         }
@@ -111,7 +110,7 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
     private double[] Minimiser(Symmetric h) =>
         Penalty.Kinks is { } kinks
             ? ProximalStep.Minimiser(h, At.Gradient.ToArray(), X, kinks, _free)
-            : Reals.Along(X, -1, new Factor(h, _free).Solve(At.Gradient));
+            : FitVectors.Along(X, -1, new Factor(h, _free).Solve(At.Gradient));
 
     private Symmetric HessianOf(RowTotals totals) => new Symmetric(X.Length, totals.Hessian).AddDiagonal(1, Penalty.L2);
 

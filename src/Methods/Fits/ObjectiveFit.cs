@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Objectives.Likelihoods;
 
@@ -134,9 +133,9 @@ internal sealed class ObjectiveFit : LbfgsDescent
     protected override double Judge(double[] trial, double slope)
     {
         _trials++;
-        double[] step = Reals.Along(trial, -1, X);
-        double atStart = Reals.Dot(At.Gradient, step);
-        double atEnd = Reals.Dot(Totals.Gradient, step);
+        double[] step = FitVectors.Along(trial, -1, X);
+        double atStart = FitVectors.Dot(At.Gradient, step);
+        double atEnd = FitVectors.Dot(Totals.Gradient, step);
         if (!double.IsFinite(Totals.Loss + atEnd))
         {
             IsAtWall = true;
@@ -155,7 +154,7 @@ internal sealed class ObjectiveFit : LbfgsDescent
         if (rise > Sufficient * atStart)
             return HasStalled ? Hopeless : ShorteningOfRise(rise, atStart);
         // Short steps show rounding, and no curvature.
-        if (-rise > _check.NoiseOf(Value) && atEnd - atStart < _mu / 2 * Reals.Dot(step, step))
+        if (-rise > _check.NoiseOf(Value) && atEnd - atStart < _mu / 2 * FitVectors.Dot(step, step))
             _mu = 0;
         _lastGain = -rise;
         _gain += _lastGain;
@@ -172,7 +171,7 @@ internal sealed class ObjectiveFit : LbfgsDescent
         double promise = Pairs.Count > 0 || ρ == 0 ? Math.Abs(decrement) / 2 : double.PositiveInfinity;
         double ofCoordinates = _isSingle && ρ <= SingleRounding ? 0 : Math.Min(1, ExcessLoss.HiddenCondition * ρ * ρ);
         double estimate = ρ == 0 ? 0 : Math.Max(FractionOf(Math.Max(promise, _lastGain)), ofCoordinates);
-        double bound = IsConvex ? FractionOf(Math.Max(promise, Reals.Dot(Slopes, Slopes) / (2 * _mu))) : 1;
+        double bound = IsConvex ? FractionOf(Math.Max(promise, FitVectors.Dot(Slopes, Slopes) / (2 * _mu))) : 1;
         IsEstimate = !IsConvex || estimate < bound;
         Excess = Math.Min(estimate, bound);
         if (_gain > _progress.Gain + _check.NoiseOf(Value) || ρ < _progress.Fraction / 2)

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Gossip.Core;
 
 namespace Gossip.Methods.Fits;
 
@@ -15,7 +14,7 @@ internal sealed record Penalty(double[] L2, Kink[]? Kinks = null)
     public Penalty Times(double c)
     {
         double[] l2 = new double[L2.Length];
-        Reals.Add(c, L2, l2);
+        FitVectors.Add(c, L2, l2);
         return new(l2, Kinks is null ? null : Array.ConvertAll(Kinks, kink => kink with { L1 = c * kink.L1 }));
     }
 

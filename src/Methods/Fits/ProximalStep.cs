@@ -1,5 +1,3 @@
-using Gossip.Core;
-
 namespace Gossip.Methods.Fits;
 
 /// <summary>
@@ -78,7 +76,7 @@ internal sealed class ProximalStep
     private void Move(int k, double to)
     {
         if (to != _y[k])
-            Reals.Add(to - _y[k], _h[k], _slopes);
+            FitVectors.Add(to - _y[k], _h[k], _slopes);
         _y[k] = to;
     }
 }

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Gossip.Core;
 
 namespace Gossip.Methods.Fits;
 
@@ -25,7 +24,7 @@ internal sealed class Symmetric
     public Span<double> this[int row] => _entries.AsSpan(row * Order, Order);
 
     /// <summary>This matrix plus c times another.</summary>
-    public Symmetric Plus(double c, Symmetric other) => new(Order, Reals.Along(_entries, c, other._entries));
+    public Symmetric Plus(double c, Symmetric other) => new(Order, FitVectors.Along(_entries, c, other._entries));
 
     /// <summary>Adds c times a diagonal matrix, in place.</summary>
     public Symmetric AddDiagonal(double c, ReadOnlySpan<double> diagonal)
@@ -36,14 +35,14 @@ internal sealed class Symmetric
     }
 
     /// <summary>Av.</summary>
-    public double[] Times(double[] v) => [.. Enumerable.Range(0, Order).Select(k => Reals.Dot(v, this[k]))];
+    public double[] Times(double[] v) => [.. Enumerable.Range(0, Order).Select(k => FitVectors.Dot(v, this[k]))];
 
     /// <summary>vᵀAv.</summary>
     public double Form(double[] v)
     {
         double sum = 0;
         for (int k = 0; k < Order; k++)
-            sum += v[k] * Reals.Dot(v, this[k]);
+            sum += v[k] * FitVectors.Dot(v, this[k]);
         return sum;
     }
 }

@@ -1,5 +1,4 @@
 using System.Numerics;
-using Gossip.Core;
 
 namespace Gossip.Methods.Predictions;
 
@@ -53,8 +52,8 @@ internal sealed class ComplexFactor
         void Take(int row, int from, int to)
         {
             ReadOnlySpan<double> r = _real[row].AsSpan(from..to), i = _imaginary[row].AsSpan(from..to), x = real.AsSpan(from..to), y = imaginary.AsSpan(from..to);
-            real[row] -= Reals.Dot(r, x) - Reals.Dot(i, y);
-            imaginary[row] -= Reals.Dot(r, y) + Reals.Dot(i, x);
+            real[row] -= Spans.Dot(r, x) - Spans.Dot(i, y);
+            imaginary[row] -= Spans.Dot(r, y) + Spans.Dot(i, x);
         }
     }
 

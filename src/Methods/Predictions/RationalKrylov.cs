@@ -1,5 +1,4 @@
 using System.Numerics;
-using Gossip.Core;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
 
@@ -82,10 +81,10 @@ internal sealed class RationalKrylov(MeanOperator mean, GraphSpectrum graph)
     private bool Add(double[] next)
     {
         mean.Project(next, 1);
-        double size = Reals.Norm(next);
+        double size = Spans.Norm(next);
         for (int pass = 0; pass < 2; pass++)
-            foreach (double[] one in _basis) Spans.Add(-Reals.Dot(one, next), one, next);
-        double left = Reals.Norm(next);
+            foreach (double[] one in _basis) Spans.Add(-Spans.Dot(one, next), one, next);
+        double left = Spans.Norm(next);
         if (!(left > 1e-10 * size)) return false;
         Spans.Divide(next, left, next);
         double[] image = new double[next.Length];
@@ -100,7 +99,7 @@ internal sealed class RationalKrylov(MeanOperator mean, GraphSpectrum graph)
     private IEnumerable<(Complex Value, double Residual)> FromTheRight(double[] vector)
     {
         int held = _basis.Count;
-        Evd<double> ritz = Matrix<double>.Build.Dense(held, held, (r, c) => Reals.Dot(_basis[r], _images[c])).Evd(Symmetricity.Asymmetric);
+        Evd<double> ritz = Matrix<double>.Build.Dense(held, held, (r, c) => Spans.Dot(_basis[r], _images[c])).Evd(Symmetricity.Asymmetric);
         return Enumerable.Range(0, held).Where(k => ritz.EigenValues[k].Imaginary >= 0).OrderByDescending(k => ritz.EigenValues[k].Real).Select(k => Pair(ritz, k, vector));
     }
 
@@ -123,5 +122,5 @@ internal sealed class RationalKrylov(MeanOperator mean, GraphSpectrum graph)
         return (value, Size(residual, otherResidual) / Size(vector, other));
     }
 
-    private static double Size(double[] x, double[] y) => Math.Sqrt(Reals.Dot(x, x) + Reals.Dot(y, y));
+    private static double Size(double[] x, double[] y) => Math.Sqrt(Spans.Dot(x, x) + Spans.Dot(y, y));
 }

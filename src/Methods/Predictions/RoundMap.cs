@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Methods.Rounds;
 using MathNet.Numerics.LinearAlgebra;
 
@@ -81,7 +80,7 @@ internal sealed class RoundMap(RoundMethod method, double[] units, int length, M
         {
             int calls = 0, one = arriving;
             double[] moved = new double[rows];
-            Mean((_, y) => y[0] = calls++ == one ? curvature * Reals.Norm(estimate) : 0).Apply(new double[rows], moved);
+            Mean((_, y) => y[0] = calls++ == one ? curvature * Spans.Norm(estimate) : 0).Apply(new double[rows], moved);
             seeds.Add(Vector<double>.Build.Dense(moved));
         }
         IReadOnlyList<double[]> unreached = ReachableRows.Complement(seeds, round);

@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Methods.Linear;
 using MathNet.Numerics.LinearAlgebra;
 
@@ -19,7 +18,7 @@ internal sealed class RowSystem
         (Flow, Jump, Gain, Estimate, Exchange, Message, IsDual) = (flow, jump, gain, estimate, exchange, message, isDual);
         // each for a point of length one, so that what counts as rounding does not depend on units
         Vector<double> drift = flow * Vector<double>.Build.Dense(start).Normalize(2);
-        List<Vector<double>> seeds = [drift, Vector<double>.Build.Dense(gain) * Reals.Norm(estimate), .. jump.EnumerateColumns()];
+        List<Vector<double>> seeds = [drift, Vector<double>.Build.Dense(gain) * Spans.Norm(estimate), .. jump.EnumerateColumns()];
         Unreached = ReachableRows.Complement(seeds, flow);
         Reached = ReachableRows.Basis(Unreached, Rows);
     }

@@ -1,17 +1,22 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using Gossip.Core;
 
 namespace Gossip.Methods.Predictions;
 
-/// <summary>Vectors of any length, in spans.</summary>
+/// <summary>Vectors of any length. Forecasts of ill-conditioned problems depend on this order of sums.</summary>
 internal static class Spans
 {
-    /// <summary>y ← y + f·x. The factors of a method's rows are mostly zeros, which cost nothing.</summary>
+    /// <summary>y ← y + f·x.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Add(double f, ReadOnlySpan<double> x, Span<double> y)
     {
-        if (f != 0) Reals.Add(f, x[..y.Length], y);
+        if (f == 0) return;
+        Span<Vector<double>> to = Registers(y);
+        ReadOnlySpan<Vector<double>> from = Registers(x)[..to.Length];
+        Vector<double> factor = new(f);
+        for (int k = 0; k < to.Length; k++) to[k] += from[k] * factor;
+        for (int k = to.Length * Vector<double>.Count; k < y.Length; k++) y[k] += f * x[k];
     }
 
     /// <summary>y ← y + f·x, real and imaginary parts apart.</summary>
@@ -36,6 +41,21 @@ internal static class Spans
     {
         for (int k = 0; k < y.Length; k++) y[k] = x[k] / f;
     }
+
+    /// <summary>⟨x, y⟩.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static double Dot(ReadOnlySpan<double> x, ReadOnlySpan<double> y)
+    {
+        Vector<double> sums = default;
+        ReadOnlySpan<Vector<double>> left = Registers(x), right = Registers(y)[..left.Length];
+        for (int k = 0; k < left.Length; k++) sums += left[k] * right[k];
+        double sum = Vector.Sum(sums);
+        for (int k = left.Length * Vector<double>.Count; k < x.Length; k++) sum += x[k] * y[k];
+        return sum;
+    }
+
+    /// <summary>|x|.</summary>
+    public static double Norm(ReadOnlySpan<double> x) => Math.Sqrt(Dot(x, x));
 
     private static Span<Vector<double>> Registers(Span<double> x) => MemoryMarshal.Cast<double, Vector<double>>(x);
 

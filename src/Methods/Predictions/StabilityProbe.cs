@@ -32,13 +32,13 @@ internal static class StabilityProbe
                 (x, y) => rounds.Laplacians[(calls / sendOf.Length * sends.Length + sendOf[calls++ % sendOf.Length]) % rounds.Count].Multiply(x, y),
                 (x, y) => y.Fill(x.ToArray().Average()));
             double[] rows = [.. method.Start.SelectMany(s => start.Select(x => s * x))];
-            double first = Reals.Norm(start), size = first;
+            double first = Spans.Norm(start), size = first;
             for (int k = 0; k < length && size < 1e6 * first && size > 1e-12 * first; k++)
             {
                 map.Apply(rows, rows);
                 Array.Clear(start);
                 for (int r = 0; r < method.Rows.Length; r++) Spans.Add(method.Estimate[r], rows.AsSpan(r * n, n), start);
-                size = Reals.Norm(start);
+                size = Spans.Norm(start);
             }
             return !(size < first);
         });

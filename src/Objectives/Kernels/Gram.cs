@@ -70,14 +70,16 @@ internal static unsafe class Gram
         return sum;
     }
 
-    /// <summary>Adds Σᵣ weightᵣ aᵣaᵣᵀ of some rows to a matrix. Only its entries on and below the diagonal are meaningful.</summary>
+    /// <summary>Adds Σᵣ weightᵣ aᵣaᵣᵀ of some rows to a matrix. Only one triangle is meaningful.</summary>
     /// <param name="a">The rows.</param>
     /// <param name="first">The first of those that count.</param>
     /// <param name="weights">A weight for each, at most <see cref="Block"/>.</param>
     /// <param name="sum">The matrix, whose lines are padded.</param>
     /// <param name="isApart">Whether the block is summed before it is added, which loses fewer digits over millions of rows.</param>
+    /// <param name="isUpper">Whether the upper triangle is summed. Its products round otherwise.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization), SkipLocalsInit]
-    public static void AddBlock(AlignedMatrix a, int first, ReadOnlySpan<double> weights, RowTiles.Lines sum, bool isApart)
+    public static void AddBlock(
+        AlignedMatrix a, int first, ReadOnlySpan<double> weights, RowTiles.Lines sum, bool isApart, bool isUpper = false)
     {
         const int Lines = ProductTile.Lines;
         const int Columns = ProductTile.Columns;
@@ -93,7 +95,7 @@ internal static unsafe class Gram
             int columns = Math.Min(Columns, Padding.Of(d) - k);
             for (int lane = 0; lane < columns; lane += 8)
                 Weigh(rows + k + lane, a.Stride, weights, panel + lane);
-            for (int j = k; j < d; j += Lines)
+            for (int j = isUpper ? 0 : k; j < (isUpper ? Math.Min(k + columns, d) : d); j += Lines)
             {
                 for (int i = 0; i < Lines; i++)
                 {

@@ -117,7 +117,7 @@ internal sealed unsafe class DenseDesign : Design
     {
         Fetch(first);
         fixed (double* to = gram)
-            Gram.AddBlock(_a, 0, c[..CountFrom(first)], new(to, Stride), isApart: true);
+            Gram.AddBlock(_a, 0, c[..CountFrom(first)], new(to, Stride), isApart: true, isUpper: true);
     }
 
     /// <summary>The stretches of consecutive columns, each with its place in the table and in the design.</summary>

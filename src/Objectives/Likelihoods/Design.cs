@@ -41,7 +41,7 @@ internal abstract class Design
     /// <summary>sumsₒₖ ← sumsₒₖ + Σᵣ cₒᵣ aᵣₖ².</summary>
     public abstract void AddSquares(int first, int outputs, ReadOnlySpan<double> c, Span<double> sums);
 
-    /// <summary>gram ← gram + Σᵣ cᵣ aᵣaᵣᵀ, with Stride² numbers. Only entries on and below the diagonal are meaningful.</summary>
+    /// <summary>gram ← gram + Σᵣ cᵣ aᵣaᵣᵀ, with Stride² numbers. Only entries on and above the diagonal are meaningful.</summary>
     public abstract void AddGram(int first, ReadOnlySpan<double> c, Span<double> gram);
 
     /// <summary>The rows of the block that begins with a row.</summary>

@@ -30,7 +30,7 @@ internal sealed class GramBlocks(Design design, int outputs)
         {
             double[]? block = _blocks[RowTotals.Triangle(o) + other];
             for (int j = 0; j < (other < o ? width : i + 1); j++)
-                triangle[at++] = block?[Math.Max(i, j) * stride + Math.Min(i, j)] ?? 0;
+                triangle[at++] = block?[Math.Min(i, j) * stride + Math.Max(i, j)] ?? 0;
         }
     }
 }

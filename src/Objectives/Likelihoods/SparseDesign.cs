@@ -67,8 +67,8 @@ internal sealed class SparseDesign(SparseRows a) : Design
             ReadOnlySpan<int> columns = a.ColumnsOf(first + r);
             ReadOnlySpan<double> values = a.ValuesOf(first + r);
             for (int e = 0; e < columns.Length; e++)
-            for (int other = 0; other <= e; other++)
-                gram[columns[e] * a.Width + columns[other]] += c[r] * values[other] * values[e];
+            for (int other = e; other < columns.Length; other++)
+                gram[columns[e] * a.Width + columns[other]] += c[r] * values[e] * values[other];
         }
     }
 }

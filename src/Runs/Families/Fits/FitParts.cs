@@ -208,7 +208,7 @@ internal sealed class FitParts : IFitNodes
     {
         double[]? total = null;
         foreach (double[] answer in answers)
-            Reals.Add(1, answer, total ??= new double[answer.Length]);
+            FitVectors.Add(1, answer, total ??= new double[answer.Length]);
         return total!;
     }
 
