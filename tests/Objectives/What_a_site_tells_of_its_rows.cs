@@ -46,6 +46,22 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
     }
 
     [Fact]
+    public void Has_no_label_of_a_held_out_row_which_is_then_left_out()
+    {
+        string[] lines = [.. Enumerable.Range(0, 12).Select(row => $"{row},east,{(row % 2 == 0 ? "no" : "yes")}")];
+        ProblemOptions options = Options(lines, new()) with { TestShare = 0.25 };
+        Table held = RowsOf(options).Test!;
+        lines[held.NumberOf(0) - 2] = "1,east,yse";
+        Options(lines, options.Table);
+
+        options = options with { Table = options.Table with { All = SiteRows.Together([new("bern", 0, Describe(options))]) } };
+        PreparedTables tables = SiteProblem.Prepare(options, new([options.Data], PerNode: true, ""), [0], null);
+
+        tables.Features.Classes.ShouldBe(["no", "yes"]);
+        tables.Test!.Rows.ShouldBe(held.Rows - 1);
+    }
+
+    [Fact]
     public void Fits_what_an_earlier_release_stored_with_categories_of_dropped_rows()
     {
         ProblemOptions options = Options(["30,east,0", "50,west,1", ",north,1"], new() { Missing = MissingValues.Drop });

@@ -97,9 +97,11 @@ internal sealed class TableMaker
         double[] targets = data.Labels?.Values ?? Targets(data, roles);
         RowKeys keys = KeyColumns.Of(data, roles, _options.Missing);
         double[] cells = roles.Client < 0 ? [] : [.. data.CellsOf(roles.Client)];
+        // A held-out label or truth value that no site trains on becomes a gap.
+        bool hasGaps = data.HasGaps || (_options.All is not null && data.Words.Count > 0);
         Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : Features(data, roles, isInPlace),
             targets, data.Lines, data.Labels?.Width ?? roles.Targets.Length)
-        { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = data.HasGaps, Keys = keys };
+        { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = hasGaps, Keys = keys };
         if (roles.Client < 0) return [table];
         ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
         // names that were read as such stand in their order already
