@@ -68,6 +68,26 @@ public sealed class Parts_of_a_problem : IDisposable
         Should.Throw<InputException>(() => options.BuildFor([3], needsConstants: false)).Message.ShouldContain("node-3.csv: found other rows than in the sums");
     }
 
+    [Theory, InlineData(""), InlineData(", Encoding = windows-1252")]
+    public void Take_stored_sums_whether_or_not_they_name_the_encoding(string stored)
+    {
+        for (int node = 0; node < 2; node++)
+            _folder.Write($"node-{node}.csv", $"a,y\n{4 * node},1\n{4 * node + 2},2\n");
+        ProblemOptions options = new()
+        {
+            Data = _folder.Path,
+            Loss = "least-squares",
+            Nodes = 2,
+            Standardise = true,
+        };
+        foreach (string file in options.WriteSums())
+            File.WriteAllText(file, File.ReadAllText(file).Replace(" }, test", $"{stored} }}, test", StringComparison.Ordinal));
+        File.Delete(_folder.Of("node-0.csv"));
+        options = options with { Table = new() { Encoding = "windows-1252" } };
+
+        options.BuildFor([1], needsConstants: false).Features!.Shifts.ShouldBe([3]);
+    }
+
     [Fact]
     public void Centre_their_targets_only_by_the_sums_of_all_nodes()
     {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
@@ -58,7 +59,10 @@ internal sealed record SumsFile(string Settings, long Rows, IReadOnlyDictionary<
     private static string PathOf(string folder, int node) => Path.Combine(folder, $"node-{node}{Ending}");
 
     private static string SettingsOf(ProblemOptions options) =>
-        $"{options.Table}, test {options.TestShare}{(options.TestShare is null ? "" : $" by seed {options.Seed}")}";
+        WithoutEncoding($"{options.Table}, test {options.TestShare}{(options.TestShare is null ? "" : $" by seed {options.Seed}")}");
+
+    /// <summary>Sums hold texts, and not their bytes. Stored ones may name an encoding or lack it.</summary>
+    private static string WithoutEncoding(string settings) => Regex.Replace(settings, ", Encoding = [^, ]+", "");
 
     private static SumsFile Of(ProblemOptions options, string file, int node, ReadOptions? reading)
     {
@@ -71,8 +75,8 @@ internal sealed record SumsFile(string Settings, long Rows, IReadOnlyDictionary<
         try
         {
             SumsFile sums = JsonSerializer.Deserialize<SumsFile>(InputFile.Text(path, Expected), s_json)!;
-            return sums.Settings == SettingsOf(options)
-                ? sums
+            return WithoutEncoding(sums.Settings ?? "") == SettingsOf(options)
+                ? sums with { Settings = SettingsOf(options) }
                 : throw InputException.At(path, "sums for other settings of problem", $"those of this experiment; {Again}");
         }
         catch (JsonException)
