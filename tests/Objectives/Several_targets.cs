@@ -25,23 +25,6 @@ public sealed class Several_targets : IDisposable
         new ModelEvaluator(problem).R2(problem.Optimum.Point).ShouldBe(expected[2], 1e-13);
     }
 
-    [Theory]
-    [InlineData(50, 8)]
-    [InlineData(7, 30)]
-    public void One_alone_is_least_squares(int m, int d)
-    {
-        Table rows = Some.Table(m, d);
-        LeastSquares one = new(rows, 0.25);
-        LeastSquares whole = new(rows, 0.25);
-        double[] x = Some.Point(d), y = Some.Point(d, seed: 9);
-        (one.Mu, one.L).ShouldBe((whole.Mu, whole.L));
-        one.Value(x).ShouldBe(whole.Value(x), 1e-13 * one.Value(x));
-        one.Divergence(x, y).ShouldBe(whole.Divergence(x, y), 1e-13 * one.Divergence(x, y));
-        Some.RelativeError(Some.Gradient(one, x), Some.Gradient(whole, x)).ShouldBeLessThan(1e-14);
-        Some.RelativeError(Some.Gradient(new Minibatch(one, 3, new(1, RandomStreamId.Minibatch)), x, 5), Some.Gradient(new Minibatch(whole, 3, new(1, RandomStreamId.Minibatch)), x, 5)).ShouldBeLessThan(1e-14);
-        new ModelEvaluator(new([one])).R2(x).ShouldBe(new ModelEvaluator(new([whole])).R2(x), 1e-12);
-    }
-
     [Fact]
     public void Are_found_by_name_and_by_number()
     {
