@@ -1,12 +1,12 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Formulas;
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Hosting.Members;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Building;
 using Gossip.Runs.Families.Fits;

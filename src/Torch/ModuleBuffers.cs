@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using Gossip.Data.Formats;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using TorchSharp;
 
 namespace Gossip.Torch;

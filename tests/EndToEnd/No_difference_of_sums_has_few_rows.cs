@@ -1,6 +1,6 @@
 using System.Numerics;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Families.Fits;

@@ -1,11 +1,11 @@
 using System.IO.Compression;
 using System.Runtime.InteropServices;
 using Gossip.Core;
+using Gossip.Core.Kernels;
+using Gossip.Data.Tables;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Tests.Drawn;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Building;

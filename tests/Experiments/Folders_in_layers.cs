@@ -7,20 +7,17 @@ using Gossip.Runs.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 
-/// <summary>The order of the folders in the two largest libraries. Between projects, their references hold it.</summary>
+/// <summary>The order of the folders in some libraries. Between projects, their references hold it.</summary>
 public partial class Folders_in_layers
 {
     /// <summary>A folder may use the folders before it.</summary>
     private static readonly Dictionary<string, string[]> s_layers = new()
     {
+        ["Data"] = ["Formulas", "Tables", "Formats", "Preparation"],
         ["Objectives"] =
         [
             "Contracts",
             "Kernels",
-            "Formulas",
-            "Data/Tables",
-            "Data/Formats",
-            "Data/Preparation",
             "Losses",
             "Models",
             "Likelihoods",

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments.Running;
-using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Experiments.Tests;
 

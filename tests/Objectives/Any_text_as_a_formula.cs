@@ -1,6 +1,6 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Formulas;
+using Gossip.Data.Formulas;
+using Gossip.Data.Preparation;
 
 namespace Gossip.Objectives.Tests;
 

@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Tests;
 

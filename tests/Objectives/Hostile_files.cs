@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Text;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Data.Formats;
 using Gossip.Objectives.Problems;
 using Gossip.Objectives.Streams;
 

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Data.Formats;
 
 namespace Gossip.Objectives.Tests;
 

@@ -1,4 +1,4 @@
-using Gossip.Objectives.Data.Formats;
+using Gossip.Data.Formats;
 
 namespace Gossip.Objectives.Tests;
 

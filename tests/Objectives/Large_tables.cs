@@ -3,8 +3,8 @@ using System.IO.Compression;
 using System.Text;
 using Gossip.Core;
 using Gossip.Core.Tables;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Tests;
 

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using Gossip.Objectives.Data.Preparation;
 
 namespace Gossip.Objectives.Tests;
 

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Data.Formats;
 
 namespace Gossip.Objectives.Tests;
 

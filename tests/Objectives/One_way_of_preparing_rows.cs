@@ -1,4 +1,4 @@
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Problems;
 using Gossip.Objectives.Streams;

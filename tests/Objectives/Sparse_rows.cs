@@ -1,7 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;

@@ -1,4 +1,4 @@
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Tests;

@@ -1,6 +1,6 @@
 using System.Text;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Data.Formats;
 using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Tests;

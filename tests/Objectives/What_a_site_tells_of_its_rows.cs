@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Tests;

@@ -1,7 +1,7 @@
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Hosting;
-using Gossip.Objectives.Data.Formats;
 using TorchSharp;
 
 namespace Gossip.Torch.Tests;

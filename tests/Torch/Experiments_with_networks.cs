@@ -1,8 +1,8 @@
 using System.Globalization;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Runs.Families.Graphs;
 
 namespace Gossip.Torch.Tests;

@@ -1,5 +1,5 @@
+using Gossip.Data.Formats;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Runs.Results;
 
 namespace Gossip.Torch.Tests;

@@ -1,6 +1,6 @@
 using System.Globalization;
+using Gossip.Data.Formats;
 using Gossip.Experiments.Running;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Peers;
 using Gossip.Runs.Building;
 using TorchSharp;

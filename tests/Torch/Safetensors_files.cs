@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Text.Json;
 using CsCheck;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Torch.Tests;
 

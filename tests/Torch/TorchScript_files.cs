@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Torch.Tests;

@@ -1,8 +1,8 @@
 using System.Runtime.Intrinsics;
+using Gossip.Core.Kernels;
+using Gossip.Data.Tables;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Torch.Tests;

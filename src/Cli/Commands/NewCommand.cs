@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Preparation;
 using Gossip.Experiments.Inspection;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Support;
 

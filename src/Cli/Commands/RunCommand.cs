@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;

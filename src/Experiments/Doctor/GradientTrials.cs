@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
+using Gossip.Data.Tables;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Runs.Building;
 using Gossip.Runs.Running;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Preparation;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Building;
 using Gossip.Runs.Config.Yaml;

@@ -1,12 +1,12 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Methods.Online.Learners;
 using Gossip.Methods.Peers;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Families.Online;

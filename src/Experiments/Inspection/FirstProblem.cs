@@ -1,11 +1,11 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Support;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Gossip.Objectives.Data.Preparation;
+using Gossip.Data.Preparation;
 
 namespace Gossip.Experiments.Inspection;
 

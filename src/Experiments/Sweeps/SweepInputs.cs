@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Data.Formats;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Results;
 

@@ -1,8 +1,8 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Problems;
 using Gossip.Objectives.Worth;
 using Gossip.Runs.Building;

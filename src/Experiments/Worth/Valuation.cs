@@ -1,9 +1,9 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Preparation;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
 using Gossip.Objectives.Worth;

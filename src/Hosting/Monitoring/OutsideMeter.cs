@@ -1,9 +1,9 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Hosting.Members;
 using Gossip.Nodes.Cluster.Reports;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Features.Privacy;
 using Gossip.Runs.Inputs;

@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Hosting.Members;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Config;
 using Gossip.Runs.Families.InCluster;

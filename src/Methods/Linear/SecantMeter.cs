@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Core.Kernels;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Methods.Linear;

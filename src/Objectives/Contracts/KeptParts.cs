@@ -1,3 +1,5 @@
+using Gossip.Data.Tables;
+
 namespace Gossip.Objectives.Contracts;
 
 /// <summary>

@@ -1,6 +1,6 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Dispatch;
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
+using Gossip.Core.Kernels;
 
 namespace Gossip.Objectives.Kernels;
 

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Core.Kernels;
 
 namespace Gossip.Objectives.Kernels;
 

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
 using Gossip.Core;
+using Gossip.Core.Kernels;
 
 namespace Gossip.Objectives.Kernels;
 

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using Gossip.Core.Kernels;
 using static System.Runtime.Intrinsics.Vector256;
 
 namespace Gossip.Objectives.Kernels;

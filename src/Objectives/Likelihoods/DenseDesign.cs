@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
-using Gossip.Objectives.Kernels;
+using Gossip.Core.Kernels;
 using static System.Runtime.Intrinsics.Vector512;
 
 namespace Gossip.Objectives.Likelihoods;

@@ -13,7 +13,7 @@ internal interface ILinearDevices
     bool IsChosen => true;
 
     /// <summary>A sum of products of rows with so many numbers, on a device of this process; null where that is left to the CPU.</summary>
-    Contracts.IProductSum? NewProductSum(int width) => null;
+    Gossip.Data.Tables.IProductSum? NewProductSum(int width) => null;
 
     /// <summary>Puts rows on a node's device; null where that is the CPU.</summary>
     IRowsOnDevice? Hold(LinearData data, int node);

@@ -1,4 +1,4 @@
-using Gossip.Objectives.Contracts;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Likelihoods;
 

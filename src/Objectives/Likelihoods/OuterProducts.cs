@@ -1,4 +1,4 @@
-using Gossip.Objectives.Kernels;
+using Gossip.Core.Kernels;
 
 namespace Gossip.Objectives.Likelihoods;
 

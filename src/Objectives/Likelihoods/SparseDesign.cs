@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Likelihoods;

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Core.Kernels;
 using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;

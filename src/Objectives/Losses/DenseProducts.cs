@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Core.Kernels;
 using Gossip.Objectives.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 

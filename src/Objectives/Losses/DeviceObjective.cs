@@ -1,5 +1,6 @@
+using Gossip.Core.Kernels;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Losses;

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Losses;
 

@@ -1,6 +1,8 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
 using Gossip.Core;
+using Gossip.Core.Kernels;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Losses;

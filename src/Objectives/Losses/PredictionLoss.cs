@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
-using Gossip.Objectives.Kernels;
+using Gossip.Core.Kernels;
 
 namespace Gossip.Objectives.Losses;
 

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Gossip.Core;
-using Gossip.Objectives.Kernels;
+using Gossip.Core.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Losses;

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
-using Gossip.Objectives.Kernels;
+using Gossip.Core.Kernels;
 
 namespace Gossip.Objectives.Losses;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
 using Gossip.Core;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives.Losses;

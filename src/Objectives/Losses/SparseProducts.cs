@@ -1,4 +1,4 @@
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Losses;

@@ -1,4 +1,4 @@
-using Gossip.Objectives.Kernels;
+using Gossip.Core.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Losses;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Models;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Models;
 

@@ -4,8 +4,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
+using Gossip.Data.Formats;
+using Gossip.Data.Preparation;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Stored;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Formulas;
+using Gossip.Data.Formats;
+using Gossip.Data.Formulas;
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Models;

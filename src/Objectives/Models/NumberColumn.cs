@@ -1,8 +1,8 @@
 using Gossip.Core;
 using Gossip.Core.Tables;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Models;
 

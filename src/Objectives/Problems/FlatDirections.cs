@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Objectives.Kernels;
+using Gossip.Core.Kernels;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives.Problems;

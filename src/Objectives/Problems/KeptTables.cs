@@ -1,6 +1,6 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives.Problems;
 

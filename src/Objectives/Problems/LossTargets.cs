@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Preparation;
+using Gossip.Data.Preparation;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Problems;

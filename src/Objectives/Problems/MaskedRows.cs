@@ -1,6 +1,6 @@
 using Gossip.Core;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Problems;
 

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Objectives.Formulas;
+using Gossip.Data.Formulas;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Problems;

@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Formats;
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Problems;

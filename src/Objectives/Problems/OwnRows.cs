@@ -1,6 +1,6 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Problems;

@@ -1,8 +1,8 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 

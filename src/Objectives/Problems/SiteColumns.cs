@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Problems;
@@ -113,8 +113,8 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
     {
         if (Kind() != usual.Kind())
             return [Kind()];
-        if (All.Contains(Formulas.ModelFormula.SiteColumn) != usual.All.Contains(Formulas.ModelFormula.SiteColumn))
-            return [All.Contains(Formulas.ModelFormula.Site) ? "a further column 'site'" : "no column 'site'"];
+        if (All.Contains(Gossip.Data.Formulas.ModelFormula.SiteColumn) != usual.All.Contains(Gossip.Data.Formulas.ModelFormula.SiteColumn))
+            return [All.Contains(Gossip.Data.Formulas.ModelFormula.Site) ? "a further column 'site'" : "no column 'site'"];
         string[] missing = [.. usual.All.Except(All, s_names).Select(name => $"'{name}'")];
         string[] extra = [.. All.Except(usual.All, s_names).Select(name => $"'{name}'")];
         return

@@ -1,7 +1,7 @@
 using Gossip.Core;
+using Gossip.Data.Formulas;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Formulas;
 
 namespace Gossip.Objectives.Problems;
 

@@ -1,7 +1,7 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Problems;

@@ -2,9 +2,9 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Problems;
 

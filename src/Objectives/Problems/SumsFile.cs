@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Gossip.Core;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Problems;
 

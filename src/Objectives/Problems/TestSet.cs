@@ -21,7 +21,7 @@ internal sealed class TestSet
     }
 
     /// <summary>The copies of its rows on a device, or from a file.</summary>
-    public IEnumerable<Contracts.IFreesRows> Copies =>
+    public IEnumerable<Gossip.Data.Tables.IFreesRows> Copies =>
         new[] { _all, _part?.Loss }.OfType<IObjective>().SelectMany(Losses.DeviceObjective.CopiesOf);
 
     /// <summary>The loss without the rows of some nodes; null if no row is left.</summary>

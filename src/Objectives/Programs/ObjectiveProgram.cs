@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Gossip.Core;
-using Gossip.Objectives.Contracts;
+using Gossip.Data.Tables;
 
 namespace Gossip.Objectives.Programs;
 

@@ -7,7 +7,7 @@ using System.Text;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Data.Formats;
+using Gossip.Data.Formats;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Streams;

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Streams;

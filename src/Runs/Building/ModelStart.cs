@@ -1,9 +1,9 @@
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 

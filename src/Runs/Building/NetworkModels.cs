@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Models;
 using Gossip.Runs.Results;
 using Gossip.Torch;

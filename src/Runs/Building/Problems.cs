@@ -1,11 +1,11 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Dispatch;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Config.Metrics;

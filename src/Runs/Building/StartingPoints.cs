@@ -1,10 +1,10 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
 using Gossip.Objectives.Programs;

@@ -1,6 +1,6 @@
+using Gossip.Data.Formulas;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
-using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Losses;
 using Gossip.Runs.Config.Yaml;
 

@@ -1,11 +1,11 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Tables;
+using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Nodes.Engines.Simulated;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Topology;
 
 namespace Gossip.Runs.Inputs;

@@ -1,10 +1,10 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Runs.Config.Yaml;
 using YamlDotNet.RepresentationModel;
 

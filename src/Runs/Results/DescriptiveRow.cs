@@ -1,6 +1,6 @@
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Formulas;
+using Gossip.Data.Formulas;
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Problems;
 
 namespace Gossip.Runs.Results;

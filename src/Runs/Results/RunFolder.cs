@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Runs.Results;

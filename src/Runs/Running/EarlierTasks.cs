@@ -1,8 +1,8 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Terms;
 using Gossip.Runs.Inputs;
 using Gossip.Runs.Results;

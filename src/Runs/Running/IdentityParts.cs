@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Methods.Federated.Optimizers;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Building;

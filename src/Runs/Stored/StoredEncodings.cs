@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Stored;
 using Gossip.Runs.Running;
 using Gossip.Topology.Files;

@@ -1,8 +1,8 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Results;
 using Gossip.Runs.Running;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
@@ -8,7 +9,6 @@ using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Online.Learners;
 using Gossip.Methods.Peers;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Config.Yaml;

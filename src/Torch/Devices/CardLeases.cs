@@ -1,3 +1,4 @@
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
 using TorchSharp;
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
-using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Kernels;
+using Gossip.Core.Kernels;
+using Gossip.Data.Tables;
 using Gossip.Torch.Devices;
 using TorchSharp;
 

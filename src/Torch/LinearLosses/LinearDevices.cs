@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
+using Gossip.Data.Tables;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Programs;

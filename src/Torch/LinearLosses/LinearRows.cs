@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Gossip.Data.Tables;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Likelihoods;

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Gossip.Objectives.Data.Tables;
+using Gossip.Data.Tables;
 using Gossip.Torch.Devices;
 using TorchSharp;
 

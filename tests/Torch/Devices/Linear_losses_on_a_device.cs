@@ -1,9 +1,9 @@
 using Gossip.Core;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Measures;

@@ -1,8 +1,7 @@
 using Gossip.Core;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Objectives;
-using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Runs.Families.InCluster;
 using Gossip.Torch.Devices;

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Results;
@@ -14,7 +15,6 @@ using Gossip.Nodes.Cluster.Server;
 using Gossip.Nodes.Engines.Federated;
 using Gossip.Nodes.Engines.Federated.Secure;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Measures;
 using Gossip.Objectives.Problems;
 using Gossip.Objectives.Programs;

@@ -1,6 +1,6 @@
+using Gossip.Data.Tables;
 using Gossip.Methods.Fits;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Problems;
 

@@ -1,7 +1,7 @@
 using Gossip.Core;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Gossip.Data.Tables;
 using Gossip.Experiments.Measures;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster;
@@ -7,7 +8,6 @@ using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Engines.Federated.Secure;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Config.Metrics;

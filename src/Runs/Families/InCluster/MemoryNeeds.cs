@@ -1,9 +1,9 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Federated.Corrections;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Objectives.Data.Formats;
 using Gossip.Runs.Features.Constraints;
 using Gossip.Runs.Inputs;
 using Gossip.Topology;

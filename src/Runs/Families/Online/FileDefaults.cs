@@ -1,12 +1,12 @@
 using Gossip.Core;
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Experiments.Settings;
 using Gossip.Methods.Online;
 using Gossip.Methods.Online.Learners;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Streams;
 using Gossip.Runs.Building;

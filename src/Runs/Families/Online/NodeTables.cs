@@ -1,10 +1,10 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Formats;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Problems;
 using Gossip.Objectives.Streams;
 using Gossip.Runs.Inputs;

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Data.Preparation;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
@@ -14,7 +15,6 @@ using Gossip.Nodes.Engines.Online;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Preparation;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;

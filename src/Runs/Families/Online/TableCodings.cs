@@ -1,7 +1,7 @@
+using Gossip.Data.Preparation;
+using Gossip.Data.Tables;
 using Gossip.Methods.Online;
 using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Data.Preparation;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
 using Gossip.Runs.Building;

@@ -1,5 +1,5 @@
+using Gossip.Data.Tables;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 using Gossip.Runs.Drawing;
 

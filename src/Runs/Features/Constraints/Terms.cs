@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Methods;
@@ -8,7 +9,6 @@ using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Proximal;
 using Gossip.Objectives;
-using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 using Gossip.Runs.Inputs;
 using Gossip.Topology;

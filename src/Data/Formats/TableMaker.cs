@@ -1,0 +1,230 @@
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Core.Kernels;
+using Gossip.Core.Texts;
+using Gossip.Data.Tables;
+using Gossip.Objectives;
+
+namespace Gossip.Data.Formats;
+
+/// <summary>
+/// Tables of numbers from the columns of files: texts become indicators, which are the same in all files, or classes where they are the
+/// targets.
+/// </summary>
+internal sealed class TableMaker
+{
+    private readonly ColumnRoles[] _roles;
+    private readonly TextColumn?[] _features;
+    private readonly TextColumn? _target, _client;
+    private readonly ColumnOptions _options;
+    private readonly bool _isPlain;
+
+    /// <summary>
+    /// Looks at all files, and notes what could have been meant otherwise. The last <paramref name="tests"/> files have test rows.
+    /// </summary>
+    public TableMaker(IReadOnlyList<RawData> files, ColumnOptions options, List<string> notes, int tests = 0)
+    {
+        _options = options;
+        List<string> told = [];
+        _roles = ColumnOrder.RolesOf(files, options, told, tests);
+        UsesWords = files.Zip(_roles, (file, roles) => file.Words.Keys.Any(roles.Uses)).Contains(true);
+        notes.AddRange(NotesOf(files).Concat(told).Distinct());
+        notes.AddRange(Codes.NoteOnNumbers(files.Zip(_roles)));
+        if (options.Levels is not null)
+            foreach ((RawData file, ColumnRoles roles) in files.Zip(_roles)) PublicColumns.Check(file, roles, options, notes);
+        _isPlain = files.All(file => file is { Words.Count: 0, Mixed.Count: 0 }) && options.All?.HasTexts != true;
+        _features = new TextColumn?[_isPlain ? 0 : _roles[0].Features.Length];
+        if (_isPlain) return;
+        for (int k = 1; k < files.Count; k++)
+            if (_roles[k].Features.Length != _features.Length) throw InputException.At(files[k].Source, $"{_roles[k].Features.Length} features", $"{_features.Length} as in {Path.GetFileName(files[0].Source)}");
+        for (int p = 0; p < _features.Length; p++)
+        {
+            string name = files[0].FeatureOf(_roles[0].Features[p]);
+            IEnumerable<string>? known = options.Levels is null ? options.All?.TextsOf(name) : options.Levels.GetValueOrDefault(name);
+            int[] places = [.. _roles.Select(role => role.Features[p])];
+            _features[p] = TextColumn.Of(files, places, options, known, options.All?.HasGaps(name) == true);
+            bool wantsDays = options.Dates == DateColumns.Days;
+            if (wantsDays && _features[p] is { IsDeclared: false } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
+                throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column").In(name);
+            if (_features[p] is not { IsFlag: false, IsLeft: false } texts || options.IsPart || options.Levels is not null) continue;
+            bool isInFormula = options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
+            bool isNeeded = isInFormula || _features.Length == 1;
+            texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit, isNeeded);
+        }
+        TextColumn[] several = [.. _features.OfType<TextColumn>().Where(texts => !texts.IsFlag)];
+        if (several.Length > 0 && options.Formula is null) notes.Add(options.TextLimit == 0
+            ? $"text columns are not used: {WordList.Of([.. several.Select(texts => texts.Name)])}; problem.categories: auto makes features of them"
+            : $"each text of a column becomes a feature, 0 or 1: {WordList.Of([.. several.Select(texts => $"{texts.Name} ({texts.Width})")])}; problem.drop removes columns");
+        if (_roles[0].Client >= 0)
+            _client = TextColumn.Of(
+                [.. files.Where((_, k) => _roles[k].Client >= 0)],
+                [.. _roles.Select(role => role.Client).Where(client => client >= 0)],
+                options
+            );
+        if (_roles[0].Targets is [var target])
+            _target = TextColumn.Of(files, [.. _roles.Select(role => role.Targets[0])], options, KnownLabels(files[0].FeatureOf(target)));
+        foreach (TextColumn column in several.Where(texts => !texts.IsLeft).Concat([_client, _target]).OfType<TextColumn>())
+            if (SameText.FindCaseTwins(column.Texts) is { } twins) notes.Add($"{twins} in column {column.Name} differ only by letter case, and are kept apart");
+        notes.AddRange(several.Where(texts => !texts.IsLeft).SelectMany(Codes.NoteOnLevels));
+        foreach ((int k, RawData file) in files.Index())
+            if (_roles[k].Targets.Length > 1)
+                foreach (int column in _roles[k].Targets) file.RequireNumbers(column);
+    }
+
+    /// <summary>What the columns of each file are.</summary>
+    public IReadOnlyList<ColumnRoles> Roles => _roles;
+
+    /// <summary>Whether a column of text is used. A dropped one does not count.</summary>
+    public bool UsesWords { get; }
+
+    /// <summary>The texts of columns that became several features, in the order of these.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> Categories =>
+        _features.OfType<TextColumn>().Where(texts => texts.Kinds.Count > 0).DistinctBy(texts => texts.Name).ToDictionary(texts => texts.Name, texts => texts.Kinds);
+
+    /// <summary>The rows of the file of a number as tables: one for each client where a column says whose they are.</summary>
+    /// <remarks>The tables may be views of the file's cells, so their features must not be changed.</remarks>
+    public IReadOnlyList<Table> Make(RawData data, int number) => Make(data, number, isInPlace: false);
+
+    /// <summary>The same of a file that is not used any more: its features overwrite its cells where they have room there.</summary>
+    public IReadOnlyList<Table> MakeInPlace(RawData data, int number) => Make(data, number, isInPlace: true);
+
+    private IReadOnlyList<Table> Make(RawData data, int number, bool isInPlace)
+    {
+        ColumnRoles roles = _roles[number];
+        if (_options.Missing == MissingValues.Refuse && data.HasGaps) RefuseGaps(data, roles, isPrivate: _options.Levels is not null);
+        if (roles.Client >= 0) data.RequireValues(roles.Client);
+        bool isWhole = _isPlain && roles.Features.Length == data.Width && (data.Names is null || roles.Features.SequenceEqual(Enumerable.Range(0, data.Width)));
+        bool isNumbered = data.Names is null && _isPlain && roles.Features.LastOrDefault(-1) == roles.Features.Length - 1;
+        double[] targets = data.Labels?.Values ?? Targets(data, roles);
+        RowKeys keys = KeyColumns.Of(data, roles, _options.Missing);
+        double[] cells = roles.Client < 0 ? [] : [.. data.CellsOf(roles.Client)];
+        // A held-out label or truth value that no site trains on becomes a gap.
+        bool hasGaps = data.HasGaps || (_options.All is not null && data.Words.Count > 0);
+        Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : Features(data, roles, isInPlace),
+            targets, data.Lines, data.Labels?.Width ?? roles.Targets.Length)
+        { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = hasGaps, Keys = keys };
+        if (roles.Client < 0) return [table];
+        ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
+        // names that were read as such stand in their order already
+        string[]? names = data.Client == roles.Client ? data.Words[roles.Client] : null;
+        int[]? places = names is null ? _client?.Places(data, roles.Client) : null;
+        return
+        [
+            .. from row in Enumerable.Range(0, data.Rows)
+               let cell = cells[row]
+               group row by places?[(int)cell] ?? cell into rows
+               orderby rows.Key
+               select table.Part([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
+        ];
+    }
+
+    /// <summary>The texts of the target that are declared, or that other sites have told; null takes those of the files.</summary>
+    private IEnumerable<string>? KnownLabels(string target) =>
+        _options.Levels is not null ? _options.Levels.GetValueOrDefault(target)
+        : _options.All?.Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _)) == true ? _options.All.Labels
+        : null;
+
+    /// <summary>The notes of all files; one that not all of them have begins with its file.</summary>
+    private static IEnumerable<string> NotesOf(IReadOnlyList<RawData> files) =>
+        files.SelectMany(file => file.Notes.Select(note => (Note: note, File: Path.GetFileName(file.Source)))).GroupBy(each => each.Note, each => each.File)
+            .Select(same => same.Count() == files.Count ? same.Key : $"{WordList.Of([.. same.Distinct()], 3)}: {same.Key}");
+
+    private Numbers Features(RawData data, ColumnRoles roles, bool isInPlace)
+    {
+        int[] columns = roles.Features;
+        if (data.Content is SparseRows sparse) return sparse.Select(columns);
+        double[] values = data.Values;
+        int[]?[] places = [.. _features.Select((texts, p) => texts?.Places(data, columns[p]))];
+        int width = _isPlain ? columns.Length : _features.Sum(texts => texts?.Width ?? 1);
+        if (!_isPlain && SparseRows.Suit(1, width, _features.Count(texts => texts?.Width != 0)))
+            return Indicators(data, columns, places, width);
+        if (Array.TrueForAll(_features, texts => texts is null) && columns.SequenceEqual(Enumerable.Range(0, width)))
+            return new SharedRows(values, data.Width, width);
+        isInPlace &= width <= data.Width;
+        if (!isInPlace) Capacity.Require(data.Rows, width + 1, data.Source);
+        // a new array has room for the bias
+        int stride = isInPlace ? data.Width : width + 1;
+        double[] features = isInPlace ? values : LargeArray.Of(data.Rows * stride);
+        Cores.ForRanges(data.Rows, values.Length, (first, end) =>
+        {
+            double[] row = new double[width];
+            for (int r = first; r < end; r++)
+            {
+                WriteFeatures(values.AsSpan(r * data.Width, data.Width), columns, places, row);
+                row.CopyTo(features, r * stride);
+            }
+        });
+        return new SharedRows(features, stride, width);
+    }
+
+    private void WriteFeatures(ReadOnlySpan<double> cells, int[] columns, int[]?[] places, Span<double> features)
+    {
+        features.Clear();
+        for (int p = 0, at = 0; p < columns.Length; p++)
+        {
+            double value = cells[columns[p]];
+            if (_isPlain || _features[p] is not { } texts) features[at++] = value;
+            else
+            {
+                texts.Write(double.IsNaN(value) ? -1 : places[p]![(int)value], features.Slice(at, texts.Width));
+                at += texts.Width;
+            }
+        }
+    }
+
+    /// <summary>Compressed rows with an entry for each column of the file: its number, or 1 at the indicator of its text.</summary>
+    private SparseRows Indicators(RawData data, int[] columns, int[]?[] places, int width)
+    {
+        double[] values = data.Values;
+        int[] firsts = new int[columns.Length];
+        for (int p = 1; p < columns.Length; p++) firsts[p] = firsts[p - 1] + (_features[p - 1]?.Width ?? 1);
+        SparseBuilder rows = new(data.Rows * columns.Length);
+        for (int r = 0; r < data.Rows; r++)
+        {
+            for (int p = 0; p < columns.Length; p++)
+            {
+                double value = values[r * data.Width + columns[p]];
+                if (_features[p] is not { } texts) rows.Add(firsts[p], value);
+                else if (texts.Width > 0 && texts.EntryOf(double.IsNaN(value) ? -1 : places[p]![(int)value]) is var (feature, number)) rows.Add(firsts[p] + feature, number);
+            }
+            rows.EndRow();
+        }
+        return rows.Build(width, [.. firsts.Where((_, p) => _features[p] is null or { IsFlag: true })]);
+    }
+
+    private double[] Targets(RawData data, ColumnRoles roles)
+    {
+        int[] columns = roles.Targets;
+        int[]? places = _target?.Places(data, columns[0]);
+        double[] targets = new double[data.Rows * columns.Length];
+        for (int k = 0; k < columns.Length; k++)
+            data.CopyColumn(columns[k], targets, k, columns.Length);
+        if (places is null) return targets;
+        foreach (ref double target in targets.AsSpan())
+            if (!double.IsNaN(target)) target = places[(int)target] is not TextColumn.Unseen and var place ? place : double.NaN;
+        return targets;
+    }
+
+    private string[] Names(RawData data, ColumnRoles roles) =>
+    [
+        .. roles.Features.SelectMany((column, p) =>
+        {
+            string name = data.FeatureOf(column);
+            return _isPlain || _features[p] is not { IsFlag: false } texts ? [name] : texts.Kinds.Select(text => $"{name}={text}");
+        }),
+    ];
+
+    private static void RefuseGaps(RawData data, ColumnRoles roles, bool isPrivate)
+    {
+        string cures = isPrivate ? "drop" : "drop, mean, median or indicator";
+        int[] used = [.. roles.Features, .. roles.Targets];
+        double[] values = data.Values;
+        for (int r = 0; r < data.Rows; r++)
+            foreach (int column in used)
+                if (double.IsNaN(values[r * data.Width + column]))
+                    throw InputException.At(
+                        data.Place(r),
+                        $"{GapWords.Describe(data, values[r * data.Width + column])} in column {data.NameOf(column)}",
+                        $"a value; problem.missing: {cures} accepts gaps").In(data.NameOf(column));
+    }
+}

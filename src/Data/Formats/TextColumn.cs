@@ -1,0 +1,119 @@
+using Gossip.Core;
+using Gossip.Core.Texts;
+using Gossip.Data.Tables;
+using Gossip.Objectives;
+using Gossip.Objectives.Models;
+
+namespace Gossip.Data.Formats;
+
+/// <summary>The texts of one column in all files of a problem, and the features that they become.</summary>
+/// <param name="Name">The column.</param>
+/// <param name="Texts">All texts in ordinal order.</param>
+/// <param name="GapIsText">Whether gaps have a feature of their own.</param>
+/// <param name="IsLeft">Whether there are to be no features.</param>
+internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, bool IsLeft)
+{
+    /// <summary>Beyond so few texts there must be two rows for each, lest they are names of rows.</summary>
+    private const int Few = 10;
+
+    /// <summary>The place of a text that no site has in its training rows. It sets no feature.</summary>
+    public const int Unseen = -2;
+
+    /// <summary>Whether rows with gaps are kept.</summary>
+    private bool KeepsGaps { get; init; }
+
+    /// <summary>Whether a file declares the column to be a category.</summary>
+    public bool IsDeclared { get; private init; }
+
+    /// <inheritdoc cref="RawData.HasOtherMark"/>
+    private bool HasOtherMark { get; init; }
+
+    /// <summary>Whether the texts are false and true, which are 0 and 1.</summary>
+    public bool IsFlag { get; } = Array.TrueForAll(Texts, text => text.Equals("true", StringComparison.OrdinalIgnoreCase) || text.Equals("false", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>What each feature tells apart; nothing where there is one that is 0 or 1.</summary>
+    public IReadOnlyList<string> Kinds => IsFlag || IsLeft ? [] : GapIsText ? [.. Texts, FeatureMap.Gap] : Texts;
+
+    /// <summary>How many features there are.</summary>
+    public int Width => IsFlag ? 1 : IsLeft ? 0 : Texts.Length + (GapIsText ? 1 : 0);
+
+    /// <summary>The column that stands at <paramref name="places"/> of the files; null where it has numbers. Where nodes have agreed on its texts and gaps, only these count.</summary>
+    public static TextColumn? Of(IReadOnlyList<RawData> files, IReadOnlyList<int> places, ColumnOptions options, IEnumerable<string>? elsewhere = null, bool hasGaps = false)
+    {
+        SortedSet<string>? texts = elsewhere?.Any() == true ? new(elsewhere, StringComparer.Ordinal) : null;
+        bool isAgreed = texts is not null;
+        for (int k = 0; k < files.Count; k++)
+        {
+            if (files[k].Mixed.ContainsKey(places[k])) files[k].RequireNumbers(places[k]);
+            if (!isAgreed && files[k].Words.TryGetValue(places[k], out string[]? words)) (texts ??= new(StringComparer.Ordinal)).UnionWith(words);
+        }
+        if (texts is null) return null;
+        for (int k = 0; k < files.Count; k++)
+        {
+            double[] values = files[k].Values;
+            bool hasValues = false;
+            for (int at = places[k]; at < values.Length; at += files[k].Width)
+                if (double.IsNaN(values[at])) hasGaps |= !isAgreed;
+                else hasValues = true;
+            if (!hasValues || files[k].Words.ContainsKey(places[k])) continue;
+            int other = Enumerable.Range(0, files.Count).FirstOrDefault(file => files[file].Words.ContainsKey(places[file]), -1);
+            if (other < 0) throw InputException.At(files[k].Source, $"numbers in column {files[k].NameOf(places[k])}", "text as at other nodes").In(files[k].NameOf(places[k]));
+            throw new InputException($"{files[other].Found[places[other]]} in column {files[other].NameOf(places[other])}, expected a number as in {Path.GetFileName(files[k].Source)}");
+        }
+        // one site writes True and another TRUE
+        string[] flags = [.. texts.Where(text => SameText.Truth(text) is not null)];
+        if (flags.DistinctBy(text => SameText.Truth(text)).Count() < flags.Length)
+        {
+            texts.ExceptWith(flags);
+            texts.UnionWith(flags.Select(text => $"{SameText.Truth(text)}"));
+        }
+        bool keepsGaps = options.Missing is not (MissingValues.Refuse or MissingValues.Drop);
+        return new(files[0].FeatureOf(places[0]), [.. texts], hasGaps && keepsGaps, options.TextLimit == 0)
+        {
+            KeepsGaps = keepsGaps,
+            IsDeclared = files.Zip(places).Any(each => each.First.Is(each.Second, ColumnType.Category)),
+            HasOtherMark = files[0].HasOtherMark(places[0]) && !options.Factors.Contains(files[0].FeatureOf(places[0])),
+        };
+    }
+
+    /// <summary>Refuses a column with so many texts that they tell rows apart and not kinds of rows. One that <paramref name="isNeeded"/> cannot be dropped.</summary>
+    public void Check(string source, long rows, int? limit, bool isNeeded)
+    {
+        if (limit is { } most ? Texts.Length <= most : AreKinds(Texts.Length, rows, IsDeclared)) return;
+        string drop = isNeeded ? "" : $"problem.drop: {Name} removes the column, ";
+        string cure =
+            HasOtherMark ? "but these are numbers with another decimal mark: save the file with one mark, or correct problem.decimal"
+            : DateTexts.IsDate(Texts[0]) ? "problem.dates: days makes numbers of dates"
+            : Texts[0] is ['[' or '(', .., ']' or ')'] ? ListColumn.Cure
+            : $"problem.categories: {Texts.Length} makes a feature of each text";
+        string found = $"{Texts.Length} different texts in column {Name}";
+        throw InputException.At(source, found, $"numbers, or fewer texts; {drop}{cure}").In(Name);
+    }
+
+    /// <summary>Whether so many texts tell kinds of rows apart, and not single ones. A declared category may have many levels.</summary>
+    public static bool AreKinds(int texts, long rows, bool isDeclared = false) =>
+        rows < 2L * texts ? texts <= Few : isDeclared || texts <= ColumnOptions.MostTexts;
+
+    /// <summary>The place among all texts of each text of one file.</summary>
+    public int[] Places(RawData data, int column) =>
+        data.Words.TryGetValue(column, out string[]? words) ? [.. words.Select(PlaceOf)] : [];
+
+    private int PlaceOf(string text) => Array.BinarySearch(Texts, text, StringComparer.Ordinal) is >= 0 and var place ? place
+        : Array.FindIndex(Texts, known => SameText.AreSame(known, text)) is >= 0 and var twin ? twin : Unseen;
+
+    /// <summary>Writes the features of a cell, which were 0: <paramref name="place"/> is that of its text, or −1 for a gap.</summary>
+    public void Write(int place, Span<double> features)
+    {
+        if (features.IsEmpty) return;
+        (int feature, double value) = EntryOf(place);
+        if (double.IsNaN(value)) features.Fill(value);
+        else features[feature] = value;
+    }
+
+    /// <summary>The one feature that a cell sets, and its value; NaN for a gap without a feature of its own.</summary>
+    public (int Feature, double Value) EntryOf(int place) =>
+        place >= 0 ? IsFlag ? (0, Texts[place][0] is 't' or 'T' ? 1 : 0) : (place, 1)
+        : IsFlag ? (0, double.NaN)
+        : place != Unseen && GapIsText ? (Width - 1, 1)
+        : (0, place == Unseen || KeepsGaps ? 0 : double.NaN);
+}

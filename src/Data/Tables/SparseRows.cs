@@ -1,0 +1,149 @@
+using Gossip.Core;
+
+namespace Gossip.Data.Tables;
+
+/// <summary>Compressed rows (CSR): each row lists its entries by ascending column, and all its other numbers are 0.</summary>
+/// <param name="width">The number of columns.</param>
+/// <param name="starts">Where each row's entries begin, followed by the number of all entries.</param>
+/// <param name="columns">The column of each entry.</param>
+/// <param name="values">The value of each entry; NaN for a gap.</param>
+internal sealed class SparseRows(int width, int[] starts, int[] columns, double[] values) : Numbers
+{
+    /// <summary>Up to this width, dense rows are small, and their kernels are faster.</summary>
+    public const int MostDenseColumns = 300;
+
+    /// <summary>Rows are compressed if at most one in so many numbers is an entry.</summary>
+    private const int NumbersPerEntry = 10;
+
+    public int Width => width;
+
+    public int Rows => starts.Length - 1;
+
+    public int[] Starts => starts;
+
+    public int[] Columns => columns;
+
+    public double[] Values => values;
+
+    /// <summary>The columns that have an entry in every row by construction, such as the numbers beside indicators. Only these are centred.</summary>
+    public IReadOnlyList<int> FullColumns { get; init; } = [];
+
+    public override long Length => (long)Rows * width;
+
+    public override bool HasGaps => Array.Exists(values, double.IsNaN);
+
+    /// <summary>The number at a row and a column.</summary>
+    public double this[int row, int column] => ColumnsOf(row).BinarySearch(column) is >= 0 and var at ? values[starts[row] + at] : 0;
+
+    /// <summary>Whether a table of this shape is held as compressed rows.</summary>
+    public static bool Suit(long rows, int width, long entries) => width > MostDenseColumns && entries * NumbersPerEntry <= rows * width;
+
+    /// <summary>The rows of several parts of one width, in order.</summary>
+    public static SparseRows Joined(IReadOnlyList<SparseRows> parts)
+    {
+        SparseBuilder all = new(parts.Sum(part => part.Values.Length));
+        foreach (SparseRows part in parts)
+        {
+            for (int r = 0; r < part.Rows; r++)
+                all.AddRow(part, r);
+        }
+        return all.Build(parts[0].Width, parts[0].FullColumns);
+    }
+
+    public ReadOnlySpan<int> ColumnsOf(int row) => columns.AsSpan(starts[row]..starts[row + 1]);
+
+    public Span<double> ValuesOf(int row) => values.AsSpan(starts[row]..starts[row + 1]);
+
+    /// <summary>|aᵣ|².</summary>
+    public double SquareOf(int row) => InOrder.Dot(ValuesOf(row), ValuesOf(row));
+
+    /// <summary>All numbers with their zeros, if the memory allows it.</summary>
+    public override double[] Wide()
+    {
+        Capacity.Require(Rows, width, "sparse rows, which this model or command needs with all their zeros");
+        double[] all = new double[Length];
+        for (int r = 0; r < Rows; r++)
+            CopyRow(r, all.AsSpan(r * width, width));
+        return all;
+    }
+
+    public override SparseRows Take(ReadOnlySpan<int> rows, int width)
+    {
+        int entries = 0;
+        foreach (int row in rows)
+            entries = checked(entries + ColumnsOf(row).Length);
+        SparseBuilder taken = new(entries);
+        foreach (int row in rows)
+            taken.AddRow(this, row);
+        return taken.Build(width, FullColumns);
+    }
+
+    /// <summary>Some columns, in ascending order. If they have all entries, they share the values with these rows.</summary>
+    public SparseRows Select(int[] chosen)
+    {
+        if (chosen.SequenceEqual(Enumerable.Range(0, width)))
+            return this;
+        int[] places = new int[width];
+        Array.Fill(places, -1);
+        for (int k = 0; k < chosen.Length; k++)
+            places[chosen[k]] = k;
+        int[] moved = LargeArray.Of<int>(columns.Length);
+        for (int e = 0; e < moved.Length; e++)
+            moved[e] = places[columns[e]];
+        int[] full = [.. FullColumns.Select(column => places[column]).Where(place => place >= 0)];
+        return moved.Contains(-1)
+            ? Remaining(moved).Build(chosen.Length, full)
+            : new(chosen.Length, starts, moved, values) { FullColumns = full };
+    }
+
+    /// <summary>The same rows in another width: further columns are 0, and columns beyond it are left out.</summary>
+    public SparseRows Resized(int to) =>
+        to >= width ? new(to, starts, columns, values) { FullColumns = FullColumns } : Select([.. Enumerable.Range(0, to)]);
+
+    /// <summary>The rows with a further column, which has one value in all of them.</summary>
+    public SparseRows WithColumn(double value)
+    {
+        SparseBuilder wider = new(checked(values.Length + Rows));
+        for (int r = 0; r < Rows; r++)
+        {
+            wider.AddEntries(this, r);
+            wider.Add(width, value);
+            wider.EndRow();
+        }
+        return wider.Build(width + 1, FullColumns);
+    }
+
+    public override SparseRows DividedBy(double divisor)
+    {
+        foreach (ref double value in values.AsSpan())
+            value /= divisor;
+        return this;
+    }
+
+    public override void CopyRow(int row, Span<double> to)
+    {
+        to.Clear();
+        for (int e = starts[row]; e < starts[row + 1]; e++)
+            to[columns[e]] = values[e];
+    }
+
+    public override void CopyTo(int start, Span<double> to) => Wide().AsSpan(start, to.Length).CopyTo(to);
+
+    public override void CopyTo(int start, Span<float> to) => new Numbers<double>(Wide()).CopyTo(start, to);
+
+    /// <summary>The entries in other columns, without those whose column is −1.</summary>
+    private SparseBuilder Remaining(int[] moved)
+    {
+        SparseBuilder kept = new(moved.Length - moved.Count(-1));
+        for (int r = 0; r < Rows; r++)
+        {
+            for (int e = starts[r]; e < starts[r + 1]; e++)
+            {
+                if (moved[e] >= 0)
+                    kept.Add(moved[e], values[e]);
+            }
+            kept.EndRow();
+        }
+        return kept;
+    }
+}

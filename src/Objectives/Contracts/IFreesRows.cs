@@ -1,8 +1,0 @@
-namespace Gossip.Objectives.Contracts;
-
-/// <summary>Holds a copy of a node's rows, on the host or on a device.</summary>
-internal interface IFreesRows
-{
-    /// <summary>Frees the copy, since the process gives the node up. Work that has begun goes on, and nobody waits for it.</summary>
-    void FreeRows();
-}
