@@ -14,6 +14,10 @@ internal sealed class ReadCache
         return (T)kept;
     }
 
+    /// <summary>What is kept under a key; null for nothing.</summary>
+    public T? Find<T>(string key)
+        where T : class => (T?)_parsed.GetValueOrDefault(key);
+
     /// <summary>Frees what is kept.</summary>
     public void Clear() => _parsed.Clear();
 }

@@ -71,13 +71,13 @@ public sealed class Parts_of_a_problem : IDisposable
     [Theory, InlineData(""), InlineData(", Encoding = windows-1252")]
     public void Take_stored_sums_whether_or_not_they_name_the_encoding(string stored)
     {
-        for (int node = 0; node < 2; node++)
+        for (int node = 0; node < 4; node++)
             _folder.Write($"node-{node}.csv", $"a,y\n{4 * node},1\n{4 * node + 2},2\n");
         ProblemOptions options = new()
         {
             Data = _folder.Path,
             Loss = "least-squares",
-            Nodes = 2,
+            Nodes = 4,
             Standardise = true,
         };
         foreach (string file in options.WriteSums())
@@ -85,7 +85,7 @@ public sealed class Parts_of_a_problem : IDisposable
         File.Delete(_folder.Of("node-0.csv"));
         options = options with { Table = new() { Encoding = "windows-1252" } };
 
-        options.BuildFor([1], needsConstants: false).Features!.Shifts.ShouldBe([3]);
+        options.BuildFor([1], needsConstants: false).Features!.Shifts.ShouldBe([7]);
     }
 
     [Fact]

@@ -24,6 +24,17 @@ public sealed class Tables_in_a_cache : IDisposable
         viewed.ShouldBe([1, 2, 3, 4]);
     }
 
+    [Fact]
+    public void Are_not_read_again_for_a_target_that_their_header_has()
+    {
+        string[] files = [_folder.Write("t.csv", "first,second\na,y\n1,2\n3,4\n")];
+        RawData plain = FileGroup.View(files, new(), _cached, [])[0];
+        string other = plain.Names![1] == "y" ? "second" : "y";
+
+        FileGroup.View(files, new() { Target = plain.Names[1] }, _cached, [])[0].Values.ShouldBeSameAs(plain.Values);
+        FileGroup.View(files, new() { Target = other }, _cached, [])[0].Names![1].ShouldBe(other);
+    }
+
     [Theory]
     [InlineData("a.csv", "a,y\nlow,1\nNone,2\nhigh,3\n", null, false)]
     [InlineData("a.csv", "a,y\nTrue,1\nfalse,2\n", "a,y\n0,1\n1,2\n", false)]

@@ -79,9 +79,17 @@ internal static class FileGroup
     {
         if (reading?.Cache is not { } cache)
             return DataFile.ReadRaw(path, options, reading);
-        string key = $"{path}\n{options with { Formula = null }} {options.FirstIndex} {string.Join(' ', options.Codes)} {options.IsOfTest}";
-        RawData kept = cache.Get(key, () => DataFile.ReadRaw(path, options, reading));
+        // A target helps to find the header, so a header that was found without it, and has it, still holds.
+        RawData? untargeted = cache.Find<RawData>(KeyOf(options with { Target = null }));
+        bool hasTarget = untargeted is { Labels: null, Names: { } names } && options.Target?.Names.All(names.Contains) == true;
+        RawData kept =
+            hasTarget && options is { Columns: null, Drop: null }
+                ? untargeted!
+                : cache.Get(KeyOf(options), () => DataFile.ReadRaw(path, options, reading));
         return kept with { IsLent = true, Labels = kept.Labels?.Copy() };
+
+        string KeyOf(ColumnOptions keys) =>
+            $"{path}\n{keys with { Formula = null }} {keys.FirstIndex} {string.Join(' ', keys.Codes)} {keys.IsOfTest}";
     }
 
     /// <summary>A site whose numbers only make sense with decimal points keeps them.</summary>

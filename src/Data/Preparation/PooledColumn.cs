@@ -177,7 +177,7 @@ internal sealed partial class PooledColumn
     /// <summary>Counts the cells of new columns. All columns of a file meet some rows while these are in the cache.</summary>
     private static PooledColumn[] Counted(PooledColumn[] columns)
     {
-        const int CachedRows = 256;
+        const int CachedRows = 64;
         var parts = columns.SelectMany(column => column._parts, (column, part) => (Column: column, Part: part));
         foreach (var file in parts.GroupBy(each => each.Part.Values))
         {
@@ -199,9 +199,18 @@ internal sealed partial class PooledColumn
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddRows(Part part, int first, int end)
     {
-        bool hasWords = part.HasWords;
-        for (int row = first; row < end; row++)
-            Add(part.Values![row * part.File.Width + part.Column], hasWords);
+        (double[] values, int width, bool hasWords) = (part.Values!, part.File.Width, part.HasWords);
+        int within = 0;
+        for (int row = first, at = first * width + part.Column; row < end; row++, at += width)
+        {
+            // Most numbers lie within the known range, and then only count.
+            double cell = values[at];
+            if (cell >= Least && cell <= Most && (HasFractions || double.IsInteger(cell)) && !hasWords)
+                within++;
+            else
+                Add(cell, hasWords);
+        }
+        Numbers += within;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

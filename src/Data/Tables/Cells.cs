@@ -245,10 +245,17 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     public bool HasTexts(int column) => _texts.ContainsKey(column);
 
     /// <summary>The sum of the numbers in a column so far.</summary>
-    public double Sum(int column) => NumbersIn(column).Sum();
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public double Sum(int column)
+    {
+        double sum = 0;
+        for (int row = 0; row < Rows; row++)
+            sum += _values[row][column] is var cell && double.IsFinite(cell) ? cell : 0;
+        return sum;
+    }
 
     /// <summary>How many numbers in a column are not 0.</summary>
-    public int CountNonzero(int column) => NumbersIn(column).Count(number => number != 0);
+    public int CountNonzero(int column) => Enumerable.Range(0, Rows).Count(row => Math.Abs(_values[row][column]) > 0);
 
     /// <summary>The table, with the names of the header.</summary>
     public RawData Done() => Done(header, lastIsFirst: false);
@@ -343,8 +350,6 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     }
 
     private void Put(double cell) => _values[_row][_column++] = cell;
-
-    private IEnumerable<double> NumbersIn(int column) => Enumerable.Range(0, Rows).Select(row => _values[row][column]).Where(double.IsFinite);
 
     private void AddGapWord(ReadOnlySpan<char> word)
     {

@@ -76,7 +76,10 @@ internal sealed record SumsFile(string Settings, long Rows, IReadOnlyDictionary<
         {
             SumsFile sums = JsonSerializer.Deserialize<SumsFile>(InputFile.Text(path, Expected), s_json)!;
             return WithoutEncoding(sums.Settings ?? "") == SettingsOf(options)
-                ? sums with { Settings = SettingsOf(options) }
+                ? sums with
+                {
+                    Settings = SettingsOf(options),
+                }
                 : throw InputException.At(path, "sums for other settings of problem", $"those of this experiment; {Again}");
         }
         catch (JsonException)
