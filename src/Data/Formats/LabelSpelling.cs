@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core.Texts;
+using Gossip.Data.Formulas;
 using Gossip.Data.Tables;
 using Gossip.Objectives;
 
@@ -16,7 +17,7 @@ internal sealed record LabelSpelling(IReadOnlyDictionary<string, string> Written
     /// <summary>The spelling of the only target, unless a formula computes it. Where files differ, the first one counts.</summary>
     public static LabelSpelling Of(IReadOnlyList<RawData> files, IReadOnlyList<ColumnRoles> roles, ColumnOptions options)
     {
-        if (roles[0].Targets is not [var first] || options.Formula?.Response.Kind is not (null or Gossip.Data.Formulas.ExpressionKind.Name))
+        if (roles[0].Targets is not [var first] || options.Formula?.Response.Kind is not (null or ExpressionKind.Name))
             return None;
         IEnumerable<KeyValuePair<string, string>> written = files
             .Zip(roles)

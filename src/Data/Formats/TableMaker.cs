@@ -102,7 +102,12 @@ internal sealed class TableMaker
         bool hasGaps = data.HasGaps || (_options.All is not null && data.Words.Count > 0);
         Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : Features(data, roles, isInPlace),
             targets, data.Lines, data.Labels?.Width ?? roles.Targets.Length)
-        { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = hasGaps, Keys = keys };
+        {
+            TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [],
+            Texts = _target?.Texts,
+            HasGaps = hasGaps,
+            Keys = keys,
+        };
         if (roles.Client < 0) return [table];
         ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
         // names that were read as such stand in their order already

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Data.Formulas;
 using Gossip.Data.Tables;
 using Gossip.Objectives;
 
@@ -19,7 +20,7 @@ internal sealed record TableSet(
     internal int? FirstIndex { get; private init; }
 
     /// <summary>The formula with what the files tell of its columns; null for none.</summary>
-    internal Gossip.Data.Formulas.ModelFormula? Formula { get; private init; }
+    internal ModelFormula? Formula { get; private init; }
 
     /// <summary>The columns of dates and of truth values; null where a model is to store none.</summary>
     internal IReadOnlyDictionary<string, CellKind>? Kinds { get; private init; }
@@ -50,7 +51,7 @@ internal sealed record TableSet(
     {
         files = SparseFiles.Settle(files, count, options, notes);
         if (options.Levels is { } levels) files = Array.ConvertAll(files, file => PublicColumns.Respelt(file, levels));
-        Gossip.Data.Formulas.ModelFormula? formula = ModelFrame.WithTruths(options.Formula, files);
+        ModelFormula? formula = ModelFrame.WithTruths(options.Formula, files);
         TableMaker maker = new(files, options, notes, tests: files.Length - count);
         IReadOnlyList<Table>[] made = [.. files.Select(maker.MakeInPlace)];
         int width = made.Take(count).Max(tables => tables[0].Width);

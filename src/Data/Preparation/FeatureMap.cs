@@ -65,7 +65,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     internal IReadOnlyList<double> TargetShifts { get; init; } = [];
 
     /// <summary>Whether the spelling of numbers matters in new rows, since some levels or classes are codes.</summary>
-    internal bool HasCodes => Gossip.Data.Formats.Codes.AreSpelt(Classes) || (Matrix?.Levels ?? Categories).Values.Any(Gossip.Data.Formats.Codes.AreAmong);
+    internal bool HasCodes => Data.Formats.Codes.AreSpelt(Classes) || (Matrix?.Levels ?? Categories).Values.Any(Data.Formats.Codes.AreAmong);
 
     /// <summary>How many features a model is given.</summary>
     public int Width => PlainWidth * (1 + Gates.Count);
@@ -124,7 +124,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>Appends gated features and the bias, where there are any.</summary>
     internal Table Widen(Table rows)
     {
-        if (Gates.Count > 0) rows = Gossip.Data.Preparation.Gates.Apply(this, rows);
+        if (Gates.Count > 0) rows = Data.Preparation.Gates.Apply(this, rows);
         if (!HasBias) return rows;
         return rows.Sparse is { } sparse
             ? rows.With(new NamesWithLast(rows.Columns, "bias"), sparse.WithColumn(1))

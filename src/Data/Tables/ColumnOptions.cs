@@ -1,6 +1,7 @@
 using System.Text;
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Data.Formulas;
 using Gossip.Data.Tables;
 
 namespace Gossip.Objectives;
@@ -72,7 +73,7 @@ public sealed record ColumnOptions
     internal string? Cluster { get; init; }
 
     /// <summary>The formula that names the columns, and makes features of them; null for none.</summary>
-    internal Gossip.Data.Formulas.ModelFormula? Formula { get; init; }
+    internal ModelFormula? Formula { get; init; }
 
     /// <summary>The column with the weight of each row; null for none.</summary>
     internal string? RowWeights { get; init; }
@@ -121,10 +122,10 @@ public sealed record ColumnOptions
     /// <summary>Whether the file is read for its test rows, which an archive keeps in arrays of their own.</summary>
     internal bool IsOfTest { get; init; }
 
-    /// <summary>The column of lists or the array for which a file gets a stand-in; see <see cref="Gossip.Data.Formats.EmbeddingFiles"/>.</summary>
+    /// <summary>The column of lists or the array for which a file gets a stand-in; see <see cref="Data.Formats.EmbeddingFiles"/>.</summary>
     internal string? ListsInFile { get; init; }
 
-    /// <summary>The columns whose fields are texts even where they look like numbers; see <see cref="Gossip.Data.Formats.Codes"/>.</summary>
+    /// <summary>The columns whose fields are texts even where they look like numbers; see <see cref="Data.Formats.Codes"/>.</summary>
     internal int[] Codes { get; init; } = [];
 
     /// <summary>The index of the first feature of files that leave out what is 0; null: the least in the file.</summary>

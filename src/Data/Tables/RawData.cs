@@ -63,7 +63,7 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>Whether some cells have no value.</summary>
     public bool HasGaps { get; init; }
 
-    /// <summary>The words that were taken for gaps; see <see cref="Gossip.Data.Tables.GapWords"/>.</summary>
+    /// <summary>The words that were taken for gaps; see <see cref="Data.Tables.GapWords"/>.</summary>
     public IReadOnlyList<string> GapWords { get; init; } = [];
 
     /// <summary>The column whose <see cref="Words"/> are the names of clients, in the order of <see cref="ClientNames"/>; −1 for none.</summary>
@@ -147,7 +147,7 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
 
     /// <summary>The text or the word for a gap that a cell of a column stands for; null for numbers and empty cells.</summary>
     public string? TextOf(int column, double cell) =>
-        Cells.TextOf(cell) is { } text ? Mixed[column][text] : double.IsNaN(cell) ? Gossip.Data.Tables.GapWords.WordOf(this, cell) : Words.GetValueOrDefault(column)?[(int)cell];
+        Cells.TextOf(cell) is { } text ? Mixed[column][text] : double.IsNaN(cell) ? Data.Tables.GapWords.WordOf(this, cell) : Words.GetValueOrDefault(column)?[(int)cell];
 
     /// <summary>The name of a column, for messages.</summary>
     public string NameOf(int column) => Names?[column] is { Length: > 0 } name ? name : $"{column + 1}";
@@ -214,6 +214,6 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         if (!HasGaps) return;
         double[] values = Values;
         for (int row = 0; row < Rows; row++)
-            if (double.IsNaN(values[row * Width + column])) throw InputException.At(Place(row), $"{Gossip.Data.Tables.GapWords.Describe(this, values[row * Width + column])} in column {NameOf(column)}", "a value").In(NameOf(column));
+            if (double.IsNaN(values[row * Width + column])) throw InputException.At(Place(row), $"{Data.Tables.GapWords.Describe(this, values[row * Width + column])} in column {NameOf(column)}", "a value").In(NameOf(column));
     }
 }

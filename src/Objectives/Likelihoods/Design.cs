@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Likelihoods;
 internal abstract class Design
 {
     /// <summary>The most rows in a block.</summary>
-    public const int Block = Gossip.Core.Kernels.Gram.Block;
+    public const int Block = Core.Kernels.Gram.Block;
 
     public abstract int Rows { get; }
 

@@ -1,3 +1,5 @@
+using Gossip.Data.Tables;
+
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>The devices of all nodes, for linear losses. The project Torch implements it.</summary>
@@ -13,7 +15,7 @@ internal interface ILinearDevices
     bool IsChosen => true;
 
     /// <summary>A sum of products of rows with so many numbers, on a device of this process; null where that is left to the CPU.</summary>
-    Gossip.Data.Tables.IProductSum? NewProductSum(int width) => null;
+    IProductSum? NewProductSum(int width) => null;
 
     /// <summary>Puts rows on a node's device; null where that is the CPU.</summary>
     IRowsOnDevice? Hold(LinearData data, int node);

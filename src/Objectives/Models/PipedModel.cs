@@ -58,7 +58,7 @@ internal sealed class PipedModel(IPredictor model, Stream requests, Stream answe
             ["classes"] = model.IsClassifier ? Texts(model.Features.ClassLabels) : null,
             ["has_text_labels"] = model.Features.HasTextLabels,
             ["lists"] = Texts(ListsAmong([.. model.Features.Sources])),
-            ["words"] = Texts(Levels.Where(column => !column.Value.Any(Gossip.Data.Formats.Codes.IsNumber)).Select(column => column.Key)),
+            ["words"] = Texts(Levels.Where(column => !column.Value.Any(Data.Formats.Codes.IsNumber)).Select(column => column.Key)),
             ["has_probabilities"] = model.Loss is LogisticLoss or { Labels: Labels.Classes },
         };
         Write(answers, description, []);

@@ -49,7 +49,7 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
     /// <param name="options">How the rows are used, and the site's guards. Only the rows of a fit are described; others are counted.</param>
     public static FirstTable Of(Table table, IReadOnlyDictionary<string, IReadOnlyList<string>> categories, ProblemOptions options)
     {
-        Table kept = Gossip.Data.Preparation.Gaps.Usable(table, options.Table.Missing, options.Table.AdmitsNoRows);
+        Table kept = Data.Preparation.Gaps.Usable(table, options.Table.Missing, options.Table.AdmitsNoRows);
         Dictionary<string, ColumnSums> sums = new() { [Unused] = Counted(table.Rows - kept.Rows) };
         int width = table.Width - categories.Values.Sum(texts => texts.Count - 1);
         if (!options.Table.IsOfFit || table.Columns is NumberedNames || options.Table.Shape is not null || width > MostColumns)

@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Problems;
 internal sealed record ProblemFacts
 {
     /// <summary>The name of the file.</summary>
-    public const string FileName = Gossip.Data.Formats.SiteFiles.FactsFile;
+    public const string FileName = Data.Formats.SiteFiles.FactsFile;
 
     /// <summary>"linear" (least squares) or "logistic".</summary>
     public string? Task { get; init; }

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Gossip.Core;
 using Gossip.Data.Formats;
+using Gossip.Data.Formulas;
 using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Models;
@@ -113,8 +114,8 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
     {
         if (Kind() != usual.Kind())
             return [Kind()];
-        if (All.Contains(Gossip.Data.Formulas.ModelFormula.SiteColumn) != usual.All.Contains(Gossip.Data.Formulas.ModelFormula.SiteColumn))
-            return [All.Contains(Gossip.Data.Formulas.ModelFormula.Site) ? "a further column 'site'" : "no column 'site'"];
+        if (All.Contains(ModelFormula.SiteColumn) != usual.All.Contains(ModelFormula.SiteColumn))
+            return [All.Contains(ModelFormula.Site) ? "a further column 'site'" : "no column 'site'"];
         string[] missing = [.. usual.All.Except(All, s_names).Select(name => $"'{name}'")];
         string[] extra = [.. All.Except(usual.All, s_names).Select(name => $"'{name}'")];
         return

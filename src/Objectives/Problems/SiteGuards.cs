@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Core.Tables;
+using Gossip.Data.Formulas;
 
 namespace Gossip.Objectives.Problems;
 
@@ -35,8 +36,7 @@ internal sealed record SiteGuards
     public bool HasToldRows { get; init; }
 
     public bool MayLeave(string column) =>
-        column is Gossip.Data.Formulas.ModelFormula.SiteColumn or Gossip.Data.Formulas.ModelFormula.TrialsColumn
-        || Columns?.Contains(column) != false;
+        column is ModelFormula.SiteColumn or ModelFormula.TrialsColumn || Columns?.Contains(column) != false;
 
     /// <summary>The refusal of a study that uses columns which may not leave; else null.</summary>
     public InputException? CheckColumns(SiteColumns used, string file)

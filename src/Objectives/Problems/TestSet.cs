@@ -1,3 +1,5 @@
+using Gossip.Data.Tables;
+
 namespace Gossip.Objectives.Problems;
 
 /// <summary>The loss of the rows that no node learns from, also without those that were held out at some nodes.</summary>
@@ -21,8 +23,7 @@ internal sealed class TestSet
     }
 
     /// <summary>The copies of its rows on a device, or from a file.</summary>
-    public IEnumerable<Gossip.Data.Tables.IFreesRows> Copies =>
-        new[] { _all, _part?.Loss }.OfType<IObjective>().SelectMany(Losses.DeviceObjective.CopiesOf);
+    public IEnumerable<IFreesRows> Copies => new[] { _all, _part?.Loss }.OfType<IObjective>().SelectMany(Losses.DeviceObjective.CopiesOf);
 
     /// <summary>The loss without the rows of some nodes; null if no row is left.</summary>
     public IObjective? Without(IEnumerable<int> nodes)

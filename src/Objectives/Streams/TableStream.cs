@@ -95,7 +95,7 @@ internal sealed class TableStream : RowStream, IClippedRows
     public override double Uses(long rounds) => (_uses ??= CountUses())[Math.Min(rounds, Rounds)];
 
     /// <summary>The compressed rows; null where the rows are dense, or where a rotation fills them.</summary>
-    internal Gossip.Data.Tables.SparseRows? Sparse => _options.Turns > 0 ? null : _table.Sparse;
+    internal Data.Tables.SparseRows? Sparse => _options.Turns > 0 ? null : _table.Sparse;
 
     /// <summary>Whether the rounds before the present one had as many rows as the table.</summary>
     internal bool IsPastFirstPass => _starts[Round - 1] >= _table.Rows;
@@ -133,7 +133,7 @@ internal sealed class TableStream : RowStream, IClippedRows
     }
 
     /// <summary>Turns the copy of one compressed row into that of another, at the cost of their entries.</summary>
-    private static void Replace(Gossip.Data.Tables.SparseRows rows, ref int copied, int row, Span<double> to)
+    private static void Replace(Data.Tables.SparseRows rows, ref int copied, int row, Span<double> to)
     {
         foreach (int column in rows.ColumnsOf(copied)) to[column] = 0;
         ReadOnlySpan<int> columns = rows.ColumnsOf(row);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Data.Formulas;
 using Gossip.Methods.Online;
 using Gossip.Methods.Proximal;
 using Gossip.Objectives;
@@ -73,7 +74,7 @@ public sealed record ProblemSettings(
     public string? Formula { get; init; }
 
     /// <summary>The same as it was understood, with the other keys that concern it.</summary>
-    internal Gossip.Data.Formulas.ModelFormula? ParsedFormula { get; init; }
+    internal ModelFormula? ParsedFormula { get; init; }
 
     /// <summary>The column with the time of each row's event or censoring; null for other losses than Cox's.</summary>
     [Key("for loss: cox: the column with the time until the event or the censoring; the target tells them apart", Not = typeof(LearnerOptions))]

@@ -77,7 +77,7 @@ internal static class Summaries
         summary = StaleUpdates.AddTo(summary, experiment, run);
         string? advice = summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop) ?? Worse(setup, run);
         advice = SlowestCoordinate.AddTo(advice, setup, run);
-        advice ??= setup.Warnings.FirstOrDefault(Gossip.Data.Formats.SeenRows.IsWarning);
+        advice ??= setup.Warnings.FirstOrDefault(Data.Formats.SeenRows.IsWarning);
         return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = advice };
     }
 
