@@ -39,22 +39,7 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         if (cluster >= 0) dropped.Add(cluster);
         if (data.HasRowNames) dropped.Add(0);
         HashSet<int>? chosen = options.Columns is null ? null : Found(data, options.Columns, "columns");
-        // a separator at the end of each line makes a column of nothing
-        if (data.HasGaps && data.Width > 1 && data.Names?[^1] is null or "" && IsEmpty(data, data.Width - 1)) dropped.Add(data.Width - 1);
-        // a sheet whose table begins in column B has one in front
-        if (data.HasGaps)
-            foreach (int k in Enumerable.Range(0, data.Width).Where(k => data.Names?[k] is null or "" && !dropped.Contains(k) && IsEmpty(data, k)))
-            {
-                notes.Add($"column {k + 1} is empty and has no name, so it is skipped");
-                dropped.Add(k);
-            }
-        if (client < 0 && data.Names?[0] == LeafFile.ClientColumn && LeafFile.IsAt(data.Source)) dropped.Add(0);
-        if (chosen is null && data.Names is not null)
-            foreach (int k in Enumerable.Range(0, data.Width).Where(k => k != client && s_index.Contains(data.Names[k]) && !dropped.Contains(k) && CountsRows(data, k)))
-            {
-                notes.Add($"column {k + 1} has no name and contains row numbers, so it is not a feature; problem.columns can select it");
-                dropped.Add(k);
-            }
+        DropFillers(data, client, areChosen: chosen is not null, dropped, notes);
         int[] targets = data.Labels is null ? TargetsOf(data, options, k => k != client && !dropped.Contains(k), notes)
             : options.Target is null || data.HasNamedTarget ? []
             : throw InputException.At(
@@ -68,6 +53,27 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         int[] others = [client, cluster, .. strata, .. targets];
         data.RequireReadable(k => others.Contains(k) || features.Contains(k), features);
         return features.Length > 0 || options.AdmitsNoFeatures ? new(features, targets, client) { Cluster = cluster, Strata = strata, Removed = removed } : throw InputException.At(data.Source, data.Width == 1 ? "one column" : "no column left", "features and a target");
+    }
+
+    /// <summary>Drops the columns that only come from the way in which the table was saved.</summary>
+    private static void DropFillers(RawData data, int client, bool areChosen, HashSet<int> dropped, List<string> notes)
+    {
+        // a separator at the end of each line makes a column of nothing
+        if (data.HasGaps && data.Width > 1 && data.Names?[^1] is null or "" && IsEmpty(data, data.Width - 1)) dropped.Add(data.Width - 1);
+        // a sheet whose table begins in column B has one in front
+        if (data.HasGaps)
+            foreach (int k in Enumerable.Range(0, data.Width).Where(k => data.Names?[k] is null or "" && !dropped.Contains(k) && IsEmpty(data, k)))
+            {
+                notes.Add($"column {k + 1} is empty and has no name, so it is skipped");
+                dropped.Add(k);
+            }
+        if (client < 0 && data.Names?[0] == LeafFile.ClientColumn && LeafFile.IsAt(data.Source)) dropped.Add(0);
+        if (!areChosen && data.Names is not null)
+            foreach (int k in Enumerable.Range(0, data.Width).Where(k => k != client && s_index.Contains(data.Names[k]) && !dropped.Contains(k) && CountsRows(data, k)))
+            {
+                notes.Add($"column {k + 1} has no name and contains row numbers, so it is not a feature; problem.columns can select it");
+                dropped.Add(k);
+            }
     }
 
     private static int[] TargetsOf(RawData data, ColumnOptions options, Func<int, bool> isLeft, List<string> notes)

@@ -38,19 +38,7 @@ internal sealed class TableMaker
         for (int k = 1; k < files.Count; k++)
             if (_roles[k].Features.Length != _features.Length) throw InputException.At(files[k].Source, $"{_roles[k].Features.Length} features", $"{_features.Length} as in {Path.GetFileName(files[0].Source)}");
         for (int p = 0; p < _features.Length; p++)
-        {
-            string name = files[0].FeatureOf(_roles[0].Features[p]);
-            IEnumerable<string>? known = options.Levels is null ? options.All?.TextsOf(name) : options.Levels.GetValueOrDefault(name);
-            int[] places = [.. _roles.Select(role => role.Features[p])];
-            _features[p] = TextColumn.Of(files, places, options, known, options.All?.HasGaps(name) == true);
-            bool wantsDays = options.Dates == DateColumns.Days;
-            if (wantsDays && _features[p] is { IsDeclared: false } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
-                throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column").In(name);
-            if (_features[p] is not { IsFlag: false, IsLeft: false } texts || options.IsPart || options.Levels is not null) continue;
-            bool isInFormula = options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
-            bool isNeeded = isInFormula || _features.Length == 1;
-            texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit, isNeeded);
-        }
+            _features[p] = TextsOf(files, p);
         TextColumn[] several = [.. _features.OfType<TextColumn>().Where(texts => !texts.IsFlag)];
         if (several.Length > 0 && options.Formula is null) notes.Add(options.TextLimit == 0
             ? $"text columns are not used: {WordList.Of([.. several.Select(texts => texts.Name)])}; problem.categories: auto makes features of them"
@@ -87,6 +75,27 @@ internal sealed class TableMaker
 
     /// <summary>The same of a file that is not used any more: its features overwrite its cells where they have room there.</summary>
     public IReadOnlyList<Table> MakeInPlace(RawData data, int number) => Make(data, number, isInPlace: true);
+
+    /// <summary>The texts of the feature column of a number in all files; null for a column of numbers.</summary>
+    private TextColumn? TextsOf(IReadOnlyList<RawData> files, int feature)
+    {
+        string name = files[0].FeatureOf(_roles[0].Features[feature]);
+        IEnumerable<string>? known = _options.Levels is null ? _options.All?.TextsOf(name) : _options.Levels.GetValueOrDefault(name);
+        int[] places = [.. _roles.Select(role => role.Features[feature])];
+        TextColumn? texts = TextColumn.Of(files, places, _options, known, _options.All?.HasGaps(name) == true);
+        if (_options.Dates == DateColumns.Days && texts is { IsDeclared: false } && DateTexts.Doubt(texts.Texts) is { } doubt)
+        {
+            string expected = "dates that problem.dates: days can read without doubt, such as 2024-12-31";
+            string cure = $"problem.drop: {name} removes the column";
+            throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"{expected}; {cure}").In(name);
+        }
+        if (texts is not { IsFlag: false, IsLeft: false } || _options.IsPart || _options.Levels is not null)
+            return texts;
+        bool isInFormula = _options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
+        bool isNeeded = isInFormula || _features.Length == 1;
+        texts.Check(files[0].Source, _options.All?.Rows ?? files.Sum(file => (long)file.Rows), _options.TextLimit, isNeeded);
+        return texts;
+    }
 
     private IReadOnlyList<Table> Make(RawData data, int number, bool isInPlace)
     {
