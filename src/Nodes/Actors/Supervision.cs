@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Reflection;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Event;
@@ -57,6 +58,7 @@ internal sealed record ActorFailure(string Line, bool IsExpected)
         {
             WorkFailedException work => (work.Message, work.InnerException!),
             ActorInitializationException => ($"the actor '{actor}' could not start", failure.GetBaseException()),
+            TargetInvocationException => ($"the actor '{actor}' failed", failure.GetBaseException()),
             _ => ($"the actor '{actor}' failed", failure),
         };
         return cause is RunFailedException

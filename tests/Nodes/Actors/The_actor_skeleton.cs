@@ -23,6 +23,13 @@ public sealed class The_actor_skeleton
     }
 
     [Fact]
+    public void Finds_the_cause_behind_a_call_by_reflection()
+    {
+        FormatException cause = new("a mistake");
+        ActorFailure.Of("clients", new System.Reflection.TargetInvocationException(cause)).Cause.ShouldBeSameAs(cause);
+    }
+
+    [Fact]
     public void Saves_and_reports_only_between_two_pieces_of_work_and_in_order()
     {
         Diary nodes = new(new(1)) { IsWorking = true };
