@@ -28,7 +28,7 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
     {
         if (Told is not null)
             return NamedSums.OfFeatures(Told, map);
-        FeatureSums sums = OfFile(tables) ?? FeatureSums.Of(tables, isShifted: false);
+        FeatureSums sums = OfFile(tables) ?? FeatureSums.AroundZero(tables);
         foreach (int k in tables[0].FullColumns.Where(k => sums[k].Count == 0))
         {
             string name = map.Columns[k];
@@ -93,5 +93,5 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
         tables[0].InFile is { Sums: { } sums } rows ? new FeatureSums(sums[0].Count, k => sums[k]).DividedBy(rows.Divisor) : null;
 
     private static FeatureSums OfFilled(IReadOnlyList<Table> tables) =>
-        tables[0].Sparse is null ? TwoPassMoments.Of(tables) : FeatureSums.Of(tables);
+        tables[0].Sparse is null ? TwoPassMoments.Of(tables) : FeatureSums.AroundZero(tables);
 }

@@ -10,24 +10,16 @@ namespace Gossip.Data.Tables;
 /// </summary>
 internal sealed class DenseMoments
 {
-    private readonly bool _isShifted;
     private readonly double[] _counts;
-    private readonly double[] _origins;
     private readonly double[] _totals;
     private readonly double[] _means;
     private readonly double[] _squares;
 
-    /// <param name="tables">The rows.</param>
-    /// <param name="isShifted">
-    /// Whether sums are taken around each column's first value. A large mean then costs no digits.
-    /// </param>
-    public DenseMoments(IReadOnlyList<Table> tables, bool isShifted)
+    public DenseMoments(IReadOnlyList<Table> tables)
     {
-        _isShifted = isShifted;
         int width = tables[0].Width;
         double[] row = new double[width + Vector<double>.Count];
         _counts = new double[row.Length];
-        _origins = new double[row.Length];
         _totals = new double[row.Length];
         _means = new double[row.Length];
         _squares = new double[row.Length];
@@ -36,16 +28,15 @@ internal sealed class DenseMoments
     }
 
     public ColumnSums this[int column] =>
-        new((long)_counts[column], _origins[column] + _totals[column] / Math.Max(1, _counts[column]), _squares[column], null);
+        new((long)_counts[column], _totals[column] / Math.Max(1, _counts[column]), _squares[column], null);
 
     /// <summary>The sums with Welford's running mean in the place of the mean of the total.</summary>
-    public ColumnSums Running(int column) => this[column] with { Mean = _origins[column] + _means[column] };
+    public ColumnSums Running(int column) => this[column] with { Mean = _means[column] };
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddRows(Table table, double[] row)
     {
         int width = table.Width;
-        Vector<double> shifts = _isShifted ? Vector<double>.AllBitsSet : Vector<double>.Zero;
         for (int r = 0; r < table.Rows; r++)
         {
             table.CopyRow(r, row.AsSpan(0, width));
@@ -55,13 +46,10 @@ internal sealed class DenseMoments
                 Vector<double> isGap = Vector.IsNaN(cell);
                 Vector<double> count = new(_counts, k);
                 Vector<double> mean = new(_means, k);
-                Vector<double> isOrigin = shifts & Vector.AndNot(Vector.IsZero(count), isGap);
-                Vector<double> origin = Vector.ConditionalSelect(isOrigin, cell, new Vector<double>(_origins, k));
                 // A gap stands in as the mean, which moves neither the mean nor the squares.
-                Vector<double> x = Vector.ConditionalSelect(isGap, mean, cell - origin);
+                Vector<double> x = Vector.ConditionalSelect(isGap, mean, cell);
                 Vector<double> from = x - mean;
                 mean += from / (count + Vector<double>.One);
-                origin.CopyTo(_origins, k);
                 mean.CopyTo(_means, k);
                 (count + Vector.AndNot(Vector<double>.One, isGap)).CopyTo(_counts, k);
                 (new Vector<double>(_totals, k) + Vector.AndNot(x, isGap)).CopyTo(_totals, k);

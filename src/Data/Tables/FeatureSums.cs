@@ -12,10 +12,14 @@ internal sealed class FeatureSums(long rows, Func<int, ColumnSums> sumsOf)
     public ColumnSums this[int feature] => sumsOf(feature);
 
     /// <summary>Sums the rows of some tables with the same features.</summary>
-    public static FeatureSums Of(params IReadOnlyList<Table> tables) => Of(tables, isShifted: true);
+    public static FeatureSums Of(params IReadOnlyList<Table> tables)
+    {
+        ShiftedMoments moments = new(tables);
+        return new(tables.Sum(table => (long)table.Rows), k => moments[k]);
+    }
 
-    /// <summary>The same, where dense rows are summed around their first values or around 0.</summary>
-    public static FeatureSums Of(IReadOnlyList<Table> tables, bool isShifted)
+    /// <summary>The same with the rounding of the fills and scales that stored runs have.</summary>
+    public static FeatureSums AroundZero(IReadOnlyList<Table> tables)
     {
         long rows = tables.Sum(table => (long)table.Rows);
         if (tables[0].Sparse is not null)
@@ -23,7 +27,7 @@ internal sealed class FeatureSums(long rows, Func<int, ColumnSums> sumsOf)
             SparseMoments sparse = new([.. tables.Select(table => table.Sparse!)]);
             return new(rows, k => sparse[k]);
         }
-        DenseMoments dense = new(tables, isShifted);
+        DenseMoments dense = new(tables);
         return new(rows, k => dense[k]);
     }
 

@@ -50,7 +50,7 @@ internal sealed class NodeRows
             return NamedSums.OfColumns(features.Where(feature => !isBrief || sparse.EntriesOf(feature.Index) > 0), k => sparse[k]);
         }
         // Stored digests and files of sums have the bits of these very sums.
-        DenseMoments dense = new([Training], isShifted: false);
+        DenseMoments dense = new([Training]);
         return NamedSums.OfColumns(features, dense.Running);
     }
 
