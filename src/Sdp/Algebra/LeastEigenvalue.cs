@@ -29,6 +29,7 @@ internal static class LeastEigenvalue
         {
             still = Math.Abs(value - before) <= 1e-13 * Math.Abs(value) ? still + 1 : 0;
             before = value;
+            // The estimated residual grows again after it has reached rounding, which quick convergence can pass between two looks.
             return !toTheEnd && still >= (residual <= 1e-6 * Math.Abs(value) ? 1 : 4);
         }
     }
