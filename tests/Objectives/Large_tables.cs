@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.IO.Compression;
 using System.Text;
+using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Core.Tables;
 using Gossip.Data.Formats;
@@ -30,6 +31,33 @@ public sealed class Large_tables : IDisposable
             if (end != text.Length || BitConverter.DoubleToInt64Bits(value) != BitConverter.DoubleToInt64Bits(Parse(text)))
                 Assert.Fail($"{text} is read as {value:R}, up to letter {end}");
         }
+    }
+
+    [Theory]
+    [InlineData('.')]
+    [InlineData(',')]
+    public void Short_fields_are_read_as_the_runtime_reads_them_or_not_at_all(char mark)
+    {
+        Random random = new(3);
+        ShortFields reader = new(new(new(';', HasComma: mark == ','), new bool[Width], ""));
+        Regex plain = new($"^-?(0|[1-9][0-9]*)([{mark}][0-9]+)?$");
+        double[] row = new double[Width];
+        int numbers = 0;
+        for (int line = 0; line < 40_000; line++)
+        {
+            string[] fields = [.. row.Select(_ => AnyField(random, mark))];
+            string text = $"{random.GetString("0123456789.,-;", 16)}{string.Join(';', fields)}";
+            if (!reader.TryRead([.. text, .. random.GetString("0123456789.,-;", 64)], 16, text.Length, row))
+                continue;
+            foreach ((string field, double read) in fields.Zip(row))
+            {
+                double expected = field.Length <= 16 && plain.IsMatch(field) ? Parse(field.Replace(',', '.')) : double.NaN;
+                if (!read.Equals(expected) || (read == 0 && double.IsNegative(read) != double.IsNegative(expected)))
+                    Assert.Fail($"{field} is read as {read:R}");
+                numbers += double.IsNaN(read) ? 0 : 1;
+            }
+        }
+        numbers.ShouldBeGreaterThan(80_000);
     }
 
     [Theory]
@@ -105,6 +133,17 @@ public sealed class Large_tables : IDisposable
         int point = random.Next(1, digits.Length + 1);
         string number = point == digits.Length ? digits : digits.Insert(point, ".");
         return (random.Next(2) == 0 ? "-" : "") + number + (random.Next(4) == 0 ? $"e{random.Next(-30, 30)}" : "");
+    }
+
+    /// <summary>A number of up to 18 letters, in which some letters may have been replaced.</summary>
+    private static string AnyField(Random random, char mark)
+    {
+        char[] letters = [.. random.GetString("00123456789", random.Next(0, 19))];
+        for (int change = random.Next(4); change > 0 && letters.Length > 0; change--)
+            letters[random.Next(letters.Length)] = random.Next(4) > 0 ? mark : random.GetString("-+e ./:,\u0130\u012E", 1)[0];
+        if (letters.Length > 0 && random.Next(3) == 0)
+            letters[0] = '-';
+        return new(letters);
     }
 
     private static string[][] MakeCells()

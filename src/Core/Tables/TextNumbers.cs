@@ -25,6 +25,7 @@ internal static class TextNumbers
 
     public static bool TryRead(ReadOnlySpan<char> text, bool hasComma, out double value)
     {
+        if (!hasComma && PlainNumber.Read(text, 0, '.', out value) == text.Length) return true;
         // a comma would be taken for nothing, and 1,5 for 15
         if (!(hasComma && text.ContainsAny(',', '.')) && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value)) return true;
         value = 0;

@@ -54,6 +54,7 @@ internal static class LibsvmFile
     }
 
     /// <summary>Adds the entries of a line, and widens the range of the indices.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void AddRow(ReadOnlySpan<char> line, Place place, SparseBuilder entries, ref (int Least, int Greatest) indices)
     {
         int last = -1;

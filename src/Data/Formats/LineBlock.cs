@@ -22,6 +22,7 @@ internal sealed class LineBlock
     private readonly List<Line> _lines = [];
     private readonly List<(int Column, Range Place)> _fields = [];
     private double[] _numbers = [];
+    private ShortFields? _short;
 
     /// <summary>The letters; the first <see cref="Length"/> of them are this block's.</summary>
     public char[] Text { get; set; } = [];
@@ -51,25 +52,33 @@ internal sealed class LineBlock
         {
             int end = text[start..].IndexOfAny('\n', '\r') is >= 0 and var length ? start + length : text.Length;
             int fields = _fields.Count;
-            bool isPlain = format is not null && TryParse(text[start..end], format);
+            bool isPlain = format is not null && TryParse(start, end, format);
             _lines.Add(new(start..end, isPlain ? PlainRows++ : -1, fields, _fields.Count));
             start = end + (text[end..] is ['\r', '\n', ..] ? 2 : 1);
         }
     }
 
-    /// <summary>Adds a plain row, which has this number in its file.</summary>
+    /// <summary>Adds consecutive plain rows, and returns how many. The first has this number in its file.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void AddRow(int line, int number, Cells cells, bool hasComma)
+    public int AddRows(int line, int most, int number, Cells cells, bool hasComma)
     {
-        (Range place, int row, int firstField, int endField) = _lines[line];
-        cells.AddRow(number, _numbers.AsSpan(row * cells.Width, cells.Width));
-        for (int k = firstField; k < endField; k++)
-            cells.SetField(_fields[k].Column, Text.AsSpan(place)[_fields[k].Place], hasComma);
+        int count = 1;
+        while (count < most && IsPlain(line + count))
+            count++;
+        int first = cells.AddLines(number, _numbers.AsSpan(_lines[line].Row * cells.Width, count * cells.Width));
+        for (int r = 0; r < count; r++)
+        {
+            (Range place, _, int firstField, int endField) = _lines[line + r];
+            for (int k = firstField; k < endField; k++)
+                cells.SetField(first + r, _fields[k].Column, Text.AsSpan(place)[_fields[k].Place], hasComma);
+        }
+        return count;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private bool TryParse(ReadOnlySpan<char> line, RowFormat format)
+    private bool TryParse(int lineStart, int lineEnd, RowFormat format)
     {
+        ReadOnlySpan<char> line = Text.AsSpan(lineStart..lineEnd);
         if (_numbers.Length < (PlainRows + 1) * format.Width)
             Array.Resize(ref _numbers, 2 * (PlainRows + 1) * format.Width);
         Span<double> row = _numbers.AsSpan(PlainRows * format.Width, format.Width);
@@ -78,8 +87,19 @@ internal sealed class LineBlock
         char bareMark = mark == separator ? '\n' : mark;
         (int at, bool[] hasNames, int before) = (0, format.HasNames, _fields.Count);
         bool areAllBare = true;
+        ShortFields fields = _short ??= new(format);
+        bool hasShortOnes = fields.TryRead(Text, lineStart, lineEnd, row);
         for (int column = 0; column < row.Length; column++)
         {
+            // After a quote with a separator in it, the short fields are no longer those of the row.
+            hasShortOnes = hasShortOnes && at == fields.StartOf(column);
+            if (hasShortOnes)
+            {
+                column = FirstUnread(row, hasNames, column);
+                at = fields.StartOf(column);
+                if (column == row.Length)
+                    break;
+            }
             int end = PlainNumber.Read(line, at, bareMark, out row[column]);
             if (
                 end >= 0
@@ -99,6 +119,15 @@ internal sealed class LineBlock
         bool isWhole = at > line.Length || separator == ' ' && line[at..].IndexOfAnyExcept(' ', '\t') < 0;
         bool hasNumber = _fields.Count - before < row.Length;
         return isWhole && hasNumber && (areAllBare || line[0] != '#' && !CsvLines.IsOpen(line)) && !TableText.Repeats(line, format.First);
+    }
+
+    /// <summary>The first column from one on that is NaN or has names; the width for none.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    private static int FirstUnread(ReadOnlySpan<double> row, bool[] hasNames, int column)
+    {
+        while ((uint)column < (uint)row.Length && !double.IsNaN(row[column]) && !hasNames[column])
+            column++;
+        return column;
     }
 
     /// <summary>Reads a field that is no bare number, and returns where the next begins; −1 if the line has no more.</summary>

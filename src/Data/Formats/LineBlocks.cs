@@ -56,7 +56,11 @@ internal sealed class LineBlocks(TextReader reader)
     public void AddPlainRows(Cells cells, int below)
     {
         while (IsAtPlainRow(below))
-            _block.AddRow(_line++, ++_number, cells, _format!.Dialect.HasComma);
+        {
+            int added = _block.AddRows(_line, most: _block.PlainRowsFrom(_line) - below, _number + 1, cells, _format!.Dialect.HasComma);
+            _line += added;
+            _number += added;
+        }
     }
 
     private static LineBlock Scanned((LineBlock Block, Task Scan) ahead)

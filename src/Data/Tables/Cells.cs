@@ -43,6 +43,9 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     private readonly HashSet<int> _padded = [], _truths = [];
     private readonly Dictionary<int, ColumnType> _types = [];
     private readonly Dictionary<int, Dictionary<string, string>> _spellings = [];
+
+    /// <summary>The sums of some columns over their first rows, since each of the last rows is held against them.</summary>
+    private readonly Dictionary<int, (int Rows, double Sum)> _sums = [];
     private readonly GrowingRows _values = new(header.Count);
     private readonly Lock _gate = new();
     private int _row, _column;
@@ -160,20 +163,22 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         Add(truth ? 1 : 0);
     }
 
-    /// <summary>Adds a row of finite numbers, some of which <see cref="SetField"/> may then replace.</summary>
-    public void AddRow(int line, ReadOnlySpan<double> numbers)
+    /// <summary>Adds consecutive lines, some of whose numbers <see cref="SetField"/> may then replace. Returns the first row.</summary>
+    public int AddLines(int line, ReadOnlySpan<double> numbers)
     {
-        Begin(line);
-        numbers.CopyTo(_values[_row]);
+        int first = AddRows(numbers.Length / _width);
+        _lines.AddRange(Enumerable.Range(line, Rows - first));
+        _values.Set(first, numbers);
+        return first;
     }
 
-    /// <summary>Sets a cell of the last row as <see cref="AddField"/> would.</summary>
-    public void SetField(int column, ReadOnlySpan<char> field, bool hasComma)
+    /// <summary>Sets a cell as <see cref="AddField"/> would.</summary>
+    public void SetField(int row, int column, ReadOnlySpan<char> field, bool hasComma)
     {
         if (!_seen.TryGetValue(column, out Dictionary<string, double>? fields)) _seen[column] = fields = new(StringComparer.Ordinal);
-        if (fields.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(field, out _values[_row][column])) return;
-        At(_row, column).AddField(field, hasComma);
-        if (fields.Count < ColumnOptions.MostTexts) fields[field.ToString()] = _values[_row][column];
+        if (fields.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(field, out _values[row][column])) return;
+        At(row, column).AddField(field, hasComma);
+        if (fields.Count < ColumnOptions.MostTexts) fields[field.ToString()] = _values[row][column];
     }
 
     public void Add(double number)
@@ -248,9 +253,10 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public double Sum(int column)
     {
-        double sum = 0;
-        for (int row = 0; row < Rows; row++)
+        (int row, double sum) = _sums.GetValueOrDefault(column);
+        for (; row < Rows; row++)
             sum += _values[row][column] is var cell && double.IsFinite(cell) ? cell : 0;
+        _sums[column] = (row, sum);
         return sum;
     }
 

@@ -48,6 +48,19 @@ internal sealed class GrowingRows(int width)
         Count = count;
     }
 
+    /// <summary>Sets whole rows from one on.</summary>
+    public void Set(int row, ReadOnlySpan<double> numbers)
+    {
+        while (!numbers.IsEmpty)
+        {
+            Span<double> room = From(row);
+            int count = Math.Min(room.Length, numbers.Length);
+            numbers[..count].CopyTo(room);
+            numbers = numbers[count..];
+            row += count / width;
+        }
+    }
+
     /// <summary>Hands over all numbers, row after row. It can be called once.</summary>
     public double[] Release()
     {
