@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 
 namespace Gossip.Core.Kernels;
 
@@ -7,13 +8,16 @@ namespace Gossip.Core.Kernels;
 internal static unsafe class EightRows
 {
     /// <summary>Lane r of the result is rowᵣ·x; <paramref name="length"/> is a multiple of eight.</summary>
+    /// <remarks>It asks for the eight rows at <paramref name="ahead"/>: a row is too short for the processor to foresee.</remarks>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static Vector512<double> Dot(double** rows, double* x, int length)
+    public static Vector512<double> Dot(double** rows, double* x, int length, double* ahead = null)
     {
         double* r0 = rows[0], r1 = rows[1], r2 = rows[2], r3 = rows[3], r4 = rows[4], r5 = rows[5], r6 = rows[6], r7 = rows[7];
         Vector512<double> s0 = default, s1 = default, s2 = default, s3 = default, s4 = default, s5 = default, s6 = default, s7 = default;
         for (int k = 0; k < length; k += 8)
         {
+            if (Sse.IsSupported && ahead is not null)
+                Prefetch(ahead + 8 * k);
             Vector512<double> v = Vector512.Load(x + k);
             s0 = Vector512.FusedMultiplyAdd(Vector512.Load(r0 + k), v, s0);
             s1 = Vector512.FusedMultiplyAdd(Vector512.Load(r1 + k), v, s1);
@@ -46,5 +50,13 @@ internal static unsafe class EightRows
             odd = Vector512.FusedMultiplyAdd(Vector512.Load(r7 + k), c7, odd);
             (even + odd).Store(y + k);
         }
+    }
+
+    /// <summary>Asks for eight lines of the cache.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Prefetch(double* lines)
+    {
+        for (int line = 0; line < 8; line++)
+            Sse.Prefetch1(lines + 8 * line);
     }
 }

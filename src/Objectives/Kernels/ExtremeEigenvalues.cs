@@ -11,6 +11,12 @@ internal static class ExtremeEigenvalues
 
     private const int Steps = 300;
 
+    /// <summary>Up to this size, all steps cost less than asking whether they are needed.</summary>
+    private const int Small = 100;
+
+    /// <summary>A greatest value that so many steps have not raised is the eigenvalue.</summary>
+    private const int Idle = 16;
+
     /// <summary>
     /// Least and greatest eigenvalue of AᵀA, d × d; the least is 0 where A has no full column rank. Where both sides of
     /// A exceed 1000 they are bounds, from below and above, whose distance to Lanczos' values is the expected error
@@ -32,9 +38,15 @@ internal static class ExtremeEigenvalues
     /// <summary>The greatest alone. In large tables it often stands out, as in images, and a few steps find it to rounding.</summary>
     public static double GreatestOfGram(AlignedMatrix a)
     {
-        if (Math.Min(a.Rows, a.Columns) is <= Steps or > Exact) return OfGram(a).Greatest;
-        double rough = After(a.Columns, 10, ByRows(a)).Greatest, fine = After(a.Columns, 14, ByRows(a)).Greatest;
-        return fine - rough <= 1e-12 * fine ? fine : OfGram(a).Greatest;
+        int size = Math.Min(a.Rows, a.Columns);
+        if (size is <= Small or > Exact) return OfGram(a).Greatest;
+        if (size > Steps)
+        {
+            double rough = After(a.Columns, 10, ByRows(a)).Greatest, fine = After(a.Columns, 14, ByRows(a)).Greatest;
+            if (fine - rough <= 1e-12 * fine) return fine;
+        }
+        AlignedMatrix gram = a.Columns > a.Rows ? Gram.OfRows(a) : Gram.OfColumns(a);
+        return Math.Max(0, After(size, size, ByMatrix(gram), needsLeast: false).Greatest);
     }
 
     /// <summary>The greatest eigenvalue of a symmetric matrix of the given size that is known by its products.</summary>
@@ -86,14 +98,17 @@ internal static class ExtremeEigenvalues
         for (int r = 0; r < a.Rows; r++) Reals.Add(Reals.Dot(a[r], x), a[r], y);
     };
 
-    private static (double Least, double Greatest) After(int size, int steps, LinearMap product)
+    private static (double Least, double Greatest) After(int size, int steps, LinearMap product, bool needsLeast = true)
     {
         Lanczos lanczos = new(product, Lanczos.Noise(size));
-        double scale = 0;
+        (double scale, double greatest) = (0, 0);
         for (lanczos.Step(); lanczos.Steps < steps; lanczos.Step())
         {
             scale = Math.Max(scale, Math.Max(Math.Abs(lanczos.LastDiagonal), lanczos.RestLength));
             if (lanczos.RestLength <= 1e-14 * scale) lanczos.Restart();
+            if (needsLeast || lanczos.Steps % Idle != 0) continue;
+            (double before, greatest) = (greatest, lanczos.Projection.Largest());
+            if (greatest - before <= 1e-15 * greatest) break;
         }
         return (lanczos.Projection.Least(), lanczos.Projection.Largest());
     }

@@ -13,6 +13,8 @@ internal sealed unsafe class DenseProducts : RowProducts
     /// <summary>Up to this width, a pass with one output is faster on a copy that is stored by features.</summary>
     private const int Narrow = 64;
 
+    private const long CacheBytes = 1 << 20;
+
     /// <summary>Parameters, sums of gradients, slopes and targets, each with a padded line for every output.</summary>
     [ThreadStatic]
     private static AlignedMatrix? t_scratch;
@@ -117,7 +119,7 @@ internal sealed unsafe class DenseProducts : RowProducts
             {
                 for (int i = 0; i < 8; i++)
                     eight[i] = a.Row(Math.Min(r + i, Rows));
-                EightRows.Dot(eight, from, length).CopyTo(t[(r - first)..]);
+                EightRows.Dot(eight, from, length, After(a, r)).CopyTo(t[(r - first)..]);
             }
         }
         GC.KeepAlive(a);
@@ -143,6 +145,9 @@ internal sealed unsafe class DenseProducts : RowProducts
         }
         GC.KeepAlive(targets);
     }
+
+    /// <summary>The rows that follow eight others; null for a matrix that may well be in the cache.</summary>
+    private static double* After(AlignedMatrix a, int first) => a.Bytes > CacheBytes ? a.Row(first + 8) : null;
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization), SkipLocalsInit]
     private static void AddByFeatures(FeatureBlocks blocks, PredictionLoss loss, double* targets, double scale, double* x, double* sum)
@@ -175,7 +180,7 @@ internal sealed unsafe class DenseProducts : RowProducts
                 eight[i] = a.Row(row);
                 b[i] = row < Rows ? targets[row] : 0;
             }
-            EightRows.Dot(eight, x, length).Store(t);
+            EightRows.Dot(eight, x, length, batch.IsAll ? After(a, first) : null).Store(t);
             loss.ToSlopes(new(t, 0), new(b, 0), 8, batch.Scale);
             EightRows.Add(eight, Vector512.Load(t), sum, length);
         }
