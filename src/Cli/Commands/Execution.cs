@@ -165,6 +165,18 @@ internal static class Execution
             Console.Out.WriteLine($"  {Column.Of(name).Title, -15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
         PrintNodeScores(experiment, summary);
         Print(summary.Privacy?.Entries());
+        PrintCosts(experiment, summary);
+        if (AutoConstants.AreAsked(experiment))
+            Console.Out.WriteLine($"  constants       {summary.Constants}");
+        if (verbose) Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
+        foreach (string line in summary.Fit is { } fit ? CoefficientText.Lines(fit) : []) Console.Out.WriteLine(line);
+        if (summary.Advice is { } advice) Console.Out.WriteLine($"warning: {advice}");
+        Console.Out.WriteLine($"report: {Shown(Path.Combine(summary.Folder, RunFolder.Report))}");
+    }
+
+    /// <summary>What the run has taken of bytes, time and processes.</summary>
+    private static void PrintCosts(Experiment experiment, Summary summary)
+    {
         if (summary.Fit is not null || experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)} sent in all");
         if (summary.SimulatedSeconds is { } predicted) Console.Out.WriteLine($"  simulated time  {NumberFormat.Number(predicted)} s on a cluster with these gradients and links");
         else if (summary.SimulatedTime is { } simulated && (experiment.Links != new Experiments.Settings.LinkSettings() || !experiment.Overlaps)) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
@@ -173,12 +185,6 @@ internal static class Execution
         if (summary.Cluster is { } c)
             Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted");
         if (summary.Cluster is { } pace && !experiment.Profile.EndsByItself) Console.Out.WriteLine($"  unit of time    {ProgressView.Unit(pace.Unit, pace.Margin)}");
-        if (AutoConstants.AreAsked(experiment))
-            Console.Out.WriteLine($"  constants       {summary.Constants}");
-        if (verbose) Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
-        foreach (string line in summary.Fit is { } fit ? CoefficientText.Lines(fit) : []) Console.Out.WriteLine(line);
-        if (summary.Advice is { } advice) Console.Out.WriteLine($"warning: {advice}");
-        Console.Out.WriteLine($"report: {Shown(Path.Combine(summary.Folder, RunFolder.Report))}");
     }
 
     private static void Print(IEnumerable<ReportEntry>? facts)

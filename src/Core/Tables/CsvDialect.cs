@@ -18,6 +18,24 @@ internal readonly record struct CsvDialect(char Separator, bool HasComma)
         note = null;
         char separator = said ?? (lines.Count == 0 ? ',' : RegularSeparator(lines, fields) ?? Fallback(lines[0]));
         if (isComma is { } given) return new(separator, given);
+        (int points, int commas, string? either, string? thousands) = MarksIn(lines, separator, fields);
+        // of both, the rarer one is a mistake, which is told at its line
+        bool hasComma = commas > points || either is not null && points == 0 && separator == ';';
+        if (either is not null && commas == points)
+            note = $"numbers such as {either} are read as {(hasComma ? WithPoint(either) : Grouped(either))}; problem.decimal: {(hasComma ? "point" : "comma")} reads {(hasComma ? Grouped(either) : WithPoint(either))}";
+        else if (thousands is not null && separator == ';' && points + commas == 0)
+        {
+            // semicolons separate where commas are decimal marks
+            hasComma = true;
+            note = $"numbers such as {thousands} are read as {thousands.Replace(".", "", StringComparison.Ordinal)}; problem.decimal: point reads {thousands}";
+        }
+        return new(separator, hasComma);
+    }
+
+    /// <summary>How many numbers have a decimal point or comma, and the first whose comma or point may also mark thousands.</summary>
+    private static (int Points, int Commas, string? Either, string? Thousands) MarksIn(
+        IReadOnlyList<string> lines, char separator, List<Range> fields)
+    {
         int points = 0, commas = 0;
         string? either = null, thousands = null;
         foreach (string line in lines)
@@ -36,17 +54,7 @@ internal readonly record struct CsvDialect(char Separator, bool HasComma)
                 else if (point >= 0) thousands ??= text.ToString();
             }
         }
-        // of both, the rarer one is a mistake, which is told at its line
-        bool hasComma = commas > points || either is not null && points == 0 && separator == ';';
-        if (either is not null && commas == points)
-            note = $"numbers such as {either} are read as {(hasComma ? WithPoint(either) : Grouped(either))}; problem.decimal: {(hasComma ? "point" : "comma")} reads {(hasComma ? Grouped(either) : WithPoint(either))}";
-        else if (thousands is not null && separator == ';' && points + commas == 0)
-        {
-            // semicolons separate where commas are decimal marks
-            hasComma = true;
-            note = $"numbers such as {thousands} are read as {thousands.Replace(".", "", StringComparison.Ordinal)}; problem.decimal: point reads {thousands}";
-        }
-        return new(separator, hasComma);
+        return (points, commas, either, thousands);
     }
 
     /// <summary>The surest separator that cuts all lines alike; null where none does.</summary>

@@ -106,13 +106,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
         if (IsForPool && method.Passes is not null)
             changes = [Change.OfOption("method.schedule=asynchronous"), .. changes];
         bool hasEstimates = loss != FirstMethod.Torch && method.Passes is null;
-        string cause = problem.Loss == FirstMethod.Torch ? "another loss: a network" : $"no --method: {Method}";
-        if (purpose.Use == ModelUse.Estimates)
-            method = hasEstimates
-                ? method.ForInference()
-                : throw InputException.At("--purpose", "'estimates'", $"predictions, or {cause} gives no estimates");
-        else if (asked is null)
-            method = method.ForPredictions(tables.Nodes.Sum(table => (long)table.Rows));
+        method = For(purpose.Use, method, hasEstimates, problem, tables);
         if (!IsPrivate)
             method = method.InUnitOf(tables, loss);
         // Adaptive constants do not go with all keys, such as privacy or a penalty.
@@ -121,6 +115,42 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             throw plain.Refusal("privacy", "none, or an experiment for 'gossip run': here the rows choose the loss and the columns");
         if (IsForPool)
             SupportTable.Require(plain, RunsOn.Pool);
+        method = Tuned(method, plain, loss, tables);
+        bool needsCheck = !IsRunAtOnce && (asked is not null || Changes.Count > 0 || Purpose is not null);
+        if (needsCheck || method.Passes is not null)
+            method = Tried(method, Experiment.Parse(TextOf(method), path), reading);
+        IEnumerable<string> ofPurpose = hasEstimates && !IsRunAtOnce ? purpose.Notes(problem) : [];
+        string?[] others = [NoteOfDelta(loss), pool?.Note, IsRunAtOnce ? null : CostlyGraph.Note(plain)];
+        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose, .. others.OfType<string>()]);
+
+        string TextOf(FirstMethod chosen)
+        {
+            List<(string, string)> lines = placed.Lines(path, problem, loss, chosen, asked);
+            string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
+            return $"# Run it with: {(IsForPool ? FirstPool.Command(path) : $"gossip run {path}")}\n{keys}";
+        }
+    }
+
+    /// <summary>What a user must know of a private Huber loss without a <c>delta</c>; else null.</summary>
+    private string? NoteOfDelta(string loss) =>
+        IsPrivate && loss == "huber" && !Parsed.Any(change => change.Path.EndsWith(".delta", StringComparison.Ordinal))
+            ? FirstUnit.NoteOfPrivacy
+            : null;
+
+    /// <summary>The lines of a method for a purpose.</summary>
+    private FirstMethod For(ModelUse use, FirstMethod method, bool hasEstimates, FirstProblem problem, PreparedTables tables)
+    {
+        if (use == ModelUse.Predictions)
+            return Method is null ? method.ForPredictions(tables.Nodes.Sum(table => (long)table.Rows)) : method;
+        string cause = problem.Loss == FirstMethod.Torch ? "another loss: a network" : $"no --method: {Method}";
+        return hasEstimates
+            ? method.ForInference()
+            : throw InputException.At("--purpose", "'estimates'", $"predictions, or {cause} gives no estimates");
+    }
+
+    /// <summary>The lines of a method with the keys that suit <paramref name="plain"/>, the experiment without them.</summary>
+    private FirstMethod Tuned(FirstMethod method, Experiment plain, string loss, PreparedTables tables)
+    {
         bool learnsCounts = loss == "poisson" && method.Passes is not null && !IsPrivate;
         if (learnsCounts && LiveDefaults.TakesCountUnit(plain))
             method = method with { CountUnit = FirstUnit.CountUnitOf(tables) };
@@ -132,28 +162,17 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             method = method with { OfRun = [.. method.OfRun, ("start: { far-levels: true }", "in case a level separates the classes")] };
         // In one pass, new rows count as much as those that a start has learned.
         if (plain is { Method: SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InPasses(1);
-        bool needsCheck = !IsRunAtOnce && (asked is not null || Changes.Count > 0 || Purpose is not null);
-        if (needsCheck || method.Passes is not null)
-        {
-            Experiment written = Experiment.Parse(TextOf(method), path);
-            // Only a run that has no time needs its optimum to be checked.
-            if (written.Stop.Time is not null && !method.IsFit)
-                written = written with { Record = written.Record with { Optimum = RecordSettings.Never } };
-            using Setup setup = SetupOf(written, reading);
-            if (!IsPrivate && PassTrial.Best(setup) is { } passes)
-                method = method.InPasses(passes);
-        }
-        IEnumerable<string> ofPurpose = hasEstimates && !IsRunAtOnce ? purpose.Notes(problem) : [];
-        bool lacksDelta = IsPrivate && loss == "huber" && !Parsed.Any(change => change.Path.EndsWith(".delta", StringComparison.Ordinal));
-        string?[] others = [lacksDelta ? FirstUnit.NoteOfPrivacy : null, pool?.Note, IsRunAtOnce ? null : CostlyGraph.Note(plain)];
-        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose, .. others.OfType<string>()]);
+        return method;
+    }
 
-        string TextOf(FirstMethod chosen)
-        {
-            List<(string, string)> lines = placed.Lines(path, problem, loss, chosen, asked);
-            string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
-            return $"# Run it with: {(IsForPool ? FirstPool.Command(path) : $"gossip run {path}")}\n{keys}";
-        }
+    /// <summary>Sets the experiment of some lines up, which checks it. A learner gets the number of passes that proves best.</summary>
+    private FirstMethod Tried(FirstMethod method, Experiment written, ReadOptions reading)
+    {
+        // Only a run that has no time needs its optimum to be checked.
+        if (written.Stop.Time is not null && !method.IsFit)
+            written = written with { Record = written.Record with { Optimum = RecordSettings.Never } };
+        using Setup setup = SetupOf(written, reading);
+        return !IsPrivate && PassTrial.Best(setup) is { } passes ? method.InPasses(passes) : method;
     }
 
     /// <summary>Sets up a file that is not written yet, so a missing step size is told in the words of the command.</summary>

@@ -29,17 +29,11 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         if (links.Loops > 0) Note($"links from a node to itself are ignored ({links.Loops})");
         if (draft.IsDirected && !links.IsTwoWay && !measured.HasDirections) Note("the directions of the links are ignored");
         bool isSum = reading.Parallel == ParallelLinks.Sum;
-        bool hasParallels = links.Parallel > 0 && !isSum && !measured.HasMedians;
         double[]? prices = Every(LinkWeight.Price);
-        if (links.Parallel > 0 && prices is not null) Note($"of several offers for the same link, only the cheapest counts ({links.Parallel} fewer)");
-        else if (hasParallels && !Has(LinkWeight.Rate) && (Has(LinkWeight.Time) || Has(LinkWeight.Latency)))
-            Note($"parallel links count as one edge ({links.Parallel} fewer), with the shortest of their times");
-        else if (hasParallels) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
+        NoteParallels(links, prices, areMerged: isSum || measured.HasMedians);
         RaiseZeroTimes();
         double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);
-        foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
-            if (!measured.KeepsBlanks(weight) && draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
-                Note($"the link {draft.NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}{Unread(weight, lacking)}, so the times of exchanges do not use that column");
+        NoteLackingTimes(measured);
         GraphFile file = new(
             new Graph(position.Length, links.Edges, Path.GetFileName(draft.Name)) { Names = Named(position), Places = Placed(position) },
             isSum && (rates is not null || links.Parallel > 0) ? links.Sum(link => rates?[link] ?? 1) : rates is null ? null : links.Most(rates),
@@ -49,7 +43,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             Lengths = draft.Numbers.Of(LinkWeight.Length, draft.Links.Count) is { } lengths ? links.OfCheapest(lengths, prices) : null,
             Times = (times ?? Every(LinkWeight.Cost)) is { } given ? links.OfCheapest(given, prices) : null,
             TimesAreCosts = times is null,
-            Bandwidths = draft.Numbers.Of(LinkWeight.Bandwidth, draft.Links.Count) is { } speeds && speeds.Any(speed => speed > 0) ? isSum ? links.Sum(link => speeds[link]) : prices is null ? links.Most(speeds) : links.OfCheapest(speeds, prices) : null,
+            Bandwidths = Bandwidths(links, isSum, prices),
             HasBandwidthUnit = draft.HasBandwidthUnit,
             Prices = prices is null ? null : links.Least(prices),
             Weight = reading.Weight,
@@ -58,6 +52,28 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             Notes = _notes,
         };
         return file with { Unread = draft.Unread ?? UnreadNumbers.InAttributes(draft, file) ?? UnreadNumbers.InLinks(draft, file) };
+    }
+
+    private ImmutableArray<double>? Bandwidths(LinkBundles links, bool isSum, double[]? prices) =>
+        draft.Numbers.Of(LinkWeight.Bandwidth, draft.Links.Count) is not { } speeds || !speeds.Any(speed => speed > 0) ? null
+        : isSum ? links.Sum(link => speeds[link])
+        : prices is null ? links.Most(speeds)
+        : links.OfCheapest(speeds, prices);
+
+    private void NoteParallels(LinkBundles links, double[]? prices, bool areMerged)
+    {
+        bool hasParallels = links.Parallel > 0 && !areMerged;
+        if (links.Parallel > 0 && prices is not null) Note($"of several offers for the same link, only the cheapest counts ({links.Parallel} fewer)");
+        else if (hasParallels && !Has(LinkWeight.Rate) && (Has(LinkWeight.Time) || Has(LinkWeight.Latency)))
+            Note($"parallel links count as one edge ({links.Parallel} fewer), with the shortest of their times");
+        else if (hasParallels) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
+    }
+
+    private void NoteLackingTimes(LinkMeasurements measured)
+    {
+        foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
+            if (!measured.KeepsBlanks(weight) && draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
+                Note($"the link {draft.NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}{Unread(weight, lacking)}, so the times of exchanges do not use that column");
     }
 
     /// <summary>Tools round the round trip within a rack to 0 ms. That must not cost the other links their measurements.</summary>

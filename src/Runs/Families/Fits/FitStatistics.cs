@@ -31,6 +31,9 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
     private StandardErrors Errors =>
         setup.ErrorsFollowWeights && CoxFamily.HasFractionalWeights(closing) ? StandardErrors.Sandwich : setup.StandardErrors;
 
+    private bool HasErrors =>
+        fit.HasConverged && setup.StandardErrors != StandardErrors.None && (Freedom > 0 || !_problem.Family.HasDispersion);
+
     private bool HasProportions => _problem.Family is BinomialFamily && BinomialFamily.HasProportions(closing);
 
     /// <summary>The facts that need no model.</summary>
@@ -49,35 +52,10 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
     public FitResult Result(StopReason reason, FitProgress progress, FitMembers members)
     {
         Deviances? deviances = _problem.Family.Deviances(closing, _problem.HasIntercept);
-        bool hasErrors = fit.HasConverged && setup.StandardErrors != StandardErrors.None && (Freedom > 0 || !_problem.Family.HasDispersion);
-        // With a penalty, the coefficients are fewer degrees of freedom than their number.
-        bool countsFreedom = _problem.Penalty.IsZero && _newton is not null;
         (FitCoefficient Estimate, double[]? Combination)[] estimates = _newton is null ? [] : [.. Estimates()];
-        FitCovariance? covariance = hasErrors ? Test(estimates) : null;
-        bool hasPearson = countsFreedom && fit.HasConverged && Freedom > 0 && _problem.Family.MayBeOverdispersed(closing);
-        // A penalty can shrink predictions into a few bins, however well they order the rows.
-        bool hasAuc = _problem.Shape.HasHistogram && (_problem.Penalty.IsZero || !RiskHistogram.IsCoarse(closing.Histogram));
-        FitFacts facts = Counts(progress, members) with
+        FitCovariance? covariance = HasErrors ? Test(estimates) : null;
+        FitFacts facts = Completed(Counts(progress, members), deviances) with
         {
-            Distance = Summary.Known(fit.Distance),
-            IsEstimate = fit.IsEstimate,
-            HasConverged = fit.HasConverged,
-            Response = Response(),
-            Rows = (long)closing.Rows,
-            Events = _problem.Family.Events(closing),
-            IsPenalised = !_problem.Penalty.IsZero,
-            Clusters = closing.Clusters is [var clusters] ? (long)clusters : null,
-            Auc = hasAuc ? Summary.Known(RiskHistogram.Auc(closing.Histogram, closing.Weight)) : null,
-            PearsonDispersion = hasPearson ? Summary.Known(closing.SquaredSlopes / Freedom) : null,
-            StandardErrors = hasErrors ? Errors : StandardErrors.None,
-            Statistic = IsStudent ? "t" : "z",
-            Ratio = _problem.Family.Ratio,
-            Deviance = deviances?.Residual,
-            NullDeviance = Summary.Known(deviances?.Null ?? double.NaN),
-            DegreesOfFreedom = countsFreedom ? (long)Freedom : null,
-            NullDegreesOfFreedom = (long)closing.Rows - (_problem.HasIntercept ? Math.Max(1, _problem.Shape.Classes - 1) : 0),
-            Dispersion = _problem.Family is GaussianFamily && countsFreedom && Freedom > 0 ? closing.Loss / Freedom : null,
-            Aic = countsFreedom && deviances is { Aic: var aic } && double.IsFinite(aic) ? aic + 2 * Rank : null,
             Coefficients = [.. estimates.Select(each => each.Estimate)],
         };
         return new(reason, progress, facts)
@@ -93,6 +71,38 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
                     ? 1 - deviances.Residual / deviances.Null
                     : null,
             TestR2 = _problem is { Family: GaussianFamily, HasIntercept: true } ? TestR2(closing) : null,
+        };
+    }
+
+    /// <summary>The counts of the fit with the statistics of the whole model.</summary>
+    private FitFacts Completed(FitFacts counts, Deviances? deviances)
+    {
+        // With a penalty, the coefficients are fewer degrees of freedom than their number.
+        bool countsFreedom = _problem.Penalty.IsZero && _newton is not null;
+        bool hasPearson = countsFreedom && fit.HasConverged && Freedom > 0 && _problem.Family.MayBeOverdispersed(closing);
+        // A penalty can shrink predictions into a few bins, however well they order the rows.
+        bool hasAuc = _problem.Shape.HasHistogram && (_problem.Penalty.IsZero || !RiskHistogram.IsCoarse(closing.Histogram));
+        return counts with
+        {
+            Distance = Summary.Known(fit.Distance),
+            IsEstimate = fit.IsEstimate,
+            HasConverged = fit.HasConverged,
+            Response = Response(),
+            Rows = (long)closing.Rows,
+            Events = _problem.Family.Events(closing),
+            IsPenalised = !_problem.Penalty.IsZero,
+            Clusters = closing.Clusters is [var clusters] ? (long)clusters : null,
+            Auc = hasAuc ? Summary.Known(RiskHistogram.Auc(closing.Histogram, closing.Weight)) : null,
+            PearsonDispersion = hasPearson ? Summary.Known(closing.SquaredSlopes / Freedom) : null,
+            StandardErrors = HasErrors ? Errors : StandardErrors.None,
+            Statistic = IsStudent ? "t" : "z",
+            Ratio = _problem.Family.Ratio,
+            Deviance = deviances?.Residual,
+            NullDeviance = Summary.Known(deviances?.Null ?? double.NaN),
+            DegreesOfFreedom = countsFreedom ? (long)Freedom : null,
+            NullDegreesOfFreedom = (long)closing.Rows - (_problem.HasIntercept ? Math.Max(1, _problem.Shape.Classes - 1) : 0),
+            Dispersion = _problem.Family is GaussianFamily && countsFreedom && Freedom > 0 ? closing.Loss / Freedom : null,
+            Aic = countsFreedom && deviances is { Aic: var aic } && double.IsFinite(aic) ? aic + 2 * Rank : null,
         };
     }
 

@@ -62,7 +62,12 @@ internal static class Theories
         if (setup.Experiment.Messages is not null && (setup.Options is Dadao || setup.Experiment.Messages is not Methods.Messages.SinglePrecision))
             yield return "messages are rounded: the error may level off above zero, or grow if they are too coarse, and no convergence proof applies";
         if (LongMessages(setup.Experiment, setup.Dimension) is { } longer) yield return longer;
-        if (setup.Options is not Dadao dadao) yield break;
+        foreach (string note in setup.Options is Dadao dadao ? OfDadao(setup, dadao) : []) yield return note;
+    }
+
+    /// <summary>Where DADAO runs beyond its proof, or may diverge.</summary>
+    private static IEnumerable<string> OfDadao(GossipSetup setup, Dadao dadao)
+    {
         string constants = dadao.IsCertified ? "certified constants" : dadao.IsAdaptive ? "adaptive constants" : "tuned constants";
         if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";
         if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null, LocalSteps: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
