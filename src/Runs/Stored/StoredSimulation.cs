@@ -45,10 +45,11 @@ internal static class StoredSimulation
         Experiment experiment = setup.Experiment;
         int edition = StoredIdentity.EditionOf(checkpoint.Identity) ?? Releases.Last;
         Difference? difference = checkpoint.Earlier is { Settings: not null } ? null : checkpoint.DifferenceOf(setup);
-        if (difference is not null && (edition == Releases.Last || difference.Part.Kind != PartKind.Built))
+        bool hasOtherRules = edition < Releases.Last || HasNewLevel(checkpoint, setup);
+        if (difference is not null && (!hasOtherRules || difference.Part.Kind != PartKind.Built))
             throw difference.Refusal($"--resume {folder.Path}", "without --resume, a new run begins");
         checkpoint.Earlier?.RequireSame(setup, folder);
-        if (edition == Releases.Last)
+        if (!hasOtherRules)
             return true;
         int ofPresentLearner = experiment.Graph.Specs.Count > 0 ? Releases.OfPresentLearners : Releases.OfPresentLoneLearner;
         // Earlier rules did not wait for absent nodes, which the first measurements need not show.
@@ -97,6 +98,12 @@ internal static class StoredSimulation
     /// <summary>A live stream cannot be read twice, secret noise cannot be repeated, and a program may have a state of its own.</summary>
     public static bool CanRepeat(Experiment experiment) =>
         experiment is { HasSecretNoise: false, Problem: { Program: null, Stream: null or { IsLive: false } } };
+
+    /// <summary>The learners of all earlier releases had no level for the filled gaps of a formula's truth values.</summary>
+    private static bool HasNewLevel(Checkpoint checkpoint, Setup setup) =>
+        StoredIdentity.EditionOf(checkpoint.Identity) is not null
+        && setup is { Experiment.Problem.Stream: not null, Features.Matrix: { } matrix }
+        && matrix.Formula.Truths.Any(matrix.Fills.ContainsKey);
 
     private static Experiment StartingFrom(Experiment experiment, string model) =>
         experiment.With(new Change("start.from", YamlText.Flow(model), "--resume"));
