@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments;
@@ -14,7 +15,13 @@ internal static class TargetColumns
         string path = Path.Combine(folder, RunFolder.Model);
         if (!File.Exists(path))
             return experiment.Problem.Target?.ToString();
-        using FileStream model = DiskFile.OpenRead(path);
-        return JsonNode.Parse(model)?["targets"] is JsonArray targets ? WordList.Of([.. targets.Select(name => $"{name}")]) : null;
+        // The coefficients follow the targets, and may be millions.
+        Utf8JsonReader model = new(DiskFile.ReadBytes(path));
+        for (model.Read(); model.Read() && model.TokenType == JsonTokenType.PropertyName && !model.ValueTextEquals("outputs"); model.Skip())
+        {
+            if (model.ValueTextEquals("targets"))
+                return WordList.Of([.. JsonNode.Parse(ref model)!.AsArray().Select(name => $"{name}")]);
+        }
+        return null;
     }
 }
