@@ -16,11 +16,15 @@ public sealed class Nodes_that_stay_in_a_pool
     [InlineData("dadao", true)]
     [InlineData("newton", false)]
     [InlineData("async-fedavg", false)]
-    public Task Are_not_read_again_and_give_the_result_of_a_quiet_run(string method, bool isOneFile) => World.With(1, async world =>
+    [InlineData("newton", false, false)]
+    [InlineData("newton", true, false)]
+    public Task Are_not_read_again_and_give_the_result_of_a_quiet_run(string method, bool isOneFile, bool isScaled = true) =>
+        World.With(1, async world =>
         {
             world.CableOf = (_, _) => new(Delay: method is "newton" or "lbfgs" ? 0.1 : 1e-3);
             PoolJob job = new(world, nodes: 4, method);
             job.Changes = [.. job.Changes, "problem.test=0.2", .. isOneFile ? [OneFile] : (string[])[]];
+            job.Changes = [.. job.Changes, .. isScaled ? [] : (string[])["problem.standardise=false"]];
             job.Start(own => own with { Seeds = $"{world.AddressOf("p5")}" }, 5);
             await world.ShouldAllEndWell(job[5]);
             await Share(job);

@@ -21,7 +21,7 @@ public sealed class Narrow_numbers : IDisposable
         Table narrow = DataFile.Read(_folder.Write("images.idx", [0, 0, type, 2, 0, 0, 0, rows, 0, 0, 0, width, .. bytes.SelectMany(each => type == 8 ? [each] : Single(each / 3f))]));
         double[] values = [.. bytes.Select(each => type == 8 ? each : (double)(each / 3f))];
         Table wide = new("wide", narrow.Columns, [.. values], [.. narrow.Targets]);
-        foreach (Table table in new[] { narrow, wide }) table.Divide(255);
+        (narrow, wide) = (narrow.DividedBy(255), wide.DividedBy(255));
 
         Table[] parts = [.. new[] { narrow, wide }.Select(table => new Split(SplitKind.Dirichlet, 1).Over(table, 4, seed: 3)[2])];
         float[] single = new float[parts[0].Rows * width], same = new float[single.Length];
@@ -34,8 +34,7 @@ public sealed class Narrow_numbers : IDisposable
         // from now on they can be changed
         narrow[1][2] = 0.1;
         narrow.Features[width + 2].ShouldBe(0.1);
-        narrow.Divide(2);
-        narrow[1][2].ShouldBe(0.05);
+        narrow.DividedBy(2)[1][2].ShouldBe(0.05);
     }
 
     [Fact]

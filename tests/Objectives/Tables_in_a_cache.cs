@@ -16,11 +16,11 @@ public sealed class Tables_in_a_cache : IDisposable
     public void Are_shared_by_views_and_copied_for_changes()
     {
         string[] files = [_folder.Write("t.csv", "a,y\n1,2\n3,4\n")];
-        double[] viewed = FileGroup.View(files, new(), _cached, [])[0].Values;
+        double[] viewed = FileGroup.Read(files, new(), _cached, [])[0].Values;
 
-        Array.Clear(FileGroup.Read(files, new(), _cached, [])[0].Values);
+        Array.Clear(FileGroup.Read(files, new(), _cached, [])[0].Owned().Values);
 
-        FileGroup.View(files, new(), _cached, [])[0].Values.ShouldBeSameAs(viewed);
+        FileGroup.Read(files, new(), _cached, [])[0].Values.ShouldBeSameAs(viewed);
         viewed.ShouldBe([1, 2, 3, 4]);
     }
 
@@ -28,11 +28,11 @@ public sealed class Tables_in_a_cache : IDisposable
     public void Are_not_read_again_for_a_target_that_their_header_has()
     {
         string[] files = [_folder.Write("t.csv", "first,second\na,y\n1,2\n3,4\n")];
-        RawData plain = FileGroup.View(files, new(), _cached, [])[0];
+        RawData plain = FileGroup.Read(files, new(), _cached, [])[0];
         string other = plain.Names![1] == "y" ? "second" : "y";
 
-        FileGroup.View(files, new() { Target = plain.Names[1] }, _cached, [])[0].Values.ShouldBeSameAs(plain.Values);
-        FileGroup.View(files, new() { Target = other }, _cached, [])[0].Names![1].ShouldBe(other);
+        FileGroup.Read(files, new() { Target = plain.Names[1] }, _cached, [])[0].Values.ShouldBeSameAs(plain.Values);
+        FileGroup.Read(files, new() { Target = other }, _cached, [])[0].Names![1].ShouldBe(other);
     }
 
     [Theory]
@@ -48,7 +48,7 @@ public sealed class Tables_in_a_cache : IDisposable
 
         for (int reading = 0; reading < 3; reading++)
         {
-            RawData viewed = FileGroup.View(files, options, _cached, [])[0];
+            RawData viewed = FileGroup.Read(files, options, _cached, [])[0];
             viewed.IsLent.ShouldBeFalse();
             viewed.Values.ShouldBe(fresh.Values);
             viewed.Words.Values.SelectMany(words => words).ShouldBe(fresh.Words.Values.SelectMany(words => words));

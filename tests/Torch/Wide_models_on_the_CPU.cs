@@ -32,7 +32,7 @@ public sealed class Wide_models_on_the_CPU
             double[] t = new double[classes];
             for (int c = 0; c < classes; c++)
             for (int k = 0; k < width; k++)
-                t[c] = Math.FusedMultiplyAdd(table.Row(r)[k], x[c * width + k], t[c]);
+                t[c] = Math.FusedMultiplyAdd(table.At(r, k), x[c * width + k], t[c]);
             (double most, int label) = (t.Max(), (int)table.Targets[r]);
             loss += Math.Log(t.Aggregate(0.0, (sum, each) => sum + Math.Exp(each - most))) + most - t[label];
             right += t[label] == most ? 1 : 0;

@@ -8,18 +8,9 @@ namespace Gossip.Data.Formats;
 /// <summary>Reads files that belong together. They are written alike, so one file may settle what another leaves in doubt.</summary>
 internal static class FileGroup
 {
-    /// <summary>The cells of all files, which may be changed. Decisions that may surprise go to <paramref name="notes"/>.</summary>
+    /// <summary>The cells of all files, which may be a cache's. Decisions that may surprise go to <paramref name="notes"/>.</summary>
     /// <remarks>The last <paramref name="tests"/> files have test rows.</remarks>
     public static RawData[] Read(
-        IReadOnlyList<string> paths,
-        ColumnOptions options,
-        ReadOptions? reading,
-        List<string> notes,
-        int tests = 0
-    ) => Array.ConvertAll(View(paths, options, reading, notes, tests), file => file.Owned());
-
-    /// <summary>The same for a caller that only reads the cells, so that they may be those of the cache.</summary>
-    public static RawData[] View(
         IReadOnlyList<string> paths,
         ColumnOptions options,
         ReadOptions? reading,

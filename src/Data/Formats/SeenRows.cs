@@ -47,7 +47,7 @@ internal static class SeenRows
     /// <summary>How often a row of the test rows occurs in a table.</summary>
     private static int Count(Table table, Table test, int row)
     {
-        double[] sought = test.Sparse is null ? test.CopyOf(row) : test.EntriesOf(row).ToArray();
+        double[] sought = test.Sparse is null ? test.CopyOf(row) : test.Sparse.ValuesOf(row).ToArray();
         double[] other = new double[table.Sparse is null ? table.Width : 0];
         int count = 0;
         for (int r = 0; r < table.Rows; r++)

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Core.Kernels;
 using Gossip.Core.Texts;
 using Gossip.Data.Tables;
 using Gossip.Objectives;
@@ -70,11 +69,40 @@ internal sealed class TableMaker
         _features.OfType<TextColumn>().Where(texts => texts.Kinds.Count > 0).DistinctBy(texts => texts.Name).ToDictionary(texts => texts.Name, texts => texts.Kinds);
 
     /// <summary>The rows of the file of a number as tables: one for each client where a column says whose they are.</summary>
-    /// <remarks>The tables may be views of the file's cells, so their features must not be changed.</remarks>
-    public IReadOnlyList<Table> Make(RawData data, int number) => Make(data, number, isInPlace: false);
-
-    /// <summary>The same of a file that is not used any more: its features overwrite its cells where they have room there.</summary>
-    public IReadOnlyList<Table> MakeInPlace(RawData data, int number) => Make(data, number, isInPlace: true);
+    public IReadOnlyList<Table> Make(RawData data, int number)
+    {
+        ColumnRoles roles = _roles[number];
+        if (_options.Missing == MissingValues.Refuse && data.HasGaps) RefuseGaps(data, roles, isPrivate: _options.Levels is not null);
+        if (roles.Client >= 0) data.RequireValues(roles.Client);
+        bool isNumbered = data.Names is null && _isPlain && roles.Features.LastOrDefault(-1) == roles.Features.Length - 1;
+        double[] targets = data.Labels?.Values ?? Targets(data, roles);
+        RowKeys keys = KeyColumns.Of(data, roles, _options.Missing);
+        double[] cells = roles.Client < 0 ? [] : [.. data.CellsOf(roles.Client)];
+        // A held-out label or truth value that no site trains on becomes a gap.
+        bool hasGaps = data.HasGaps || (_options.All is not null && data.Words.Count > 0);
+        IReadOnlyList<string> columns = isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles);
+        int outputs = data.Labels?.Width ?? roles.Targets.Length;
+        Table table = new(data.Source, columns, Features(data, roles.Features), targets, data.Lines, outputs)
+        {
+            TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [],
+            Texts = _target?.Texts,
+            HasGaps = hasGaps,
+            Keys = keys,
+        };
+        if (roles.Client < 0) return [table];
+        ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
+        // names that were read as such stand in their order already
+        string[]? names = data.Client == roles.Client ? data.Words[roles.Client] : null;
+        int[]? places = names is null ? _client?.Places(data, roles.Client) : null;
+        return
+        [
+            .. from row in Enumerable.Range(0, data.Rows)
+               let cell = cells[row]
+               group row by places?[(int)cell] ?? cell into rows
+               orderby rows.Key
+               select table.Part([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
+        ];
+    }
 
     /// <summary>The texts of the feature column of a number in all files; null for a column of numbers.</summary>
     private TextColumn? TextsOf(IReadOnlyList<RawData> files, int feature)
@@ -97,41 +125,6 @@ internal sealed class TableMaker
         return texts;
     }
 
-    private IReadOnlyList<Table> Make(RawData data, int number, bool isInPlace)
-    {
-        ColumnRoles roles = _roles[number];
-        if (_options.Missing == MissingValues.Refuse && data.HasGaps) RefuseGaps(data, roles, isPrivate: _options.Levels is not null);
-        if (roles.Client >= 0) data.RequireValues(roles.Client);
-        bool isWhole = _isPlain && roles.Features.Length == data.Width && (data.Names is null || roles.Features.SequenceEqual(Enumerable.Range(0, data.Width)));
-        bool isNumbered = data.Names is null && _isPlain && roles.Features.LastOrDefault(-1) == roles.Features.Length - 1;
-        double[] targets = data.Labels?.Values ?? Targets(data, roles);
-        RowKeys keys = KeyColumns.Of(data, roles, _options.Missing);
-        double[] cells = roles.Client < 0 ? [] : [.. data.CellsOf(roles.Client)];
-        // A held-out label or truth value that no site trains on becomes a gap.
-        bool hasGaps = data.HasGaps || (_options.All is not null && data.Words.Count > 0);
-        Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : Features(data, roles, isInPlace),
-            targets, data.Lines, data.Labels?.Width ?? roles.Targets.Length)
-        {
-            TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [],
-            Texts = _target?.Texts,
-            HasGaps = hasGaps,
-            Keys = keys,
-        };
-        if (roles.Client < 0) return [table];
-        ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
-        // names that were read as such stand in their order already
-        string[]? names = data.Client == roles.Client ? data.Words[roles.Client] : null;
-        int[]? places = names is null ? _client?.Places(data, roles.Client) : null;
-        return
-        [
-            .. from row in Enumerable.Range(0, data.Rows)
-               let cell = cells[row]
-               group row by places?[(int)cell] ?? cell into rows
-               orderby rows.Key
-               select table.Part([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
-        ];
-    }
-
     /// <summary>The texts of the target that are declared, or that other sites have told; null takes those of the files.</summary>
     private IEnumerable<string>? KnownLabels(string target) =>
         _options.Levels is not null ? _options.Levels.GetValueOrDefault(target)
@@ -143,67 +136,18 @@ internal sealed class TableMaker
         files.SelectMany(file => file.Notes.Select(note => (Note: note, File: Path.GetFileName(file.Source)))).GroupBy(each => each.Note, each => each.File)
             .Select(same => same.Count() == files.Count ? same.Key : $"{WordList.Of([.. same.Distinct()], 3)}: {same.Key}");
 
-    private Numbers Features(RawData data, ColumnRoles roles, bool isInPlace)
+    /// <summary>The features of some columns. Dense ones are a view of the cells.</summary>
+    private Numbers Features(RawData data, int[] columns)
     {
-        int[] columns = roles.Features;
+        bool areFirst = Array.TrueForAll(_features, texts => texts is null) && columns.SequenceEqual(Enumerable.Range(0, columns.Length));
+        // A table hands its own array out to be changed, which that of a cache must not be.
+        if (areFirst && columns.Length == data.Width && data is not { IsLent: true, Content: Numbers<double> }) return data.Content;
         if (data.Content is SparseRows sparse) return sparse.Select(columns);
-        double[] values = data.Values;
-        int[]?[] places = [.. _features.Select((texts, p) => texts?.Places(data, columns[p]))];
-        int width = _isPlain ? columns.Length : _features.Sum(texts => texts?.Width ?? 1);
-        if (!_isPlain && SparseRows.Suit(1, width, _features.Count(texts => texts?.Width != 0)))
-            return Indicators(data, columns, places, width);
-        if (Array.TrueForAll(_features, texts => texts is null) && columns.SequenceEqual(Enumerable.Range(0, width)))
-            return new SharedRows(values, data.Width, width);
-        isInPlace &= width <= data.Width;
-        if (!isInPlace) Capacity.Require(data.Rows, width + 1, data.Source);
-        // a new array has room for the bias
-        int stride = isInPlace ? data.Width : width + 1;
-        double[] features = isInPlace ? values : LargeArray.Of(data.Rows * stride);
-        Cores.ForRanges(data.Rows, values.Length, (first, end) =>
-        {
-            double[] row = new double[width];
-            for (int r = first; r < end; r++)
-            {
-                WriteFeatures(values.AsSpan(r * data.Width, data.Width), columns, places, row);
-                row.CopyTo(features, r * stride);
-            }
-        });
-        return new SharedRows(features, stride, width);
-    }
-
-    private void WriteFeatures(ReadOnlySpan<double> cells, int[] columns, int[]?[] places, Span<double> features)
-    {
-        features.Clear();
-        for (int p = 0, at = 0; p < columns.Length; p++)
-        {
-            double value = cells[columns[p]];
-            if (_isPlain || _features[p] is not { } texts) features[at++] = value;
-            else
-            {
-                texts.Write(double.IsNaN(value) ? -1 : places[p]![(int)value], features.Slice(at, texts.Width));
-                at += texts.Width;
-            }
-        }
-    }
-
-    /// <summary>Compressed rows with an entry for each column of the file: its number, or 1 at the indicator of its text.</summary>
-    private SparseRows Indicators(RawData data, int[] columns, int[]?[] places, int width)
-    {
-        double[] values = data.Values;
-        int[] firsts = new int[columns.Length];
-        for (int p = 1; p < columns.Length; p++) firsts[p] = firsts[p - 1] + (_features[p - 1]?.Width ?? 1);
-        SparseBuilder rows = new(data.Rows * columns.Length);
-        for (int r = 0; r < data.Rows; r++)
-        {
-            for (int p = 0; p < columns.Length; p++)
-            {
-                double value = values[r * data.Width + columns[p]];
-                if (_features[p] is not { } texts) rows.Add(firsts[p], value);
-                else if (texts.Width > 0 && texts.EntryOf(double.IsNaN(value) ? -1 : places[p]![(int)value]) is var (feature, number)) rows.Add(firsts[p] + feature, number);
-            }
-            rows.EndRow();
-        }
-        return rows.Build(width, [.. firsts.Where((_, p) => _features[p] is null or { IsFlag: true })]);
+        if (areFirst) return new RowView(data.Values, data.Rows, data.Width, columns.Length);
+        ColumnCoding coding = new(data, columns, _isPlain ? new TextColumn?[columns.Length] : _features);
+        if (!_isPlain && SparseRows.Suit(1, coding.Width, _features.Count(texts => texts?.Width != 0))) return coding.Compress(data);
+        if (coding.Width > data.Width) Capacity.Require(data.Rows, coding.Width + 1, data.Source);
+        return new RowView(data.Values, data.Rows, data.Width, data.Width).Then(coding);
     }
 
     private double[] Targets(RawData data, ColumnRoles roles)

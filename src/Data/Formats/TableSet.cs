@@ -53,7 +53,7 @@ internal sealed record TableSet(
         if (options.Levels is { } levels) files = Array.ConvertAll(files, file => PublicColumns.Respelt(file, levels));
         ModelFormula? formula = ModelFrame.WithTruths(options.Formula, files);
         TableMaker maker = new(files, options, notes, tests: files.Length - count);
-        IReadOnlyList<Table>[] made = [.. files.Select(maker.MakeInPlace)];
+        IReadOnlyList<Table>[] made = [.. files.Select(maker.Make)];
         int width = made.Take(count).Max(tables => tables[0].Width);
         for (int k = 0; k < files.Length; k++)
         {

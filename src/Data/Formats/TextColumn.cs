@@ -101,16 +101,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
     private int PlaceOf(string text) => Array.BinarySearch(Texts, text, StringComparer.Ordinal) is >= 0 and var place ? place
         : Array.FindIndex(Texts, known => SameText.AreSame(known, text)) is >= 0 and var twin ? twin : Unseen;
 
-    /// <summary>Writes the features of a cell, which were 0: <paramref name="place"/> is that of its text, or −1 for a gap.</summary>
-    public void Write(int place, Span<double> features)
-    {
-        if (features.IsEmpty) return;
-        (int feature, double value) = EntryOf(place);
-        if (double.IsNaN(value)) features.Fill(value);
-        else features[feature] = value;
-    }
-
-    /// <summary>The one feature that a cell sets, and its value; NaN for a gap without a feature of its own.</summary>
+    /// <summary>The one feature that the text of a place sets, and its value. A gap has the place −1, and may be NaN.</summary>
     public (int Feature, double Value) EntryOf(int place) =>
         place >= 0 ? IsFlag ? (0, Texts[place][0] is 't' or 'T' ? 1 : 0) : (place, 1)
         : IsFlag ? (0, double.NaN)

@@ -16,7 +16,8 @@ internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, Lis
     /// <summary>Words of which the other one is positive.</summary>
     private static readonly string[] s_no = ["no", "nein", "non", "nee", "nej", "nie", "não", "false", "negative"];
 
-    private readonly SortedSet<double> _labels = [.. tables.SelectMany(table => table.Targets), .. Elsewhere(tables[0], sums)];
+    private readonly SortedSet<double> _labels =
+        [.. tables.SelectMany(table => ValueCounts.Of(table.Targets).Keys), .. Elsewhere(tables[0], sums)];
 
     /// <summary>
     /// Labels that no row decides: the declared texts, or else the numbers from 0. Of two classes, −1 may stand for 0 in all rows.
@@ -140,7 +141,7 @@ internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, Lis
     private void Replace(Func<double, double> by)
     {
         foreach (Table table in tables)
-            for (int r = 0; r < table.Rows; r++) table.Targets[r] = by(table.Targets[r]);
+            foreach (ref double label in table.Targets.AsSpan(0, table.Rows)) label = by(label);
     }
 
     /// <summary>A refusal at the first row with a label; a fraction is probably a feature.</summary>

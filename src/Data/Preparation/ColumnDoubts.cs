@@ -42,9 +42,11 @@ internal static class ColumnDoubts
     /// <summary>The columns of compressed rows with entries in a tenth of the rows. There are few, so each can be read whole.</summary>
     private static int[] Frequent(IReadOnlyList<Table> tables)
     {
-        SparseMoments moments = new([.. tables.Select(table => table.Sparse!)]);
+        long[] entries = new long[tables[0].Width];
+        foreach (Table table in tables)
+            foreach (int column in table.Sparse!.Columns) entries[column]++;
         long rows = tables.Sum(table => (long)table.Rows);
-        return [.. Enumerable.Range(0, tables[0].Width).Where(k => 10 * moments.EntriesOf(k) >= rows)];
+        return [.. Enumerable.Range(0, tables[0].Width).Where(k => 10 * entries[k] >= rows)];
     }
 
     /// <summary>Whether every value has a class of its own, and every class a value.</summary>

@@ -7,8 +7,8 @@ using MathNet.Numerics.Statistics;
 namespace Gossip.Data.Preparation;
 
 /// <summary>
-/// Fits a <see cref="FeatureMap"/> to the sums of the training rows, and applies each of its steps to these rows and the test rows,
-/// in place. The steps are to be taken in the order in which they stand here.
+/// Fits a <see cref="FeatureMap"/> to the sums of the training rows, and applies each of its steps to these rows and the test rows.
+/// The steps are to be taken in the order in which they stand here.
 /// </summary>
 /// <param name="read">The tables.</param>
 /// <param name="options">How they were read, and what is done about gaps.</param>
@@ -85,11 +85,11 @@ internal sealed class FeatureFit(TableSet read, ColumnOptions options, Merge mer
     /// <param name="unfitted">The columns that may well be constant, such as weights.</param>
     public FeatureMap Scale(double scale, bool standardises, GivenMoments? given, IReadOnlyList<string> unfitted)
     {
-        foreach (Table table in scale == 1 ? [] : WithTest)
-            table.Divide(scale);
+        if (scale != 1)
+            Change(table => table.DividedBy(scale));
         Standardisation? standard = given?.For(Tables[0].Columns) ?? (standardises ? FitStandard(scale, unfitted) : null);
-        foreach (Table table in WithTest)
-            standard?.Apply(table);
+        if (standard is not null)
+            Change(standard.Apply);
         FeatureMap map = FeatureMap.Of(Tables[0], read.Categories) with
         {
             Shifts = standard is null ? new double[Tables[0].Width] : Array.ConvertAll(standard.Means, mean => mean * scale),
@@ -158,7 +158,8 @@ internal sealed class FeatureFit(TableSet read, ColumnOptions options, Merge mer
         if (_matrix is not null)
             Merge = Merge.OfTerms(Tables);
         FeatureMap names = (FeatureMap.Of(Tables[0], read.Categories) with { Fills = _fills }).After(_matrix);
-        FeatureSums sums = Merge.OfScaled(Tables, names, scale);
+        bool areSummed = _columns.Sums.IsValueCreated && Tables.SequenceEqual(_columns.Tables);
+        FeatureSums sums = (areSummed ? _columns.Sums.Value.WithSquares?.Invoke() : null) ?? Merge.OfScaled(Tables, names, scale);
         Standardisation standard = Standardisation.Of(sums, Tables[0]);
         if (Tables[0].Sparse is not null)
             Notes.Add("standardise scales sparse features to deviation 1 without centring them");

@@ -105,9 +105,8 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     public Table Prepare(Table rows)
     {
         Standardisation standard = new(Shifts as double[] ?? [.. Shifts], Factors as double[] ?? [.. Factors]);
-        Table prepared = standard.KeepsZerosOf(rows) ? rows.Take([.. Enumerable.Range(0, rows.Rows)]) : rows.With(Columns, 0);
-        standard.Apply(prepared);
-        return Widen(prepared);
+        Table prepared = standard.KeepsZerosOf(rows) ? rows : rows.WidenedTo(Columns);
+        return Widen(standard.Apply(prepared));
     }
 
     /// <summary>The same map behind a formula, which takes over the texts and the gaps of the file's columns.</summary>
@@ -125,10 +124,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     internal Table Widen(Table rows)
     {
         if (Gates.Count > 0) rows = Data.Preparation.Gates.Apply(this, rows);
-        if (!HasBias) return rows;
-        return rows.Sparse is { } sparse
-            ? rows.With(new NamesWithLast(rows.Columns, "bias"), sparse.WithColumn(1))
-            : rows.Extended([.. rows.Columns, "bias"], 1);
+        return HasBias ? rows.WithBias() : rows;
     }
 
     /// <summary>The names of a table's features and targets, and the texts of its indicators. The map has no shifts and factors.</summary>

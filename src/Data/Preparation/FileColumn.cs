@@ -78,11 +78,11 @@ internal sealed record FileColumn(string Name, string Role, string Kind, int Gap
         string Text(double cell) => Cells.TextOf(cell) is { } text ? mixed![text] : double.IsNaN(cell) ? "" : words?[(int)cell] ?? Number(cell);
     }
 
-    private static string[]? Different(RawData data, double[] values, int column)
+    private static string[]? Different(RawData data, double[] cells, int column)
     {
-        SortedSet<double> found = [];
-        for (int at = column; at < values.Length && found.Count <= MostLabels; at += data.Width)
-            if (!double.IsNaN(values[at])) found.Add(values[at]);
+        // A gap counts as one more value.
+        IEnumerable<double> values = ValueCounts.Of(cells.AsSpan(Math.Min(column, cells.Length)), data.Width, MostLabels + 1).Keys;
+        SortedSet<double> found = [.. values.Where(double.IsFinite)];
         return found.Count > MostLabels ? null : [.. found.Select(value => value.ToString(CultureInfo.InvariantCulture))];
     }
 

@@ -1,14 +1,10 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Data.Tables;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Data.Preparation;
-
-/// <summary>What takes the place of the gaps in a feature, and whether an indicator marks them.</summary>
-internal readonly record struct Fill(int Column, double Value, bool IsMarked);
 
 /// <summary>Finds, drops and fills the values that files do not have, which are NaN in their tables.</summary>
 internal static class Gaps
@@ -25,7 +21,7 @@ internal static class Gaps
     }
 
     /// <summary>The numbers of the rows that have all features.</summary>
-    public static int[] RowsWithFeatures(Table table) => [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.EntriesOf(r)))];
+    public static int[] RowsWithFeatures(Table table) => Complete(table, needsTargets: false, needsFeatures: true);
 
     /// <summary>The features that a row lacks.</summary>
     public static IEnumerable<int> Lacking(Table table, int row) =>
@@ -35,8 +31,7 @@ internal static class Gaps
     public static Table WithTargets(Table table) => Whole(table, isFeatureNeeded: false, admitsNone: false);
 
     /// <summary>The numbers of the rows that have targets, and all features if these are needed.</summary>
-    public static int[] WholeRows(Table table, bool isFeatureNeeded) =>
-        [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.Target(r)) && table.Keys.Lacking?[r] is null && !(isFeatureNeeded && HasNaN(table.EntriesOf(r))))];
+    public static int[] WholeRows(Table table, bool isFeatureNeeded) => Complete(table, needsTargets: true, isFeatureNeeded);
 
     /// <summary>The note on factors with gaps, which no mean can fill.</summary>
     public static IEnumerable<string> NoteOfLevels(IReadOnlyDictionary<string, IReadOnlyList<string>> categories, IEnumerable<string> truthsWithGaps) =>
@@ -56,27 +51,12 @@ internal static class Gaps
 
     private static int CountGaps(Table table, int column) => Enumerable.Range(0, table.Rows).Count(r => double.IsNaN(table.At(r, column)));
 
-    /// <summary>A table that is not used any more, with its gaps filled. The indicators of gaps follow its features.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    /// <summary>The table with its gaps filled. The indicators of gaps follow its features.</summary>
     public static Table Filled(Table table, List<Fill> gaps)
     {
-        int first = table.Width;
-        string[] more = [.. gaps.Where(gap => gap.IsMarked).Select(gap => $"{table.Columns[gap.Column]}={FeatureMap.Gap}")];
-        if (table.Sparse is { } sparse) return table.With([.. table.Columns, .. more], Filled(sparse, gaps));
-        if (more.Length > 0) table = table.Extended([.. table.Columns, .. more], 0);
-        for (int r = 0; r < table.Rows; r++)
-        {
-            Span<double> row = table.Row(r);
-            int at = first;
-            foreach ((int column, double value, bool isMarked) in gaps)
-            {
-                bool isGap = double.IsNaN(row[column]);
-                if (isGap) row[column] = value;
-                if (isGap && isMarked) row[at] = 1;
-                if (isMarked) at++;
-            }
-        }
-        return table;
+        IEnumerable<string> marks = gaps.Where(gap => gap.IsMarked).Select(gap => $"{table.Columns[gap.Column]}={FeatureMap.Gap}");
+        IReadOnlyList<string> columns = table.Sparse is null && !marks.Any() ? table.Columns : [.. table.Columns, .. marks];
+        return table.Sparse is { } sparse ? table.With(columns, Filled(sparse, gaps)) : table.Then(columns, new Filling(table.Width, gaps));
     }
 
     private static SparseRows Filled(SparseRows rows, List<Fill> gaps)
@@ -105,7 +85,7 @@ internal static class Gaps
     {
         string place = table.Owner is { } owner ? $"{table.Source}, client {owner}" : table.Source;
         IEnumerable<int> rows = Enumerable.Range(0, table.Rows);
-        if (!isFeatureNeeded || rows.All(r => HasNaN(table.Target(r))))
+        if (!isFeatureNeeded || rows.All(r => Numbers.HasGap(table.Target(r))))
         {
             string? target = table.TargetNames is [var first, ..] ? first : null;
             return InputException.At(place, $"a missing value in every row of the target {target}".TrimEnd(), "rows with a target").In(target);
@@ -119,10 +99,17 @@ internal static class Gaps
         table.FullColumns.Select(k => KeyValuePair.Create(table.Columns[k], CountGaps(table, k)))
             .Concat((table.Keys.Lacking ?? []).OfType<string>().CountBy(column => column)).MaxBy(column => column.Value).Key;
 
-    private static bool HasNaN(ReadOnlySpan<double> values)
+    /// <summary>The numbers of the rows that have their targets and keys, or their features, or all of them.</summary>
+    private static int[] Complete(Table table, bool needsTargets, bool needsFeatures)
     {
-        foreach (double value in values)
-            if (double.IsNaN(value)) return true;
-        return false;
+        Func<int, ReadOnlySpan<double>> entriesOf = table.EntryReader();
+        bool mayLackTargets = needsTargets && (table.Keys.Lacking is not null || Numbers.HasGap(table.Targets));
+        List<int> rows = new(table.Rows);
+        for (int r = 0, count = table.Rows; r < count; r++)
+        {
+            bool lacksTarget = mayLackTargets && (Numbers.HasGap(table.Target(r)) || table.Keys.Lacking?[r] is not null);
+            if (!lacksTarget && !(needsFeatures && Numbers.HasGap(entriesOf(r)))) rows.Add(r);
+        }
+        return [.. rows];
     }
 }

@@ -30,11 +30,11 @@ internal static class Gates
     /// <summary>Prepared rows without a bias, followed by their copies for the gates of <paramref name="map"/>.</summary>
     public static Table Apply(FeatureMap map, Table rows)
     {
-        Table gated = rows.With([.. map.All.Select(feature => feature.Name)], 0);
+        Table gated = rows.WidenedTo([.. map.All.Select(feature => feature.Name)]);
         double[] a = [.. Enumerable.Repeat(1.0, map.PlainWidth)];
         for (int r = 0; r < rows.Rows; r++)
         {
-            rows[r].CopyTo(a);
+            rows.CopyRow(r, a.AsSpan(0, rows.Width));
             foreach ((int p, double[] g) in map.Gates.Index())
             {
                 double side = 0;

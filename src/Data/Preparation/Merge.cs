@@ -22,13 +22,13 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
     /// <summary>Whether sums and labels are those of all nodes.</summary>
     public bool KnowsAll => HasAllRows || Told is not null;
 
-    /// <summary>The sums of the features before their gaps are filled.</summary>
+    /// <summary>The counts and means of the features before their gaps are filled.</summary>
     /// <exception cref="InputException">A column has no value.</exception>
     public FeatureSums OfColumns(IReadOnlyList<Table> tables, FeatureMap map)
     {
         if (Told is not null)
             return NamedSums.OfFeatures(Told, map);
-        FeatureSums sums = OfFile(tables) ?? FeatureSums.AroundZero(tables);
+        FeatureSums sums = OfFile(tables) ?? FeatureSums.AroundZero(tables, dense => dense.OfValues);
         foreach (int k in tables[0].FullColumns.Where(k => sums[k].Count == 0))
         {
             string name = map.Columns[k];
@@ -63,7 +63,9 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
 
     /// <summary>The sums of a map's features, after their gaps were filled and they were divided by a scale.</summary>
     public FeatureSums OfScaled(IReadOnlyList<Table> tables, FeatureMap map, double scale) =>
-        Told is null ? OfFile(tables) ?? OfFilled(tables) : NamedSums.OfFeatures(Told, map).DividedBy(scale);
+        Told is not null
+            ? NamedSums.OfFeatures(Told, map).DividedBy(scale)
+            : OfFile(tables) ?? FeatureSums.AroundZero(tables, dense => dense.WithSquares());
 
     /// <summary>The sums of the features that a map has made of some tables.</summary>
     public FeatureSums OfPrepared(IReadOnlyList<Table> tables, FeatureMap map)
@@ -74,9 +76,9 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
         return new(sums.Rows, k => sums[k].Scaled(map.Shifts[k], map.Factors[k]));
     }
 
-    /// <summary>The same for a fit that subtracts the means from its rows, as standardising would.</summary>
+    /// <summary>Their means, for a fit that subtracts them from its rows, as standardising would.</summary>
     public FeatureSums ForCentring(IReadOnlyList<Table> tables, FeatureMap map) =>
-        Told is null ? OfFilled(tables) : OfPrepared(tables, map);
+        Told is null ? FeatureSums.AroundZero(tables, dense => dense.Means) : OfPrepared(tables, map);
 
     /// <summary>The <see cref="TargetSums"/>; null where they are not known.</summary>
     public IReadOnlyDictionary<string, ColumnSums>? OfTargets(IReadOnlyList<Table> tables, bool hasClasses) =>
@@ -91,7 +93,4 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
     /// <summary>The sums that the first pass over a file has taken of rows that stay in it; null for other rows.</summary>
     private static FeatureSums? OfFile(IReadOnlyList<Table> tables) =>
         tables[0].InFile is { Sums: { } sums } rows ? new FeatureSums(sums[0].Count, k => sums[k]).DividedBy(rows.Divisor) : null;
-
-    private static FeatureSums OfFilled(IReadOnlyList<Table> tables) =>
-        tables[0].Sparse is null ? TwoPassMoments.Of(tables) : FeatureSums.AroundZero(tables);
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Data.Formats;
@@ -27,6 +26,8 @@ internal sealed partial class PooledColumn
         _textLimit = textLimit;
         Rows = parts.Sum(part => (long)part.File.Rows);
         Texts = [.. parts.SelectMany(part => part.Texts).Distinct().Order(StringComparer.Ordinal)];
+        foreach (Part part in parts)
+            Add(part);
     }
 
     public string Name { get; }
@@ -98,30 +99,35 @@ internal sealed partial class PooledColumn
     }
 
     /// <summary>The columns of one file, whose cells are <paramref name="values"/>.</summary>
-    public static PooledColumn[] Of(RawData file, double[] values) =>
-        Counted([.. Enumerable.Range(0, file.Width).Select(k => new PooledColumn(file.FeatureOf(k), [new(file, k, values)], null))]);
+    public static PooledColumn[] Of(RawData file, double[] values)
+    {
+        Func<int, Part> partOf = PartsOf(file, values);
+        return [.. Enumerable.Range(0, file.Width).Select(k => new PooledColumn(file.FeatureOf(k), [partOf(k)], null))];
+    }
 
     /// <summary>The columns of some files, which are matched by their names.</summary>
     public static PooledTable Of(DataSource source, ColumnOptions options, ReadOptions? reading)
     {
         List<string> notes = [];
-        RawData[] files = FileGroup.View(source.Files, options, reading, notes);
+        RawData[] files = FileGroup.Read(source.Files, options, reading, notes);
         List<(string Name, Part Part)> targets = [];
         List<(string Name, Part Part)> features = [];
         foreach (RawData file in files)
         {
             ColumnRoles roles = ColumnRoles.Of(file, options, notes);
             // Compressed rows have only numbers, and too many columns to look at each.
-            double[]? values = file.Content is SparseRows ? null : file.Values;
+            bool isSparse = file.Content is SparseRows;
+            Func<int, Part> partOf = isSparse ? k => PartOfSparse(file, k) : PartsOf(file, file.Values);
             if (file.Labels is { } labels)
-                targets.AddRange(
-                    Enumerable.Range(0, labels.Width).Select(k => (k == 0 ? "labels" : $"labels {k + 1}", new Part(labels, k, null)))
-                );
-            targets.AddRange(roles.Targets.Select(k => (file.FeatureOf(k), new Part(file, k, values))));
-            features.AddRange(roles.Features.Where(_ => values is not null).Select(k => (file.FeatureOf(k), new Part(file, k, values))));
+            {
+                IEnumerable<Part> parts = Enumerable.Range(0, labels.Width).Select(PartsOf(labels, labels.Values));
+                targets.AddRange(parts.Select((part, k) => (k == 0 ? "labels" : $"labels {k + 1}", part)));
+            }
+            targets.AddRange(roles.Targets.Select(k => (file.FeatureOf(k), partOf(k))));
+            features.AddRange(roles.Features.Where(_ => !isSparse).Select(k => (file.FeatureOf(k), partOf(k))));
             notes.AddRange(file.Notes);
         }
-        return new(Counted(Pool(targets)), Counted(Pool(features)), [.. notes.Distinct()])
+        return new(Pool(targets), Pool(features), [.. notes.Distinct()])
         {
             HasOwnLabels = files.All(file => file.Labels is not null),
             HasTestArrays = files is [{ HasTestArrays: true }],
@@ -141,9 +147,9 @@ internal sealed partial class PooledColumn
     public SortedDictionary<double, long>? CountNumbers()
     {
         SortedDictionary<double, long> counts = [];
-        foreach (double number in _parts.SelectMany(part => part.Cells()).Where(double.IsFinite))
+        foreach ((double number, long rows) in _parts.SelectMany(part => part.Counts()).Where(each => double.IsFinite(each.Key)))
         {
-            counts[number] = counts.GetValueOrDefault(number) + 1;
+            counts[number] = counts.GetValueOrDefault(number) + rows;
             if (counts.Count > ClassLabels.MostClasses)
                 return null;
         }
@@ -174,56 +180,30 @@ internal sealed partial class PooledColumn
 
     private static bool IsGap(double cell) => double.IsNaN(cell) && Cells.TextOf(cell) is null;
 
-    /// <summary>Counts the cells of new columns. All columns of a file meet some rows while these are in the cache.</summary>
-    private static PooledColumn[] Counted(PooledColumn[] columns)
+    /// <summary>Gives the columns of a file that has these cells.</summary>
+    private static Func<int, Part> PartsOf(RawData file, double[] cells)
     {
-        const int CachedRows = 64;
-        var parts = columns.SelectMany(column => column._parts, (column, part) => (Column: column, Part: part));
-        foreach (var file in parts.GroupBy(each => each.Part.Values))
-        {
-            if (file.Key is null)
-            {
-                foreach ((PooledColumn column, Part part) in file)
-                foreach (double cell in part.Cells())
-                    column.Add(cell, part.HasWords);
-                continue;
-            }
-            int rows = file.First().Part.File.Rows;
-            for (int first = 0; first < rows; first += CachedRows)
-                foreach ((PooledColumn column, Part part) in file)
-                    column.AddRows(part, first, Math.Min(rows, first + CachedRows));
-        }
-        return columns;
+        ColumnRanges ranges = new(cells, file.Width);
+        return column => new(file, column, cells, column, file.Width, ranges);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddRows(Part part, int first, int end)
+    private static Part PartOfSparse(RawData file, int column)
     {
-        (double[] values, int width, bool hasWords) = (part.Values!, part.File.Width, part.HasWords);
-        int within = 0;
-        for (int row = first, at = first * width + part.Column; row < end; row++, at += width)
-        {
-            // Most numbers lie within the known range, and then only count.
-            double cell = values[at];
-            if (cell >= Least && cell <= Most && (HasFractions || double.IsInteger(cell)) && !hasWords)
-                within++;
-            else
-                Add(cell, hasWords);
-        }
-        Numbers += within;
+        double[] cells = [.. file.CellsOf(column)];
+        return new(file, column, cells, First: 0, Step: 1, new(cells, 1));
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Add(double cell, bool isWord)
+    private void Add(Part part)
     {
-        if (IsGap(cell))
-            Gaps++;
-        if (double.IsNaN(cell) || isWord)
+        (long count, double least, double most, bool hasFractions) = part.Ranges[part.First];
+        // The texts among numbers are NaN too.
+        Gaps += part.File.Mixed.ContainsKey(part.Column) ? part.Cells().LongCount(IsGap) : part.File.Rows - count;
+        if (part.File.Words.ContainsKey(part.Column))
             return;
-        Numbers++;
-        Least = Math.Min(Least, cell);
-        Most = Math.Max(Most, cell);
-        HasFractions |= !double.IsInteger(cell);
+        Numbers += count;
+        Least = Math.Min(Least, least);
+        Most = Math.Max(Most, most);
+        HasFractions |= hasFractions;
     }
 
     private string? FindFlaw()
@@ -262,15 +242,16 @@ internal sealed partial class PooledColumn
         }
     }
 
-    /// <summary>The column in one file. <paramref name="Values"/> are the file's cells, where these are at hand.</summary>
-    private sealed record Part(RawData File, int Column, double[]? Values)
+    /// <summary>The column in one file. Its cells stand in an array from a first place on, a step apart.</summary>
+    private sealed record Part(RawData File, int Column, double[] Values, int First, int Step, ColumnRanges Ranges)
     {
-        public bool HasWords { get; } = File.Words.ContainsKey(Column);
-
         public string[] Texts => File.Words.GetValueOrDefault(Column) ?? File.Mixed.GetValueOrDefault(Column) ?? [];
 
-        public IEnumerable<double> Cells() =>
-            Values is null ? File.CellsOf(Column) : Enumerable.Range(0, File.Rows).Select(row => Values[row * File.Width + Column]);
+        public IEnumerable<double> Cells() => Enumerable.Range(0, File.Rows).Select(row => Values[First + row * Step]);
+
+        /// <summary>The rows of each value and of the gaps, unless there are too many for classes.</summary>
+        public Dictionary<double, long> Counts() =>
+            File.Rows == 0 ? [] : ValueCounts.Of(Values.AsSpan(First), Step, ClassLabels.MostClasses + 1);
     }
 }
 

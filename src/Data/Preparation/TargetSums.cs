@@ -19,7 +19,7 @@ internal static class TargetSums
         if (!hasClasses)
             return Enumerable.Range(0, table.Outputs).ToDictionary(NameOf, output => SumsOf(table, output));
         // Amounts are refused as labels later on, and must not leave a site as the names of classes.
-        KeyValuePair<double, int>[] counts = [.. table.Targets.CountBy(label => label).OrderBy(count => count.Key)];
+        KeyValuePair<double, long>[] counts = [.. ValueCounts.Of(table.Targets).OrderBy(count => count.Key)];
         bool areLabels = counts.Length <= ClassLabels.MostClasses && counts.All(count => double.IsInteger(count.Key));
         return areLabels ? counts.ToDictionary(count => NameOf(table, count.Key), count => new ColumnSums(count.Value, 0, 0, null)) : [];
     }

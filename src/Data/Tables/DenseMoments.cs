@@ -11,7 +11,6 @@ namespace Gossip.Data.Tables;
 internal sealed class DenseMoments
 {
     private readonly double[] _counts;
-    private readonly double[] _totals;
     private readonly double[] _means;
     private readonly double[] _squares;
 
@@ -20,18 +19,13 @@ internal sealed class DenseMoments
         int width = tables[0].Width;
         double[] row = new double[width + Vector<double>.Count];
         _counts = new double[row.Length];
-        _totals = new double[row.Length];
         _means = new double[row.Length];
         _squares = new double[row.Length];
         foreach (Table table in tables)
             AddRows(table, row);
     }
 
-    public ColumnSums this[int column] =>
-        new((long)_counts[column], _totals[column] / Math.Max(1, _counts[column]), _squares[column], null);
-
-    /// <summary>The sums with Welford's running mean in the place of the mean of the total.</summary>
-    public ColumnSums Running(int column) => this[column] with { Mean = _means[column] };
+    public ColumnSums this[int column] => new((long)_counts[column], _means[column], _squares[column], null);
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddRows(Table table, double[] row)
@@ -52,7 +46,6 @@ internal sealed class DenseMoments
                 mean += from / (count + Vector<double>.One);
                 mean.CopyTo(_means, k);
                 (count + Vector.AndNot(Vector<double>.One, isGap)).CopyTo(_counts, k);
-                (new Vector<double>(_totals, k) + Vector.AndNot(x, isGap)).CopyTo(_totals, k);
                 (new Vector<double>(_squares, k) + from * (x - mean)).CopyTo(_squares, k);
             }
         }

@@ -9,6 +9,9 @@ internal sealed class FeatureSums(long rows, Func<int, ColumnSums> sumsOf)
 {
     public long Rows => rows;
 
+    /// <summary>Finds the squares where these sums lack them, and their rows have no gaps; else null.</summary>
+    public Func<FeatureSums>? WithSquares { get; init; }
+
     public ColumnSums this[int feature] => sumsOf(feature);
 
     /// <summary>Sums the rows of some tables with the same features.</summary>
@@ -18,17 +21,13 @@ internal sealed class FeatureSums(long rows, Func<int, ColumnSums> sumsOf)
         return new(tables.Sum(table => (long)table.Rows), k => moments[k]);
     }
 
-    /// <summary>The same with the rounding of the fills and scales that stored runs have.</summary>
-    public static FeatureSums AroundZero(IReadOnlyList<Table> tables)
+    /// <summary>The same with the rounding of the fills and scales that stored runs have. Dense rows may lack the squares.</summary>
+    public static FeatureSums AroundZero(IReadOnlyList<Table> tables, Func<TwoPassMoments, FeatureSums> ofDense)
     {
-        long rows = tables.Sum(table => (long)table.Rows);
-        if (tables[0].Sparse is not null)
-        {
-            SparseMoments sparse = new([.. tables.Select(table => table.Sparse!)]);
-            return new(rows, k => sparse[k]);
-        }
-        DenseMoments dense = new(tables);
-        return new(rows, k => dense[k]);
+        if (tables[0].Sparse is null)
+            return ofDense(new(tables));
+        SparseMoments sparse = new([.. tables.Select(table => table.Sparse!)]);
+        return new(tables.Sum(table => (long)table.Rows), k => sparse[k]);
     }
 
     public long GapsOf(int feature) => rows - this[feature].Count;

@@ -45,7 +45,7 @@ public sealed record GivenRows(IReadOnlyList<double[]> Features, IReadOnlyList<d
         return this with { Features = [.. Features.Select(row => row.ToArray())], Targets = [.. Targets], Columns = Columns?.ToArray() };
     }
 
-    /// <summary>The cells in new memory, since tables are prepared in place.</summary>
+    /// <summary>The cells, with each target behind its features.</summary>
     internal RawData Read()
     {
         int width = Features[0].Length + 1;

@@ -9,9 +9,8 @@ internal static class NearTimes
     /// <summary>Each time as the least of its chain of near times. Near is within the tolerance, or that share of the mean time.</summary>
     public static double[] Tied(double[] times)
     {
-        double[] sorted = [.. times];
-        Array.Sort(sorted);
-        double[] distinct = [.. sorted.Where((time, k) => k == 0 ? !double.IsNaN(time) : time != sorted[k - 1] && !double.IsNaN(time))];
+        double[] distinct = [.. ValueCounts.Of(times).Keys.Where(time => !double.IsNaN(time))];
+        Array.Sort(distinct);
         double near = Tolerance * Math.Max(1, distinct.Sum(Math.Abs) / distinct.Length);
         Dictionary<double, double> tied = [];
         for (int k = 1; k < distinct.Length; k++)

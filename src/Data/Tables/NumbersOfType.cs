@@ -25,30 +25,29 @@ internal sealed class Numbers<T>(T[] values, double divisor = 1) : Numbers where
     }
 
     public override Numbers Share(int[] rows, int width) =>
-        (object)values is double[] wide && width > 0 ? new SharedRows(wide, width, width, rows) : Take(rows, width);
+        (object)values is double[] wide && width > 0 ? new RowView(wide, wide.Length / width, width, width).Share(rows, width)
+        : Take(rows, width);
 
-    public override Numbers DividedBy(double by)
-    {
-        if ((object)values is not double[] && divisor == 1) return new Numbers<T>(values, by);
-        double[] wide = Wide();
-        for (int k = 0; k < wide.Length; k++) wide[k] /= by;
-        return new Numbers<double>(wide);
-    }
+    public override Numbers? TryDivide(double by) => (object)values is not double[] && divisor == 1 ? new Numbers<T>(values, by) : null;
 
-    public override void CopyTo(int start, Span<double> to)
+    public override double At(int row, int column, int width) => double.CreateTruncating(values[row * width + column]) / divisor;
+
+    public override void CopyRow(int row, Span<double> to) => CopyTo(row * to.Length, to);
+
+    public override void CopyTo(long start, Span<double> to)
     {
         if (divisor == 1 && values is double[] wide)
         {
-            wide.AsSpan(start, to.Length).CopyTo(to);
+            wide.AsSpan((int)start, to.Length).CopyTo(to);
             return;
         }
-        ReadOnlySpan<T> from = values.AsSpan(start, to.Length);
+        ReadOnlySpan<T> from = values.AsSpan((int)start, to.Length);
         for (int k = 0; k < from.Length; k++) to[k] = double.CreateTruncating(from[k]) / divisor;
     }
 
-    public override void CopyTo(int start, Span<float> to)
+    public override void CopyTo(long start, Span<float> to)
     {
-        ReadOnlySpan<T> from = values.AsSpan(start, to.Length);
+        ReadOnlySpan<T> from = values.AsSpan((int)start, to.Length);
         if (values is byte[] pixels)
         {
             float[] shades = [.. Enumerable.Range(0, 256).Select(shade => (float)(shade / divisor))];

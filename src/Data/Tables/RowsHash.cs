@@ -30,12 +30,8 @@ internal static class RowsHash
     private static uint OfFeatures(Table table)
     {
         uint hash = 0;
-        float[] features = new float[table.Width];
-        for (int row = 0; row < table.Rows; row++)
-        {
-            table.CopyRows(row, features);
-            hash = Add(hash, row, features);
-        }
+        for (int row = 0, rows = table.Rows; row < rows; row++)
+            hash = Add(hash, (float)table.At(row, row % table.Width));
         return hash;
     }
 }

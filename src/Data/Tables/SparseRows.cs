@@ -7,7 +7,7 @@ namespace Gossip.Data.Tables;
 /// <param name="starts">Where each row's entries begin, followed by the number of all entries.</param>
 /// <param name="columns">The column of each entry.</param>
 /// <param name="values">The value of each entry; NaN for a gap.</param>
-internal sealed class SparseRows(int width, int[] starts, int[] columns, double[] values) : Numbers
+internal sealed class SparseRows(int width, int[] starts, int[] columns, double[] values) : RowNumbers
 {
     /// <summary>Up to this width, dense rows are small, and their kernels are faster.</summary>
     public const int MostDenseColumns = 300;
@@ -15,9 +15,9 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
     /// <summary>Rows are compressed if at most one in so many numbers is an entry.</summary>
     private const int NumbersPerEntry = 10;
 
-    public int Width => width;
+    public override int Width => width;
 
-    public int Rows => starts.Length - 1;
+    public override int Rows => starts.Length - 1;
 
     public int[] Starts => starts;
 
@@ -28,9 +28,7 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
     /// <summary>The columns that have an entry in every row by construction, such as the numbers beside indicators. Only these are centred.</summary>
     public IReadOnlyList<int> FullColumns { get; init; } = [];
 
-    public override long Length => (long)Rows * width;
-
-    public override bool HasGaps => Array.Exists(values, double.IsNaN);
+    public override bool HasGaps => HasGap(values);
 
     /// <summary>The number at a row and a column.</summary>
     public double this[int row, int column] => ColumnsOf(row).BinarySearch(column) is >= 0 and var at ? values[starts[row] + at] : 0;
@@ -52,7 +50,7 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
 
     public ReadOnlySpan<int> ColumnsOf(int row) => columns.AsSpan(starts[row]..starts[row + 1]);
 
-    public Span<double> ValuesOf(int row) => values.AsSpan(starts[row]..starts[row + 1]);
+    public ReadOnlySpan<double> ValuesOf(int row) => values.AsSpan(starts[row]..starts[row + 1]);
 
     /// <summary>|aᵣ|².</summary>
     public double SquareOf(int row) => InOrder.Dot(ValuesOf(row), ValuesOf(row));
@@ -61,10 +59,7 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
     public override double[] Wide()
     {
         Capacity.Require(Rows, width, "sparse rows, which this model or command needs with all their zeros");
-        double[] all = new double[Length];
-        for (int r = 0; r < Rows; r++)
-            CopyRow(r, all.AsSpan(r * width, width));
-        return all;
+        return base.Wide();
     }
 
     public override SparseRows Take(ReadOnlySpan<int> rows, int width)
@@ -113,12 +108,18 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
         return wider.Build(width + 1, FullColumns);
     }
 
-    public override SparseRows DividedBy(double divisor)
+    public override SparseRows TryDivide(double divisor) => After(new Division(width, divisor));
+
+    /// <summary>The rows after a step that keeps their width and their zeros.</summary>
+    public SparseRows After(RowStep step)
     {
-        foreach (ref double value in values.AsSpan())
-            value /= divisor;
-        return this;
+        double[] changed = LargeArray.Of(values.Length);
+        for (int e = 0; e < changed.Length; e++)
+            changed[e] = step.ValueOf(columns[e], values[e]);
+        return new(width, starts, columns, changed) { FullColumns = FullColumns };
     }
+
+    public override double At(int row, int column, int width) => this[row, column];
 
     public override void CopyRow(int row, Span<double> to)
     {
@@ -126,10 +127,6 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
         for (int e = starts[row]; e < starts[row + 1]; e++)
             to[columns[e]] = values[e];
     }
-
-    public override void CopyTo(int start, Span<double> to) => Wide().AsSpan(start, to.Length).CopyTo(to);
-
-    public override void CopyTo(int start, Span<float> to) => new Numbers<double>(Wide()).CopyTo(start, to);
 
     /// <summary>The entries in other columns, without those whose column is −1.</summary>
     private SparseBuilder Remaining(int[] moved)

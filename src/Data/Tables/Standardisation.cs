@@ -1,13 +1,17 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
-using Gossip.Core.Kernels;
+using System.Runtime.InteropServices;
 using Gossip.Objectives;
 
 namespace Gossip.Data.Tables;
 
 /// <summary>Replaces each feature by (feature − mean)·factor.</summary>
-internal sealed record Standardisation(double[] Means, double[] Factors)
+internal sealed class Standardisation(double[] means, double[] factors) : RowStep(means.Length)
 {
+    public double[] Means => means;
+
+    public double[] Factors => factors;
+
     /// <summary>
     /// What gives the features of a table the mean 0 and the deviation 1. Subtracting a mean would fill a column of compressed rows,
     /// so only their <see cref="SparseRows.FullColumns"/> are centred.
@@ -23,38 +27,28 @@ internal sealed record Standardisation(double[] Means, double[] Factors)
         return new(means, factors);
     }
 
-    /// <summary>Standardises a row in place.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static void Scale(Span<double> row, double[] means, double[] factors)
+    public override void Apply(ReadOnlySpan<double> from, Span<double> to)
     {
-        int k = 0;
-        for (; k + Vector<double>.Count <= row.Length; k += Vector<double>.Count)
-            ((new Vector<double>(row[k..]) - new Vector<double>(means, k)) * new Vector<double>(factors, k)).CopyTo(row[k..]);
-        for (; k < row.Length; k++)
-            row[k] = (row[k] - means[k]) * factors[k];
+        ReadOnlySpan<Vector<double>> cells = MemoryMarshal.Cast<double, Vector<double>>(from);
+        ReadOnlySpan<Vector<double>> shifts = MemoryMarshal.Cast<double, Vector<double>>(means.AsSpan())[..cells.Length];
+        ReadOnlySpan<Vector<double>> scales = MemoryMarshal.Cast<double, Vector<double>>(factors.AsSpan())[..cells.Length];
+        Span<Vector<double>> features = MemoryMarshal.Cast<double, Vector<double>>(to)[..cells.Length];
+        for (int k = 0; k < cells.Length; k++)
+            features[k] = (cells[k] - shifts[k]) * scales[k];
+        for (int k = cells.Length * Vector<double>.Count; k < from.Length; k++)
+            to[k] = (from[k] - means[k]) * factors[k];
     }
+
+    public override double ValueOf(int feature, double source) => (source - means[feature]) * factors[feature];
 
     /// <summary>Whether a table has compressed rows, and keeps them.</summary>
     public bool KeepsZerosOf(Table table) =>
         table.Sparse is { } rows && Means.Length - Means.AsSpan().Count(0.0) == rows.FullColumns.Count(k => Means[k] != 0);
 
-    /// <summary>Standardises a table in place.</summary>
-    public void Apply(Table table)
-    {
-        if (table.InFile?.TryStandardise(Means, Factors) == true)
-            return;
-        if (KeepsZerosOf(table))
-        {
-            SparseRows rows = table.Sparse!;
-            for (int e = 0; e < rows.Values.Length; e++)
-                rows.Values[e] = (rows.Values[e] - Means[rows.Columns[e]]) * Factors[rows.Columns[e]];
-            return;
-        }
-        table.Widen();
-        Cores.ForRanges(table.Rows, (long)table.Rows * table.Width, (first, end) =>
-        {
-            for (int r = first; r < end; r++)
-                Scale(table.Row(r), Means, Factors);
-        });
-    }
+    /// <summary>The table with standardised features.</summary>
+    public Table Apply(Table table) =>
+        table.InFile?.TryStandardise(this) == true ? table
+        : KeepsZerosOf(table) ? table.With(table.Columns, table.Sparse!.After(this))
+        : table.Then(table.Columns, this);
 }

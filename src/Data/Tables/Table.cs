@@ -21,6 +21,7 @@ public sealed class Table : IFreesRows
     internal Table(string source, IReadOnlyList<string> columns, Numbers features, double[] targets, int[]? lines = null, int outputs = 1)
     {
         (Source, Columns, _features, Targets, Lines, Outputs) = (source, columns, features, targets, lines, outputs);
+        Width = columns.Count;
         if (features.Length != (long)Width * Rows) throw new ArgumentException($"{Rows} rows of {Width} features are not {features.Length} numbers", nameof(features));
     }
 
@@ -79,7 +80,7 @@ public sealed class Table : IFreesRows
     public int Rows => Targets.Length / Outputs;
 
     /// <summary>Number of features.</summary>
-    public int Width => Columns.Count;
+    public int Width { get; }
 
     /// <summary>The features of a row.</summary>
     public Span<double> this[int row] => Features.AsSpan(row * Width, Width);
@@ -103,17 +104,17 @@ public sealed class Table : IFreesRows
         return Of(rows, _features.Take(rows, Width), Owner);
     }
 
-    /// <summary>The given rows of a table that is not used any more, without a copy of their features.</summary>
+    /// <summary>The given rows, without a copy of their dense features.</summary>
     internal Table Part(int[] rows, string? owner = null) => Of(rows, _features.Share(rows, Width), owner ?? Owner);
 
-    /// <summary>The features of a row, to read or change them. Unlike the indexer, it leaves rows where they are.</summary>
-    internal Span<double> Row(int row) => _features is SharedRows shared ? shared[row] : this[row];
+    /// <summary>The dense features as a view. Those that are stored otherwise take 64 bits each from now on.</summary>
+    internal RowView View() => _features as RowView ?? new(Features, Rows, Width, Width);
 
-    /// <summary>Gives the features 64 bits each, after which several threads may use <see cref="Row"/>.</summary>
-    internal void Widen()
-    {
-        if (_features is not SharedRows) _ = Features;
-    }
+    /// <summary>The features of a row, which may be written into some room. Unlike the indexer, it makes no copy of a view.</summary>
+    internal ReadOnlySpan<double> Row(int row, Span<double> room) => _features is RowView view ? view.Row(row, room) : this[row];
+
+    /// <summary>The same rows after a further step, which gives them these features.</summary>
+    internal Table Then(IReadOnlyList<string> columns, RowStep step) => With(columns, View().Then(step));
 
     private Table Of(ReadOnlySpan<int> rows, Numbers features, string? owner)
     {
@@ -134,18 +135,10 @@ public sealed class Table : IFreesRows
     public void CopyTo(Span<double> features) => _features.CopyTo(0, features[..(Rows * Width)]);
 
     /// <summary>Copies the rows from one on, as many as there is room for, rounded to 32 bits.</summary>
-    internal void CopyRows(int first, Span<float> to)
-    {
-        if (InFile is { } rows) rows.CopyRows(first, to);
-        else _features.CopyTo(first * Width, to);
-    }
+    internal void CopyRows(int first, Span<float> to) => _features.CopyTo((long)first * Width, to);
 
     /// <summary>Copies the rows from one on, as many as there is room for.</summary>
-    internal void CopyRows(int first, Span<double> to)
-    {
-        if (InFile is { } rows) rows.CopyRows(first, to);
-        else _features.CopyTo(first * Width, to);
-    }
+    internal void CopyRows(int first, Span<double> to) => _features.CopyTo((long)first * Width, to);
 
     /// <summary>Frees the memory of rows that their file can give again.</summary>
     internal void Free() => InFile?.File.Free(InFile.Places);
@@ -167,10 +160,15 @@ public sealed class Table : IFreesRows
     internal void CopyRow(int row, Span<double> features) => _features.CopyRow(row, features);
 
     /// <summary>One feature of a row. Compressed rows stay compressed.</summary>
-    internal double At(int row, int column) => Sparse is { } sparse ? sparse[row, column] : Row(row)[column];
+    internal double At(int row, int column) => _features.At(row, column, Width);
 
-    /// <summary>The features of a row without those that compression leaves out.</summary>
-    internal ReadOnlySpan<double> EntriesOf(int row) => Sparse is { } sparse ? sparse.ValuesOf(row) : Row(row);
+    /// <summary>Reads rows without the features that compression leaves out. Each is valid until the next is read.</summary>
+    internal Func<int, ReadOnlySpan<double>> EntryReader()
+    {
+        if (Sparse is { } sparse) return sparse.ValuesOf;
+        double[] room = new double[Width];
+        return row => Row(row, room);
+    }
 
     /// <summary>Gives compressed rows their zeros, in place.</summary>
     internal void MakeDense()
@@ -202,24 +200,31 @@ public sealed class Table : IFreesRows
     /// <summary>The same rows with so many targets each, all of them NaN.</summary>
     internal Table WithUnknownTargets(int outputs) => new(Source, Columns, _features, [.. Enumerable.Repeat(double.NaN, Rows * outputs)], Lines, outputs) { Records = Records };
 
-    /// <summary>Divides every feature by a number, in place.</summary>
-    internal void Divide(double by) => _features = _features.DividedBy(by);
+    /// <summary>The same rows with every feature divided by a number.</summary>
+    internal Table DividedBy(double by) =>
+        _features.TryDivide(by) is { } divided ? With(Columns, divided) : Then(Columns, new Division(Width, by));
 
     /// <summary>The table with features x1, x2, … up to <paramref name="width"/>, the new ones zero.</summary>
-    internal Table WidenedTo(int width) => With(new NumberedNames(width), 0);
+    internal Table WidenedTo(int width) => WidenedTo(new NumberedNames(width));
 
-    /// <summary>A table that is not used any more, with more features of one value. They stand behind its rows where these have room.</summary>
-    internal Table Extended(IReadOnlyList<string> columns, double value) =>
-        InFile is { } rows ? With(columns, rows.Extended(columns.Count, value)) :
-        (_features as SharedRows)?.TryExtend(columns.Count, value) is { } wider ? With(columns, wider) : With(columns, value);
+    /// <summary>The same rows with a further feature that is always 1.</summary>
+    internal Table WithBias()
+    {
+        NamesWithLast columns = new(Columns, "bias");
+        return _features switch
+        {
+            SparseRows sparse => With(columns, sparse.WithColumn(1)),
+            RowsInFile rows => With(columns, rows.WithBias()),
+            _ => Then(columns, new Bias(Width)),
+        };
+    }
 
-    /// <summary>A copy of the table with more features, which are the same in all rows.</summary>
-    internal Table With(IReadOnlyList<string> columns, double value)
+    /// <summary>A copy of the table with more features, which are 0.</summary>
+    internal Table WidenedTo(IReadOnlyList<string> columns)
     {
         int width = columns.Count;
         Capacity.Require(Rows, width, Source);
         var features = new double[Rows * width];
-        if (value != 0) Array.Fill(features, value);
         for (int r = 0; r < Rows; r++) _features.CopyRow(r, features.AsSpan(r * width, Width));
         return With(columns, new Numbers<double>(features));
     }
@@ -234,5 +239,5 @@ public sealed class Table : IFreesRows
         return matrix;
     }
 
-    private void RequireRoomForCopy() => (_features as SharedRows)?.RequireRoomForCopies(Source);
+    private void RequireRoomForCopy() => (_features as RowView)?.RequireRoomForCopies(Source);
 }

@@ -1,60 +1,78 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
-using Gossip.Core.Kernels;
 using Gossip.Objectives;
 
 namespace Gossip.Data.Tables;
 
 /// <summary>
-/// The moments that standardise and centre dense rows without gaps. The oldest checkpoints are recognised by the bits of such rows,
-/// so the order of these sums must stay. One thread sums a column in the order of its rows, so the number of threads changes no bit.
+/// The moments that fill, standardise and centre dense rows. The first pass finds the means, and only standardising needs the second.
+/// The oldest checkpoints are recognised by the bits of prepared rows, so the order of these sums must stay.
 /// </summary>
-internal static class TwoPassMoments
+internal sealed class TwoPassMoments
 {
-    public static FeatureSums Of(IReadOnlyList<Table> tables)
+    private readonly IReadOnlyList<Table> _tables;
+    private readonly long _rows;
+    private readonly double[] _counts;
+    private readonly double[] _totals;
+
+    /// <summary>Σ x/n, the mean of a feature without gaps.</summary>
+    private readonly double[] _means;
+
+    public TwoPassMoments(IReadOnlyList<Table> tables)
     {
+        (_tables, _rows) = (tables, tables.Sum(table => (long)table.Rows));
+        int padded = tables[0].Width + Vector<double>.Count;
+        (_counts, _totals, _means) = (new double[padded], new double[padded], new double[padded]);
         foreach (Table table in tables)
-            table.Widen();
-        long rows = tables.Sum(table => (long)table.Rows);
-        ColumnSums[] sums = new ColumnSums[tables[0].Width];
-        Cores.ForRanges(sums.Length, rows * sums.Length, (first, end) => Measure(tables, rows, first, sums.AsSpan(first..end)));
-        return new(rows, k => sums[k]);
+            AddRows(table);
     }
 
-    private static void Measure(IReadOnlyList<Table> tables, long rows, int first, Span<ColumnSums> sums)
+    /// <summary>The count of each feature's values and their mean, without the squares.</summary>
+    public FeatureSums OfValues =>
+        new(_rows, k => new((long)_counts[k], _totals[k] / Math.Max(1, _counts[k]), double.NaN, null)) { WithSquares = WithSquares };
+
+    /// <summary>The means of rows without gaps, without the squares.</summary>
+    public FeatureSums Means => new(_rows, k => new(_rows, _means[k], double.NaN, null));
+
+    /// <summary>The sums of rows without gaps.</summary>
+    public FeatureSums WithSquares()
     {
-        double[] means = new double[sums.Length];
-        double[] squares = new double[sums.Length];
-        foreach (Table table in tables)
-            for (int r = 0; r < table.Rows; r++)
-                AddShares(table.Row(r).Slice(first, sums.Length), rows, means);
-        foreach (Table table in tables)
-            for (int r = 0; r < table.Rows; r++)
-                AddSquares(table.Row(r).Slice(first, sums.Length), means, squares);
-        for (int k = 0; k < sums.Length; k++)
-            sums[k] = new(rows, means[k], squares[k], null);
+        double[] squares = new double[_means.Length];
+        foreach (Table table in _tables)
+            AddSquares(table, squares);
+        return new(_rows, k => new(_rows, _means[k], squares[k], null));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void AddShares(ReadOnlySpan<double> row, double rows, double[] means)
+    private void AddRows(Table table)
     {
-        int k = 0;
-        for (; k + Vector<double>.Count <= row.Length; k += Vector<double>.Count)
-            (new Vector<double>(means, k) + new Vector<double>(row[k..]) / new Vector<double>(rows)).CopyTo(means, k);
-        for (; k < row.Length; k++)
-            means[k] += row[k] / rows;
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void AddSquares(ReadOnlySpan<double> row, double[] means, double[] squares)
-    {
-        int k = 0;
-        for (; k + Vector<double>.Count <= row.Length; k += Vector<double>.Count)
+        double[] row = new double[_means.Length];
+        for (int r = 0, rows = table.Rows; r < rows; r++)
         {
-            Vector<double> off = new Vector<double>(row[k..]) - new Vector<double>(means, k);
-            (new Vector<double>(squares, k) + off * off).CopyTo(squares, k);
+            table.CopyRow(r, row.AsSpan(0, table.Width));
+            for (int k = 0; k < table.Width; k += Vector<double>.Count)
+            {
+                Vector<double> x = new(row, k);
+                Vector<double> isGap = Vector.IsNaN(x);
+                (new Vector<double>(_counts, k) + Vector.AndNot(Vector<double>.One, isGap)).CopyTo(_counts, k);
+                (new Vector<double>(_totals, k) + Vector.AndNot(x, isGap)).CopyTo(_totals, k);
+                (new Vector<double>(_means, k) + x / new Vector<double>(_rows)).CopyTo(_means, k);
+            }
         }
-        for (; k < row.Length; k++)
-            squares[k] += (row[k] - means[k]) * (row[k] - means[k]);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddSquares(Table table, double[] squares)
+    {
+        double[] row = new double[_means.Length];
+        for (int r = 0, rows = table.Rows; r < rows; r++)
+        {
+            table.CopyRow(r, row.AsSpan(0, table.Width));
+            for (int k = 0; k < table.Width; k += Vector<double>.Count)
+            {
+                Vector<double> off = new Vector<double>(row, k) - new Vector<double>(_means, k);
+                (new Vector<double>(squares, k) + off * off).CopyTo(squares, k);
+            }
+        }
     }
 }

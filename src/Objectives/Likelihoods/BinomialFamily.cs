@@ -8,6 +8,8 @@ namespace Gossip.Objectives.Likelihoods;
 /// <summary>The logistic loss as the likelihood of two classes, b = ±1, or of a proportion y of w trials, b = 2y − 1.</summary>
 internal sealed class BinomialFamily : GlmFamily
 {
+    private static readonly double s_lossAtZero = default(LogisticPointwise).Value(0, 1);
+
     public override bool IsLikelihood => true;
 
     public override bool HasDispersion => false;
@@ -47,7 +49,7 @@ internal sealed class BinomialFamily : GlmFamily
     {
         double y = (1 + target) / 2;
         moments[0] += offset == 0 ? 0 : 1;
-        moments[1] += weight * (y * default(LogisticPointwise).Value(offset, 1) + (1 - y) * default(LogisticPointwise).Value(offset, -1));
+        moments[1] += weight * (y * LossAt(offset, 1) + (1 - y) * LossAt(offset, -1));
         if (y is 0 or 1)
             return;
         // The loss of the saturated model, the logarithm of the binomial coefficient, and the number of fractions.
@@ -69,4 +71,6 @@ internal sealed class BinomialFamily : GlmFamily
         double ofNull = hasIntercept ? withIntercept : 2 * moments[1];
         return new(2 * totals.Loss - saturated, ofNull - saturated, 2 * (totals.Loss - moments[3]));
     }
+
+    private static double LossAt(double t, double b) => t == 0 ? s_lossAtZero : default(LogisticPointwise).Value(t, b);
 }

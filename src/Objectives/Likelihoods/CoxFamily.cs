@@ -1,3 +1,5 @@
+using Gossip.Data.Tables;
+
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>Cox's partial likelihood. It is no sum of the losses of single rows, so <see cref="CoxPass"/> takes its sums.</summary>
@@ -72,18 +74,18 @@ internal sealed class RiskSets
     /// <summary>Whether a time is the latest of its stratum.</summary>
     public bool IsLatest(int time) => this[time][0] == LongestBeside(this[time][0]);
 
-    /// <summary>Rows of the same time stay in their order. Two sorts of plain numbers are faster than one with a comparer.</summary>
+    /// <summary>A counting sort, in which rows of the same time stay in their order.</summary>
     private static int[] LatestFirst(int[] rows, double[] times)
     {
-        double[] keys = Array.ConvertAll(rows, row => -times[row]);
-        Array.Sort(keys, rows);
-        for (int start = 0, end = 1; end <= rows.Length; end++)
-        {
-            if (end < rows.Length && keys[end] == keys[start])
-                continue;
-            Array.Sort(rows, start, end - start);
-            start = end;
-        }
-        return rows;
+        Dictionary<double, long> next = ValueCounts.Of(Array.ConvertAll(rows, row => times[row]));
+        double[] distinct = [.. next.Keys];
+        Array.Sort(distinct);
+        long start = rows.Length;
+        foreach (double time in distinct)
+            next[time] = start -= next[time];
+        int[] sorted = new int[rows.Length];
+        foreach (int row in rows)
+            sorted[next[times[row]]++] = row;
+        return sorted;
     }
 }

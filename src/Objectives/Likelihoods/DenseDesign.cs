@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
 using Gossip.Core.Kernels;
+using Gossip.Data.Tables;
 using static System.Runtime.Intrinsics.Vector512;
 
 namespace Gossip.Objectives.Likelihoods;
@@ -20,21 +21,22 @@ internal sealed unsafe class DenseDesign : Design
         NumbersAhead = 128;
 
     private readonly Table _table;
-    private readonly (int From, int To, int Length)[] _runs;
     private readonly AlignedMatrix _a;
 
-    /// <summary>Room for a row of a table that stays in its file, and in float32; null for other tables.</summary>
-    private readonly double[]? _prepared;
+    /// <summary>The rows; null where they stay in their file.</summary>
+    private readonly RowView? _view;
+    private readonly ColumnRun[] _runs;
+
+    /// <summary>Room for all features of a row; null where the design has them all.</summary>
+    private readonly double[]? _room;
     private int _first = -1;
 
     public DenseDesign(Table table, int[] columns)
     {
         (Rows, Width, Stride) = (table.Rows, columns.Length, (columns.Length + Pair - 1) & -Pair);
-        (_table, _runs, _a) = (table, RunsOf(columns), new(Block, Stride));
-        if (table.InFile is null)
-            table.Widen();
-        else
-            _prepared = new double[table.Width];
+        (_table, _runs, _a) = (table, ColumnRun.Of(columns), new(Block, Stride));
+        _view = table.InFile is null ? table.View() : null;
+        _room = Width < table.Width ? new double[table.Width] : null;
     }
 
     public override int Rows { get; }
@@ -47,18 +49,26 @@ internal sealed unsafe class DenseDesign : Design
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public override void Prefetch(int row)
     {
-        if (!Sse.IsSupported || _prepared is not null)
+        if (!Sse.IsSupported || _view is null)
             return;
-        double* start = (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(_table.Row(row)));
-        for (int k = 0, reach = Math.Min(_table.Width + 7, NumbersAhead); k < reach; k += 8)
+        ReadOnlySpan<double> cells = _view.CellsOf(row);
+        double* start = (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(cells));
+        for (int k = 0, reach = Math.Min(cells.Length + 7, NumbersAhead); k < reach; k += 8)
             Sse.Prefetch1(start + k);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public override void CopyRow(int row, Span<double> features)
     {
-        ReadOnlySpan<double> all = RowOf(row);
-        foreach ((int from, int to, int length) in _runs)
-            all.Slice(from, length).CopyTo(features[to..]);
+        Span<double> all = _room ?? features;
+        if (_view is null)
+            _table.CopyRow(row, all);
+        else
+            _view.CopyRow(row, all);
+        if (_room is null)
+            return;
+        foreach (ColumnRun run in _runs)
+            run.Copy(all, features);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -120,20 +130,6 @@ internal sealed unsafe class DenseDesign : Design
             Gram.AddBlock(_a, 0, c[..CountFrom(first)], new(to, Stride), isApart: true, isUpper: true);
     }
 
-    /// <summary>The stretches of consecutive columns, each with its place in the table and in the design.</summary>
-    private static (int From, int To, int Length)[] RunsOf(int[] columns)
-    {
-        List<(int From, int To, int Length)> runs = [];
-        for (int start = 0, end = 1; end <= columns.Length; end++)
-        {
-            if (end < columns.Length && columns[end] == columns[end - 1] + 1)
-                continue;
-            runs.Add((columns[start], start, end - start));
-            start = end;
-        }
-        return [.. runs];
-    }
-
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Fetch(int first)
     {
@@ -145,33 +141,10 @@ internal sealed unsafe class DenseDesign : Design
         {
             if (first + r + RowsAhead < Rows)
                 Prefetch(first + r + RowsAhead);
-            ReadOnlySpan<double> row = RowOf(first + r);
-            foreach ((int from, int to, int length) in _runs)
-                Copy(row.Slice(from, length), _a.Pointer + r * _a.Stride + to);
+            CopyRow(first + r, _a[r][..Width]);
         }
         for (int r = count; r < Block; r++)
             _a[r].Clear();
-    }
-
-    /// <summary>The features of a row, which are valid until the next is asked for.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ReadOnlySpan<double> RowOf(int row)
-    {
-        if (_prepared is null)
-            return _table.Row(row);
-        _table.CopyRow(row, _prepared);
-        return _prepared;
-    }
-
-    /// <summary>A call for each short row would cost more than the copy.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void Copy(ReadOnlySpan<double> from, double* to)
-    {
-        int k = 0;
-        for (; k + 8 <= from.Length; k += 8)
-            LoadUnsafe(in from[k]).Store(to + k);
-        for (; k < from.Length; k++)
-            to[k] = from[k];
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

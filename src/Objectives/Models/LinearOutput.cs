@@ -17,12 +17,10 @@ public sealed record LinearOutput(string Name, double Intercept, IReadOnlyList<d
     /// <summary>The same with coefficients in an array, which is faster to read than a list.</summary>
     internal LinearOutput InArray() => Coefficients is double[] ? this : this with { Coefficients = Coefficients.ToArray() };
 
-    /// <summary>The number for a row of a table, once the coefficients are <see cref="InArray"/>. Compressed rows stay so.</summary>
-    internal double Of(Table rows, int row)
+    /// <summary>The number for a row's entries, once the coefficients are <see cref="InArray"/>. A dense row names no columns.</summary>
+    internal double Of(ReadOnlySpan<double> entries, ReadOnlySpan<int> columns)
     {
         double[] coefficients = (double[])Coefficients;
-        ReadOnlySpan<double> entries = rows.EntriesOf(row);
-        ReadOnlySpan<int> columns = rows.Sparse is { } sparse ? sparse.ColumnsOf(row) : [];
         double sum = Intercept;
         for (int e = 0; e < entries.Length; e++) sum += coefficients[columns.IsEmpty ? e : columns[e]] * entries[e];
         return sum;

@@ -59,12 +59,12 @@ internal static class ModelFeatures
     }
 
     /// <summary>The cells themselves, if the features are the first columns and have only numbers; else null.</summary>
-    private static SharedRows? ViewOf(RawData data, FeatureMap map, IReadOnlyList<(string Column, string? Text)> origins, int[] places)
+    private static RowView? ViewOf(RawData data, FeatureMap map, IReadOnlyList<(string Column, string? Text)> origins, int[] places)
     {
         bool areFirst = places.Length > 0 && places.SequenceEqual(Enumerable.Range(0, origins.Count));
         if (!areFirst || !places.All(k => origins[k].Text is null && HasNumbers(data, k, map.Kinds?.GetValueOrDefault(origins[k].Column))))
             return null;
-        return new SharedRows(data.Values, data.Width, places.Length) is { HasGaps: false } view ? view : null;
+        return new RowView(data.Values, data.Rows, data.Width, places.Length) is { HasGaps: false } view ? view : null;
     }
 
     private static bool HasNumbers(RawData data, int column, CellKind? kind) =>

@@ -117,8 +117,9 @@ internal sealed record ModelScore
     /// <summary>exp(found), made to sum to 1.</summary>
     internal static double[] Shares(double[] found)
     {
-        double largest = found.Max(), sum = found.Sum(each => Math.Exp(each - largest));
-        return [.. found.Select(each => Math.Exp(each - largest) / sum)];
+        double[] shares = [.. found];
+        Softmax.Normalise(shares);
+        return shares;
     }
 
     private static ModelScore WithErrors(ModelScore score, Table rows)

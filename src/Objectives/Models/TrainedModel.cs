@@ -63,14 +63,18 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
         LinearOutput[] terms = [.. Terms.Select(term => term.InArray())];
         GatedUnit[] units = [.. Units];
         RowOutputs found = new(rows.Rows, terms.Length);
+        if (units.Length > 0) rows.MakeDense();
+        Func<int, ReadOnlySpan<double>> entriesOf = rows.EntryReader();
         for (int r = 0; r < found.Count; r++)
         {
+            ReadOnlySpan<double> entries = entriesOf(r);
+            ReadOnlySpan<int> columns = rows.Sparse is { } sparse ? sparse.ColumnsOf(r) : [];
             Span<double> numbers = found.Row(r);
             double[]? cut = Cut(rows, r, ranges);
-            for (int o = 0; o < terms.Length; o++) numbers[o] = cut is null ? terms[o].Of(rows, r) : terms[o].Of(cut);
+            for (int o = 0; o < terms.Length; o++) numbers[o] = cut is null ? terms[o].Of(entries, columns) : terms[o].Of(cut);
             foreach (GatedUnit unit in units)
-                if (unit.Gate.Of(rows.Row(r)) >= 0)
-                    for (int o = 0; o < terms.Length; o++) numbers[o] += unit.Terms[o].Of(rows.Row(r));
+                if (unit.Gate.Of(entries) >= 0)
+                    for (int o = 0; o < terms.Length; o++) numbers[o] += unit.Terms[o].Of(entries);
         }
         return found;
     }

@@ -23,7 +23,7 @@ internal sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IR
     public static FileFacts Of(DataSource source, ColumnOptions options, ReadOptions? reading = null)
     {
         List<string> notes = [];
-        RawData[] data = FileGroup.View(source.Files, options, reading, notes);
+        RawData[] data = FileGroup.Read(source.Files, options, reading, notes);
         if (data[0].Width > Capacity.Numbers / NumbersEach)
             throw InputException.At(data[0].Source, FormattableString.Invariant($"{data[0].Width:N0} columns"), FormattableString.Invariant($"at most {Capacity.Numbers / NumbersEach:N0}: this machine's memory holds descriptions of no more"));
         try

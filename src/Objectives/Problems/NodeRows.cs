@@ -51,12 +51,12 @@ internal sealed class NodeRows
         }
         // Stored digests and files of sums have the bits of these very sums.
         DenseMoments dense = new([Training]);
-        return NamedSums.OfColumns(features, dense.Running);
+        return NamedSums.OfColumns(features, k => dense[k]);
     }
 
     private string[] Labels()
     {
-        double[] labels = Training.Outputs > 1 ? [] : [.. Training.Targets.Distinct().Order().Take(ClassLabels.MostClasses + 1)];
+        double[] labels = Training.Outputs > 1 ? [] : [.. ValueCounts.Of(Training.Targets, most: ClassLabels.MostClasses).Keys.Order()];
         bool areClasses = labels.Length <= ClassLabels.MostClasses && Array.TrueForAll(labels, double.IsInteger);
         return areClasses ? Array.ConvertAll(labels, label => Training.Texts?[(int)label] ?? FormattableString.Invariant($"{label}")) : [];
     }

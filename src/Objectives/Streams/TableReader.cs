@@ -50,7 +50,8 @@ internal sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<stri
     }
 
     /// <summary>G for models of |x| up to <paramref name="reach"/>, over all rows.</summary>
-    public double GradientBound(double reach) => Enumerable.Range(0, Table.Rows).Max(r => Loss.GradientBound(Size(Table.EntriesOf(r)), Size(Table.Target(r)), reach));
+    public double GradientBound(double reach) =>
+        RowSizes().Select((size, r) => Loss.GradientBound(size, Size(Table.Target(r)), reach)).Max();
 
     /// <summary>L of the largest row: of losses that come in an order nobody drew.</summary>
     public double Smoothness => Loss.Smoothness(Math.Pow(LargestSize, 2));
@@ -69,16 +70,24 @@ internal sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<stri
     /// <summary>α over all rows.</summary>
     public double ExpConcavity(double reach) => Loss.ExpConcavity(LargestSize, Enumerable.Range(0, Table.Rows).Max(r => Size(Table.Target(r))), reach);
 
-    private double LargestSize => Enumerable.Range(0, Table.Rows).Max(r => Size(Table.EntriesOf(r)));
+    private double LargestSize => RowSizes().Max();
+
+    /// <summary>|a| of each row.</summary>
+    private IEnumerable<double> RowSizes()
+    {
+        Func<int, ReadOnlySpan<double>> entriesOf = Table.EntryReader();
+        return Enumerable.Range(0, Table.Rows).Select(r => Size(entriesOf(r)));
+    }
 
     /// <summary>λ_max of the mean of a aᵀ over some rows.</summary>
     private double LargestEigenvalue(int[] rows)
     {
         if (Table.Sparse is { } sparse) return sparse.Take(rows, sparse.Width).GreatestOfGram() / rows.Length;
         double[][] lower = [.. Enumerable.Range(1, Table.Width).Select(length => new double[length])];
+        double[] room = new double[Table.Width];
         foreach (int row in rows)
         {
-            Span<double> a = Table[row];
+            ReadOnlySpan<double> a = Table.Row(row, room);
             for (int i = 0; i < a.Length; i++)
             {
                 double[] sums = lower[i];

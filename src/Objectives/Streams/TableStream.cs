@@ -13,6 +13,8 @@ internal sealed class TableStream : RowStream, IClippedRows
     private readonly Table _table;
     private readonly TableOptions _options;
     private readonly int[] _rows, _starts;
+
+    /// <summary>Room for the rows of a round.</summary>
     private readonly double[] _turned;
 
     /// <summary>The compressed row that each place of a batch has a copy of.</summary>
@@ -29,7 +31,7 @@ internal sealed class TableStream : RowStream, IClippedRows
         _starts = new int[Rounds + 1];
         for (int t = 0; t < Rounds; t++) _starts[t + 1] = checked(_starts[t] + options.Batches[t % options.Batches.Count]);
         _rows = options.LabelPeriods > 0 ? Shifted() : Ordered();
-        _turned = new double[IsCopied ? checked(options.Batches.Max() * table.Width) : 0];
+        _turned = new double[checked(options.Batches.Max() * table.Width)];
         _copied = new int[options.Batches.Max()];
     }
 
@@ -52,7 +54,11 @@ internal sealed class TableStream : RowStream, IClippedRows
     public override int Batch => _starts[Round] - _starts[Round - 1];
 
     /// <inheritdoc/>
-    public override ReadOnlySpan<double> Row(int k) => IsCopied ? _turned.AsSpan(k * Features, Features) : _table.Row(Index(k));
+    public override ReadOnlySpan<double> Row(int k)
+    {
+        Span<double> room = _turned.AsSpan(k * Features, Features);
+        return IsCopied ? room : _table.Row(Index(k), room);
+    }
 
     /// <inheritdoc/>
     public override ReadOnlySpan<double> Target(int k) => _table.Target(Index(k));
@@ -126,8 +132,7 @@ internal sealed class TableStream : RowStream, IClippedRows
         {
             Span<double> to = _turned.AsSpan(b * Features, Features);
             if (Sparse is { } compressed) Replace(compressed, ref _copied[b], Index(b), to);
-            else if (_table.Sparse is { } sparse) sparse.CopyRow(Index(b), to);
-            else _table.Row(Index(b)).CopyTo(to);
+            else _table.CopyRow(Index(b), to);
             for (int k = 0; k + 1 < Features && _options.Turns > 0; k += 2) (to[k], to[k + 1]) = (cos * to[k] - sin * to[k + 1], sin * to[k] + cos * to[k + 1]);
         }
     }

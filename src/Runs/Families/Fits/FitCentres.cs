@@ -1,6 +1,5 @@
 using Gossip.Data.Tables;
 using Gossip.Methods.Fits;
-using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Problems;
 
@@ -59,8 +58,16 @@ internal sealed class FitCentres
         ];
     }
 
-    /// <summary>Subtracts the means, in place.</summary>
-    public void Centre(Table table) => new Standardisation(_byFeature, [.. _byFeature.Select(_ => 1.0)]).Apply(table);
+    /// <summary>The tables less the means.</summary>
+    public PreparedTables Centred(PreparedTables tables)
+    {
+        Standardisation centring = new(_byFeature, [.. _byFeature.Select(_ => 1.0)]);
+        return tables with
+        {
+            Nodes = [.. tables.Nodes.Select(centring.Apply)],
+            Test = tables.Test is { } test ? centring.Apply(test) : null,
+        };
+    }
 
     /// <summary>The parameters that predict the same from the features before they were centred.</summary>
     public double[] Uncentred(double[] x)

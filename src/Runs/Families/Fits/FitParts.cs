@@ -27,7 +27,7 @@ internal sealed class FitParts : IFitNodes
     private readonly IReadOnlyList<NodeShare<FirstTable>> _described;
     private readonly Table[] _inFiles;
     private readonly KeptParts _kept;
-    private string? _dataHash;
+    private readonly Lazy<string> _dataHash;
 
     private FitParts(Experiment experiment, GraphFile graph, IReadOnlyList<int>? ofProcess, PreparedTables tables)
     {
@@ -62,11 +62,10 @@ internal sealed class FitParts : IFitNodes
         };
         Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables);
         Start = ModelStart.Of(experiment, Loss) is { } model ? Columns.ParametersOf(model, outputs, k => Centres?[k] ?? 0) : null;
-        // Checkpoints know the rows as they were prepared.
-        if (Centres is not null && own.Count == Graph.Nodes)
-            _dataHash = HashOf(NodesOn(null, tables));
-        foreach (Table table in tables.Nodes.Append(tables.Test).OfType<Table>())
-            Centres?.Centre(table);
+        // The oldest checkpoints know the rows as they were before the centring.
+        PreparedTables? uncentred = Centres is not null && own.Count == Graph.Nodes ? tables : null;
+        _dataHash = new(() => HashOf(uncentred is null ? _nodes! : NodesOn(null, uncentred)));
+        tables = Centres?.Centred(tables) ?? tables;
         ILinearDevices? devices = DeviceChoice.OfLinear(experiment, ofProcess);
         _nodes = NodesOn(devices, tables);
         bool isOnCpu = devices is null or { IsCpu: true };
@@ -97,7 +96,7 @@ internal sealed class FitParts : IFitNodes
     public FitCentres? Centres { get; }
 
     /// <summary>A hash of the own rows.</summary>
-    public string DataHash => _dataHash ??= HashOf(_nodes);
+    public string DataHash => _dataHash.Value;
 
     public IReadOnlyDictionary<int, long> RowsByNode { get; }
 
@@ -127,9 +126,6 @@ internal sealed class FitParts : IFitNodes
     {
         (GraphFile graph, int nodes, IReadOnlyList<int>? own) = FitGraph.Of(experiment, options, ownOf);
         options.Begin("reading the data");
-        // Centring changes the tables in place, so a pool cannot keep them for its next nodes.
-        if (experiment.Problem is not ({ Standardise: true, Bias: true } or { Bias: false, OfRows: not CoxLoss }))
-            experiment = experiment with { Kept = KeptParts.None };
         ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites) with
         {
             Guards = options.Guards,

@@ -141,9 +141,10 @@ internal static class FileDefaults
     private static void RequireSmallNumbers(Table table)
     {
         const double Largest = SparseLearner.LargestNumber;
+        Func<int, ReadOnlySpan<double>> entriesOf = table.EntryReader();
         for (int row = 0; row < table.Rows; row++)
         {
-            if (IsTooLarge(table.EntriesOf(row)) || IsTooLarge(table.Target(row)))
+            if (IsTooLarge(entriesOf(row)) || IsTooLarge(table.Target(row)))
                 throw InputException.At(table.Place(row), $"a number beyond ±{Key.Text(Largest)}", "smaller units, or a method.domain");
         }
 

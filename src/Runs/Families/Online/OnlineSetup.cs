@@ -422,7 +422,8 @@ internal sealed class OnlineSetup : Setup
     private static byte[] HashOf(Table rows)
     {
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        for (int row = 0; row < rows.Rows; row++) hash.AppendData(MemoryMarshal.AsBytes(rows.EntriesOf(row)));
+        Func<int, ReadOnlySpan<double>> entriesOf = rows.EntryReader();
+        for (int row = 0; row < rows.Rows; row++) hash.AppendData(MemoryMarshal.AsBytes(entriesOf(row)));
         if (rows.Sparse is { } sparse)
         {
             hash.AppendData(MemoryMarshal.AsBytes<int>(sparse.Starts));
