@@ -220,6 +220,18 @@ public sealed class Runs_of_earlier_rules : IDisposable
         Succeeds("run", "--resume", Run).ShouldContain("it goes on from its model");
     }
 
+    /// <summary>Release 0.8.0 has given the gaps of a truth value no level of their own.</summary>
+    [Fact]
+    public void An_interrupted_learner_whose_formula_has_a_further_level_goes_on_from_its_model()
+    {
+        byte[] checkpoint = File.ReadAllBytes(_shell["truths/run/checkpoint.bin"]);
+
+        Succeeds("run", "--resume", "truths/run").ShouldContain("it goes on from its model");
+
+        File.ReadAllBytes(_shell["truths/run/earlier/checkpoint.bin"]).ShouldBe(checkpoint);
+        _shell.Read("truths/run/model.json").ShouldContain("flag=?");
+    }
+
     /// <summary>Its rules took the codes 038 and 38 for one.</summary>
     [FullFact]
     public void A_finished_job_whose_table_has_other_features_today_is_not_replaced()
