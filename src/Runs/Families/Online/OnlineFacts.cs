@@ -23,6 +23,9 @@ internal sealed class OnlineFacts : ILearnerFacts
     private readonly IObjective? _served;
     private readonly double _reach;
 
+    /// <summary>What the table's rows give. Each takes a pass over them, and every measurement of regret asks again.</summary>
+    private double? _gradientBound, _largestSmoothness, _expectedSmoothness, _expConcavity;
+
     public OnlineFacts(Experiment experiment, LossStream stream, TableReader? table, IObjective? served, long? rounds)
     {
         (_experiment, _method, _stream, _table, _served) = (experiment, (LearnerOptions)experiment.Method, experiment.Problem.Stream!, table, served);
@@ -62,7 +65,7 @@ internal sealed class OnlineFacts : ILearnerFacts
         "linear" => Largest,
         "experts" => Math.Sqrt(Dimension) * Largest,
         "regression" => Finite(_reach + Math.Sqrt(0.39) + _stream.Sigma, "gradient-bound"),
-        _ when _table is not null => OfRows(_table.GradientBound(_reach), "gradient-bound"),
+        _ when _table is not null => OfRows(_gradientBound ??= _table.GradientBound(_reach), "gradient-bound"),
         _ => throw Missing("gradient-bound", $"a number: gradients of {Losses} have no known bound"),
     };
 
@@ -73,7 +76,8 @@ internal sealed class OnlineFacts : ILearnerFacts
         "linear" or "experts" => 0,
         _ when _table is not null && _experiment.HasSecretNoise => PublicCurvature.Smoothness(_experiment, Dimension),
         // the theorems ask for it of the expected losses; where rows come in a given order each is its own expectation
-        _ when _table is not null && double.IsFinite(_table.Smoothness) => OfRows(_stream.Order == "random" || _stream.LabelShiftPeriods > 0 ? _table.ExpectedSmoothness(byClass: _stream.LabelShiftPeriods > 0) : _table.Smoothness, "smoothness"),
+        _ when _table is not null && (_largestSmoothness ??= _table.Smoothness) is var largest && double.IsFinite(largest) =>
+            OfRows(_stream.Order == "random" || _stream.LabelShiftPeriods > 0 ? ExpectedSmoothness(_table) : largest, "smoothness"),
         _ when _table is not null => throw Missing("smoothness", "a number: the smoothness of this loss is unknown"),
         _ when _served is { L: < double.PositiveInfinity } => _served.L,
         _ => throw Missing("smoothness", $"a number: the smoothness of {Losses} is unknown"),
@@ -87,13 +91,16 @@ internal sealed class OnlineFacts : ILearnerFacts
     public double ExpConcavity => _method.ExpConcavity ?? _stream.Loss switch
     {
         "quadratic" or "regression" => 1 / (GradientBound * GradientBound),
-        _ when _table is not null => OfRows(_table.ExpConcavity(_reach), "exp-concavity"),
+        _ when _table is not null => OfRows(_expConcavity ??= _table.ExpConcavity(_reach), "exp-concavity"),
         _ => throw Missing("exp-concavity", "a number > 0: it is unknown for these losses"),
     };
 
     private string Losses => _served is null ? "a live stream" : "your program";
 
     private double Largest => (_stream.Synthetic == SyntheticLoss.Experts ? 0.5 : _stream.Drift.Largest) + _stream.Sigma + SyntheticOptions.Offset * _stream.Heterogeneity;
+
+    private double ExpectedSmoothness(TableReader table) =>
+        _expectedSmoothness ??= table.ExpectedSmoothness(byClass: _stream.LabelShiftPeriods > 0);
 
     private double OfRows(double value, string key)
     {
