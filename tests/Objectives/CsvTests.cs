@@ -59,6 +59,8 @@ public sealed class CsvTests : IDisposable
     [InlineData("a,b\n\n1,x\n1,2\n", "line 3: found 'x' in column b, expected a number as in other rows; problem.drop: b removes the column, problem.categories: N accepts up to N values as texts")]
     [InlineData("1,2\n3,\n", "line 2: found nothing in column 2, expected a value; problem.missing: drop, mean, median or indicator accepts gaps")]
     [InlineData("a,b\n1,NaN\n", "line 2: found 'NaN', a missing value, in column b, expected a value; problem.missing: drop, mean, median or indicator accepts gaps")]
+    [InlineData("a,b\nx,1\n7,2\nz,3\n", "line 3: found the number 7 in column a, expected a text as in most rows; "
+        + "problem.drop: a removes the column, problem.categories: N accepts up to N values as texts")]
     [InlineData("a,b\n-Infinity,2\n1,2\n", "line 2: found '-Infinity' in column a, expected a number as in other rows; problem.drop: a removes the column, problem.categories: N accepts up to N values as texts")]
     [InlineData("a,b\n1e999,2\n1,2\n", "line 2: found '1e999' in column a, expected a number as in other rows; problem.drop: a removes the column, problem.categories: N accepts up to N values as texts")]
     [InlineData("a,b\n\"1\"7,2\n3,4\n", "line 2: found '\"1\"7' in column a, expected a number as in other rows; problem.drop: a removes the column, problem.categories: N accepts up to N values as texts")]

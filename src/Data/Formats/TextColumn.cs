@@ -44,7 +44,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
         bool isAgreed = texts is not null;
         for (int k = 0; k < files.Count; k++)
         {
-            if (files[k].Mixed.ContainsKey(places[k])) files[k].RequireNumbers(places[k]);
+            if (files[k].Mixed.ContainsKey(places[k])) files[k].RefuseMixed(places[k]);
             if (!isAgreed && files[k].Words.TryGetValue(places[k], out string[]? words)) (texts ??= new(StringComparer.Ordinal)).UnionWith(words);
         }
         if (texts is null) return null;

@@ -192,6 +192,21 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         RequireValues(column);
     }
 
+    /// <summary>Refuses a column that has both texts and numbers, and names the first cell of the rarer kind.</summary>
+    public void RefuseMixed(int column)
+    {
+        (int Row, double Cell)[] numbers = [.. CellsOf(column).Index().Where(cell => !double.IsNaN(cell.Item))];
+        if (numbers.Length == 0 || numbers.Length >= CellsOf(column).Count(cell => Cells.TextOf(cell) is not null))
+        {
+            RequireNumbers(column);
+            return;
+        }
+        string name = NameOf(column);
+        string found = FormattableString.Invariant($"the number {numbers[0].Cell} in column {name}");
+        string cures = $"problem.drop: {name} removes the column, problem.categories: N accepts up to N values as texts";
+        throw InputException.At(Place(numbers[0].Row), found, $"a text as in most rows; {cures}").In(name);
+    }
+
     /// <summary>Refuses the first column that could not be read and is used. It may be dropped only if one of the features stays.</summary>
     public void RequireReadable(Func<int, bool> isUsed, int[]? features = null)
     {
