@@ -146,7 +146,6 @@ internal sealed class TableMaker
         if (areFirst) return new RowView(data.Values, data.Rows, data.Width, columns.Length);
         ColumnCoding coding = new(data, columns, _isPlain ? new TextColumn?[columns.Length] : _features);
         if (!_isPlain && SparseRows.Suit(1, coding.Width, _features.Count(texts => texts?.Width != 0))) return coding.Compress(data);
-        if (coding.Width > data.Width) Capacity.Require(data.Rows, coding.Width + 1, data.Source);
         return new RowView(data.Values, data.Rows, data.Width, data.Width).Then(coding);
     }
 
