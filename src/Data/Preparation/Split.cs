@@ -25,7 +25,7 @@ public sealed record Split(SplitKind Kind, double Alpha = 1, int Each = 2)
     /// <summary>Rows of every node, in the order in which they are stored there.</summary>
     public IReadOnlyList<Table> Over(Table table, int nodes, ulong seed) => [.. RowsOfNodes(table, nodes, seed).Select(rows => table.Take(rows))];
 
-    /// <summary>The same of a table that is not used any more, without a copy of its features.</summary>
+    /// <summary>The same, without a copy of dense features.</summary>
     internal IReadOnlyList<Table> Parts(Table table, int nodes, ulong seed)
     {
         int[][] rows = RowsOfNodes(table, nodes, seed);

@@ -38,12 +38,7 @@ internal abstract class Numbers
     public abstract void CopyRow(int row, Span<double> to);
 
     /// <summary>One number of a row that has so many.</summary>
-    public virtual double At(int row, int column, int width)
-    {
-        double[] all = new double[width];
-        CopyRow(row, all);
-        return all[column];
-    }
+    public abstract double At(int row, int column, int width);
 
     /// <summary>Whether one of some numbers is NaN.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

@@ -26,11 +26,11 @@ internal sealed class RowsInFile(RowFile file, int[] places) : RowNumbers
 
     public override int Width => file.Width + (HasBias ? 1 : 0);
 
-    public double Divisor { get; private set; } = 1;
+    public double Divisor { get; private init; } = 1;
 
     public override bool HasGaps => false;
 
-    private Standardisation? Standard { get; set; }
+    private Standardisation? Standard { get; init; }
 
     private bool HasBias { get; init; }
 
@@ -40,27 +40,15 @@ internal sealed class RowsInFile(RowFile file, int[] places) : RowNumbers
     /// <summary>How much each feature grows with its column of the file. That is 0 for the bias.</summary>
     public double[] Slopes() => [.. Enumerable.Range(0, Width).Select(k => k < file.Width ? (Standard?.Factors[k] ?? 1) / Divisor : 0)];
 
-    /// <summary>Notes a standardisation, unless it comes too late.</summary>
-    public bool TryStandardise(Standardisation standard)
-    {
-        if (Standard is not null || HasBias)
-            return false;
-        Standard = standard;
-        return true;
-    }
+    /// <summary>The same rows after a standardisation; null where it comes too late.</summary>
+    public RowsInFile? TryStandardise(Standardisation standard) => Standard is null && !HasBias ? After(Divisor, standard) : null;
 
     /// <summary>The same rows with a further feature that is always 1.</summary>
     public RowsInFile WithBias() => Copy(places, hasBias: true);
 
     public override Numbers Take(ReadOnlySpan<int> rows, int width) => Copy(Array.ConvertAll(rows.ToArray(), row => places[row]), HasBias);
 
-    public override Numbers? TryDivide(double divisor)
-    {
-        if (Divisor != 1 || Standard is not null || HasBias)
-            return null;
-        Divisor = divisor;
-        return this;
-    }
+    public override Numbers? TryDivide(double divisor) => Divisor == 1 && Standard is null && !HasBias ? After(divisor, null) : null;
 
     public override double[] Wide()
     {
@@ -69,6 +57,14 @@ internal sealed class RowsInFile(RowFile file, int[] places) : RowNumbers
     }
 
     public override void CopyRow(int row, Span<double> to) => Prepare(file.Row(places[row], places), to);
+
+    public override double At(int row, int column, int width)
+    {
+        if (column == file.Width)
+            return 1;
+        double feature = file.Row(places[row], places)[column] / Divisor;
+        return Standard?.ValueOf(column, feature) ?? feature;
+    }
 
     /// <summary>Writes the features of a row of the file.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -81,6 +77,15 @@ internal sealed class RowsInFile(RowFile file, int[] places) : RowNumbers
         if (HasBias)
             to[numbers.Length] = 1;
     }
+
+    private RowsInFile After(double divisor, Standardisation? standard) =>
+        new(file, places)
+        {
+            Divisor = divisor,
+            Standard = standard,
+            Sums = Sums,
+            Gram = Gram,
+        };
 
     private RowsInFile Copy(int[] rows, bool hasBias) =>
         new(file, rows)

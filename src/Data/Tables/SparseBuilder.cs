@@ -23,7 +23,7 @@ internal sealed class SparseBuilder(int expected)
         ReadOnlySpan<int> columns = from.ColumnsOf(row);
         Reserve(columns.Length);
         columns.CopyTo(_columns.AsSpan(Entries));
-        from.ValuesOf(row).CopyTo(_values.AsSpan(Entries));
+        from.CopyValues(from.Starts[row], _values.AsSpan(Entries, columns.Length));
         Entries += columns.Length;
     }
 

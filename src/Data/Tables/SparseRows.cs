@@ -23,15 +23,18 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
 
     public int[] Columns => columns;
 
-    public double[] Values => values;
+    /// <summary>The values after the steps. They are made at the first look, which a copy of the rows does not need.</summary>
+    public double[] Values => field ??= Steps is [] ? values : Changed();
 
     /// <summary>The columns that have an entry in every row by construction, such as the numbers beside indicators. Only these are centred.</summary>
     public IReadOnlyList<int> FullColumns { get; init; } = [];
 
-    public override bool HasGaps => HasGap(values);
+    public override bool HasGaps => HasGap(Values);
+
+    private RowStep[] Steps { get; init; } = [];
 
     /// <summary>The number at a row and a column.</summary>
-    public double this[int row, int column] => ColumnsOf(row).BinarySearch(column) is >= 0 and var at ? values[starts[row] + at] : 0;
+    public double this[int row, int column] => ColumnsOf(row).BinarySearch(column) is >= 0 and var at ? Values[starts[row] + at] : 0;
 
     /// <summary>Whether a table of this shape is held as compressed rows.</summary>
     public static bool Suit(long rows, int width, long entries) => width > MostDenseColumns && entries * NumbersPerEntry <= rows * width;
@@ -39,7 +42,7 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
     /// <summary>The rows of several parts of one width, in order.</summary>
     public static SparseRows Joined(IReadOnlyList<SparseRows> parts)
     {
-        SparseBuilder all = new(parts.Sum(part => part.Values.Length));
+        SparseBuilder all = new(parts.Sum(part => part.Columns.Length));
         foreach (SparseRows part in parts)
         {
             for (int r = 0; r < part.Rows; r++)
@@ -50,7 +53,18 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
 
     public ReadOnlySpan<int> ColumnsOf(int row) => columns.AsSpan(starts[row]..starts[row + 1]);
 
-    public ReadOnlySpan<double> ValuesOf(int row) => values.AsSpan(starts[row]..starts[row + 1]);
+    public ReadOnlySpan<double> ValuesOf(int row) => Values.AsSpan(starts[row]..starts[row + 1]);
+
+    /// <summary>Writes the values of the entries from one on, as many as there is room for.</summary>
+    public void CopyValues(int first, Span<double> to)
+    {
+        values.AsSpan(first, to.Length).CopyTo(to);
+        foreach (RowStep step in Steps)
+        {
+            for (int e = 0; e < to.Length; e++)
+                to[e] = step.ValueOf(columns[first + e], to[e]);
+        }
+    }
 
     /// <summary>|aᵣ|².</summary>
     public double SquareOf(int row) => InOrder.Dot(ValuesOf(row), ValuesOf(row));
@@ -88,12 +102,12 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
         int[] full = [.. FullColumns.Select(column => places[column]).Where(place => place >= 0)];
         return moved.Contains(-1)
             ? Remaining(moved).Build(chosen.Length, full)
-            : new(chosen.Length, starts, moved, values) { FullColumns = full };
+            : new(chosen.Length, starts, moved, Values) { FullColumns = full };
     }
 
     /// <summary>The same rows in another width: further columns are 0, and columns beyond it are left out.</summary>
     public SparseRows Resized(int to) =>
-        to >= width ? new(to, starts, columns, values) { FullColumns = FullColumns } : Select([.. Enumerable.Range(0, to)]);
+        to >= width ? new(to, starts, columns, Values) { FullColumns = FullColumns } : Select([.. Enumerable.Range(0, to)]);
 
     /// <summary>The rows with a further column, which has one value in all of them.</summary>
     public SparseRows WithColumn(double value)
@@ -111,13 +125,7 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
     public override SparseRows TryDivide(double divisor) => After(new Division(width, divisor));
 
     /// <summary>The rows after a step that keeps their width and their zeros.</summary>
-    public SparseRows After(RowStep step)
-    {
-        double[] changed = LargeArray.Of(values.Length);
-        for (int e = 0; e < changed.Length; e++)
-            changed[e] = step.ValueOf(columns[e], values[e]);
-        return new(width, starts, columns, changed) { FullColumns = FullColumns };
-    }
+    public SparseRows After(RowStep step) => new(width, starts, columns, values) { FullColumns = FullColumns, Steps = [.. Steps, step] };
 
     public override double At(int row, int column, int width) => this[row, column];
 
@@ -125,7 +133,14 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
     {
         to.Clear();
         for (int e = starts[row]; e < starts[row + 1]; e++)
-            to[columns[e]] = values[e];
+            to[columns[e]] = Values[e];
+    }
+
+    private double[] Changed()
+    {
+        double[] changed = LargeArray.Of(values.Length);
+        CopyValues(0, changed);
+        return changed;
     }
 
     /// <summary>The entries in other columns, without those whose column is −1.</summary>
@@ -137,7 +152,7 @@ internal sealed class SparseRows(int width, int[] starts, int[] columns, double[
             for (int e = starts[r]; e < starts[r + 1]; e++)
             {
                 if (moved[e] >= 0)
-                    kept.Add(moved[e], values[e]);
+                    kept.Add(moved[e], Values[e]);
             }
             kept.EndRow();
         }

@@ -48,7 +48,7 @@ internal sealed class Standardisation(double[] means, double[] factors) : RowSte
 
     /// <summary>The table with standardised features.</summary>
     public Table Apply(Table table) =>
-        table.InFile?.TryStandardise(this) == true ? table
+        table.InFile?.TryStandardise(this) is { } rows ? table.With(table.Columns, rows)
         : KeepsZerosOf(table) ? table.With(table.Columns, table.Sparse!.After(this))
         : table.Then(table.Columns, this);
 }
