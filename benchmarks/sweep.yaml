@@ -1,5 +1,6 @@
 # 6 graphs, 5 methods, 10 seeds on 16 nodes, to an error of 1e-6: benchmarks/sweep.sh
 experiment:
+  purpose: paper
   problem:
     loss: least-squares
     l2: 0.1

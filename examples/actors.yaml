@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Handwritten digits, ten classes, on 32 actors that use all cores. The result has the same bits as on one thread.
+purpose: paper
 problem:
   loss: softmax
   l2: 0.5

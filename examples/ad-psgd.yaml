@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Plain asynchronous SGD by randomized gossip on the same problem, to compare with.
+purpose: paper
 problem:
   loss: logistic
   l2: 0.1

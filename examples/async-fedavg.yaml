@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Asynchronous FedAvg: the server applies each update as it arrives, so slow clients send updates of old models.
 # The report draws that staleness for each client. `gossip cluster` runs the same file in real processes.
+purpose: paper
 problem:
   loss: logistic
   l2: 0.01

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Base-(k+1) graphs reach exact consensus on any number of nodes (Takezawa et al., 2023): gossip sweep examples/base-graphs.yaml
 experiment:
+  purpose: paper
   problem:                         # each node starts from the fit to its own rows
     loss: least-squares
     l2: 0.01

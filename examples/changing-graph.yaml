@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # The network changes all the time; the nodes do not notice.
+purpose: paper
 problem:
   loss: logistic
   l2: 0.1

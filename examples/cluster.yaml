@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Eight hospitals, each with patients of its own, in real processes on real clocks. `gossip cluster examples/cluster.yaml`
 # runs them all on this machine, `gossip node examples/cluster.yaml --nodes ...` one process of a cluster anywhere.
+purpose: paper
 problem:
   loss: logistic
   l2: 0.1

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # One problem for many methods: --set method=extra, msda (least squares), adom-plus, dgd, gossip, ...
+purpose: paper
 problem:
   loss: logistic
   l2: 0.1

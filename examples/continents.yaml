@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Eight sites on four continents. How many seconds will their cluster need? gossip forecast examples/continents.yaml
+purpose: paper
 problem:
   loss: logistic
   l2: 0.1

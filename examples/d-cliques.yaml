@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Cliques that hold all classes come near the complete graph (Bellet et al., 2022): gossip sweep examples/d-cliques.yaml
 experiment:
+  purpose: paper
   problem:
     loss: softmax
     data: data/digits.csv

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # New random neighbours in each round beat fixed ones (de Vos et al., 2023): gossip sweep examples/epidemic-learning.yaml
 experiment:
+  purpose: paper
   problem:
     loss: softmax
     data: data/digits.csv

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # A server and twenty clients of different speed train a small network on handwritten digits (FedFix, local momentum).
+purpose: paper
 problem:
   loss: torch
   model: mlp

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Twenty clients with handwritten digits, hardly two kinds of them each, the fastest five times as fast as the slowest.
 # The server updates its model twice in the time of the slowest client, with whoever is back by then (FedFix).
+purpose: paper
 problem:
   loss: softmax
   data: data/digits.csv

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Eight hospitals train one classifier. Afterwards, gossip worth runs/hospitals tells each what its records contribute.
+purpose: paper
 problem:
   loss: logistic
   l2: 0.05

@@ -1,11 +1,8 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Eight hospitals find the few measurements that predict how diabetes progresses.
 problem:
-  loss: least-squares
   data: data/diabetes.csv
-  standardise: true
-  bias: true
-  free-intercept: true        # the intercept is not penalised, and the target is centred
+  target: progression
   test: 0.2
   regulariser: { l1: 10 }
 graph: ring:8

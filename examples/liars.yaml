@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Rule × attack × heterogeneity, with two liars among ten clients: gossip sweep examples/liars.yaml (docs/how-to/lying-nodes.md)
 experiment:
+  purpose: paper
   problem: { loss: softmax, l2: 0.001, data: data/digits.csv, scale: 16, test: 0.2 }
   clients: 10
   method: { name: fedavg, local: { step-size: 1 } }

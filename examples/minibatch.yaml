@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Stochastic gradients: DADAO falls fast to a floor that the noise sets.
+purpose: paper
 problem:
   loss: logistic
   l2: 0.1

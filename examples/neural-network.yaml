@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Sixteen nodes on a ring train one small convolutional network on handwritten digits (TorchSharp). Nobody sees another's
 # images; neighbours average their models now and then, and a continuous momentum makes them agree faster (A2CiD2).
+purpose: paper
 problem:
   loss: torch
   model: cnn

@@ -2,6 +2,7 @@
 # The sixteen hospitals of quickstart.yaml, but a semidefinite program (SDP) decides how often each pair talks.
 # One link joins the two cliques: it gets a fifth of all exchanges,
 # and the run needs less than a third of those that equal rates need.
+purpose: paper
 problem:
   loss: logistic
   l2: 0.01

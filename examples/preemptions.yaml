@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Spot machines come and go as a trace says, and three methods meet the same absences: gossip sweep examples/preemptions.yaml
 experiment:
+  purpose: paper
   problem:
     loss: logistic
     l2: 0.01

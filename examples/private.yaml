@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Eight hospitals train one classifier, and hide each patient with differential privacy (docs/how-to/privacy.md).
+purpose: paper
 problem:
   loss: logistic
   l2: 0.05

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Four methods on two graphs with five seeds, compared with DADAO seed by seed: gossip sweep examples/sweep.yaml
 experiment:
+  purpose: paper
   problem:
     loss: least-squares
     l2: 0.1

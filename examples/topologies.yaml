@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # DADAO on twenty graph families of 64 nodes, ranked by the exchanges that it needs: gossip sweep examples/topologies.yaml
 experiment:
+  purpose: paper
   problem:
     loss: least-squares
     l2: 1

@@ -19,14 +19,8 @@ from typing import Any
 import gossip
 import numpy as np
 
-FEW_ROWS = 16
-
-# Notes of what every table gets, and of choices that a caller of `fit` has made already. All others become warnings.
-ROUTINE = re.compile(
-    r"the target .* gets the loss|each text of a column becomes a feature"
-    r"|[\d,]+ missing values are filled|the positive class is|the (\d+ )?classes\b|gaps are a level of their own"
-    r"|standardise scales sparse features|in CSV, "
-)
+# The note of an export that nobody reads here. All other notes become warnings.
+ROUTINE = re.compile(r"in CSV, ")
 
 
 def fit(X: Any, y: Any, keys: Mapping[str, Any], out: str | os.PathLike[str] | None, replace: bool) -> gossip.Model:
@@ -37,11 +31,9 @@ def fit(X: Any, y: Any, keys: Mapping[str, Any], out: str | os.PathLike[str] | N
         experiment = folder / "fit.yaml"
         if experiment.exists() and data.stem in experiment.read_text(encoding="utf-8", errors="replace"):
             experiment.unlink()  # of an earlier fit; the command refuses to replace any other
-        # Each of the usual eight nodes needs a row. A fit is the same on any graph.
-        few = {"graph": "path:2"} if len(y) < FEW_ROWS and not any(key.startswith(("method", "graph")) for key in keys) else {}
         given = with_places(flat(keys), words_in(y)) if is_sparse else flat(keys)
-        changes = as_options({"problem.test": None, **own, **few, **given})
-        words = ["new", str(data), "--purpose=predictions", f"--out={experiment}", f"--run-into={folder / 'run'}", *changes]
+        changes = as_options({**own, **given})
+        words = ["new", str(data), f"--out={experiment}", f"--run-into={folder / 'run'}", *changes]
         words += ["--replace"] if replace else []
         try:
             summary = json.loads(gossip._output(words, notes.append, stdin=subprocess.DEVNULL))

@@ -3,6 +3,7 @@
 mode: job
 replicas: 3
 experiment: |
+  purpose: paper
   problem:
     loss: logistic
     l2: 0.1

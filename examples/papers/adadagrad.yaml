@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # Batches that grow beside fixed ones, for forty rounds: gossip sweep examples/papers/adadagrad.yaml
 experiment:
+  purpose: paper
   problem: { loss: logistic, l2: 0.1, data: ../data/breast_cancer.csv, standardise: true, split: sorted }
   clients: { count: 8 }
   method: fedavg

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # Accuracy under attack, with and without training against it: gossip sweep examples/papers/adversarial.yaml
 experiment:
+  purpose: paper
   problem:
     data: ../data/breast_cancer.csv
     loss: logistic

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # Learned levels beside the core's short messages, all with about 4 bits a number (docs/methods/papers.md).
 experiment:
+  purpose: paper
   problem: { loss: softmax, data: ../data/digits.csv, scale: 16, l2: 0.05, batch: 16 }
   graph: ring:8
   method: { name: ad-psgd, step-size: 0.5, decay: 1 }

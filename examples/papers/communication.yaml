@@ -2,6 +2,7 @@
 # What a byte buys: Fashion-MNIST (Debian's dataset-fashion-mnist), 1920 gradients per node, every step size by the same search.
 # Unless its name says otherwise, each method sends as many bytes as 96 whole models per node. See docs/measurements.md.
 experiment:
+  purpose: paper
   problem:
     loss: torch
     data: /usr/share/datasets/fashion-mnist/train-images-idx3-ubyte.gz

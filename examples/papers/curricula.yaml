@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # Rows and clients in the order of their losses: gossip sweep examples/papers/curricula.yaml
 experiment:
+  purpose: paper
   problem: { loss: logistic, l2: 0.1, data: ../data/breast_cancer.csv, standardise: true, split: sorted }
   clients: { count: 8 }
   method: { name: fedavg, local: { steps: 5, step-size: 0.2 } }

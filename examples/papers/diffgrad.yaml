@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # Adam and diffGrad with equal gradients and bytes, each at its best step size.
 experiment:
+  purpose: paper
   problem: { loss: logistic, l2: 0.001, data: ../data/breast_cancer.csv, standardise: true, batch: 16 }
   clients: { count: 8 }
   method: fedavg

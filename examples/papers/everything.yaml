@@ -5,6 +5,7 @@
 #   gossip sweep examples/papers/everything.yaml
 #   gossip plot runs/everything --grid problem
 experiment:
+  purpose: paper
   problem: { loss: logistic, l2: 0.001, data: ../data/breast_cancer.csv, standardise: true, batch: 16 }
   clients: { count: 8 }
   method: fedavg

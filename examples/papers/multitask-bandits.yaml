@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # Eight tasks with 40 arms each. Their rewards have different weights on the same two of 16 features, f4 and f11.
 experiment:
+  purpose: paper
   problem: { loss: least-squares, data: arms.csv, client-column: task }
   graph: ring:8
   method: multitask-bandits

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # A network that knows the upper halves of digits learns the lower ones. How much does it forget? gossip sweep examples/papers/orthogonal.yaml
 experiment:
+  purpose: paper
   problem: { loss: torch, model: mlp, hidden: [100], data: ../data/digits.csv, columns: [33-64], scale: 16, test: 0.2, after: first-task.yaml }
   clients: { count: 4 }
   method: { name: fedavg, local: { steps: 5, step-size: 0.3, batch: 32 } }

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # Node 1 alone knows that the ten coefficients must have the length 30; a ball gives the same optimum here: gossip sweep examples/papers/quadrics.yaml
 experiment:
+  purpose: paper
   problem: { data: ../data/diabetes.csv, loss: least-squares, l2: 0.1, standardise: true, bias: true }
   local: { domain: { 1: { quadrics: sphere.csv } } }
   graph: ring:8

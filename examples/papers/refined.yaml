@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # refined-norms.csv has two columns of the metrics.csv of the linear run with step size 1 and record: { every: 1, measures: [gradient-norm] }.
 experiment:
+  purpose: paper
   problem: { loss: logistic, l2: 0.001, data: ../data/breast_cancer.csv, standardise: true, batch: 16 }
   clients: { count: 8 }
   method: { name: fedavg, local: { steps: 10 } }

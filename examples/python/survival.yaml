@@ -2,6 +2,7 @@
 # Eighteen hospitals estimate what shortens the lives of their lung-cancer patients, by Cox's model, whose loss PyTorch wrote to cox.pt (cox.py).
 # Each compares its patients with each other, and no row leaves it.
 name: survival
+purpose: paper
 problem:
   loss: torch
   module: cox.pt

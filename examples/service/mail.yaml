@@ -2,5 +2,4 @@
 # One learner that tells spam from ham on request. It needs no list of features, and no step size.
 problem:
   stream: { input: http, loss: logistic, labels: [ham, spam] }
-  bias: true
 method: sea-omd

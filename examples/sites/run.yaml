@@ -5,7 +5,5 @@ problem:
   data: tables          # for 'gossip run' on one machine; at sites, --data replaces it
   target: benign
   loss: logistic
-  standardise: true
-  bias: true
 graph: complete:3       # three sites
 method: newton          # the fit of the pooled table, with standard errors

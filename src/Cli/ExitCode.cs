@@ -19,6 +19,6 @@ internal static class ExitCode
     {
         StopReason.Diverged or StopReason.LostQuorum => Failed,
         StopReason.Interrupted => Interrupted,
-        _ => summary.Privacy?.Audit is { Holds: false } ? Failed : Done,
+        _ => summary.MissedGoal || summary.Privacy?.Audit is { Holds: false } ? Failed : Done,
     };
 }

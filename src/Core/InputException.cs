@@ -17,9 +17,6 @@ public sealed class InputException(string message) : Exception(ControlCharacters
     /// <summary>Whether a file has bytes that are no text in its encoding.</summary>
     internal bool IsOfEncoding { get; init; }
 
-    /// <summary>The key of a step size that has no default, if that is the mistake.</summary>
-    internal string? MissingStep { get; init; }
-
     /// <summary>The column of a table that the mistake is about; null for other mistakes.</summary>
     internal string? Column { get; private init; }
 

@@ -25,7 +25,7 @@ public static class Trainer
     /// <param name="options">The output folder and the receiver of progress.</param>
     /// <param name="stop">Cancels the run. With a folder, a checkpoint stays there for <c>gossip run --resume</c>.</param>
     /// <exception cref="InputException">The experiment or its data are wrong, or its runtime is a cluster.</exception>
-    /// <exception cref="RunFailedException">The run diverged, or a program of the user failed.</exception>
+    /// <exception cref="RunFailedException">The run diverged or missed its method's own goal, or a program of the user failed.</exception>
     /// <exception cref="OperationCanceledException"><paramref name="stop"/> was cancelled.</exception>
     public static TrainingResult Run(Experiment experiment, TrainingOptions? options = null, CancellationToken stop = default)
     {
@@ -49,6 +49,7 @@ public static class Trainer
         {
             StopReason.Interrupted => throw new OperationCanceledException(stop),
             StopReason.Diverged => throw new RunFailedException($"{experiment.Name}: {result.Summary.Outcome}"),
+            _ when result.Summary.MissedGoal => throw new RunFailedException($"{experiment.Name}: {result.Summary.Outcome}"),
             _ => result,
         };
     }

@@ -246,7 +246,7 @@ internal sealed class Incarnation : IDisposable
             Advises = !_plan.Options.WithParent,
             Secret = _plan.Security.Secret,
             Sites = Member?.Others,
-            Parsed = isInvited ? new() : null,
+            Parsed = isInvited ? new() : _plan.Experiment.Source.Survey.TakeParsed(),
             AdmitFiles = observer.Admit is { } admit ? tables => admit(needs.BeforeReading(tables)) : null,
             AdmitNodes = observer.Admit,
             Stop = _stop,

@@ -1,12 +1,15 @@
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Experiments;
 using Gossip.Experiments.Settings;
 using Gossip.Hosting;
 using Gossip.Runs.Building;
+using Gossip.Runs.Config;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Families.Graphs;
 using Gossip.Runs.Families.InCluster;
 using Gossip.Runs.Inputs;
+using Gossip.Runs.Resolving;
 using Gossip.Runs.Running;
 using Gossip.Runs.Stored;
 using Gossip.Runs.Support;
@@ -19,21 +22,26 @@ namespace Gossip.Sites;
 /// <summary>From an experiment file to an invitation, and from an invitation to the experiment of a site.</summary>
 internal static class Invitations
 {
-    /// <summary>Makes an invitation without reading any data, and refuses what its sites could not run.</summary>
+    /// <summary>Makes an invitation, and refuses what its sites could not run.</summary>
     /// <param name="path">The experiment file.</param>
     /// <param name="changes">Changes to the file.</param>
     /// <param name="seeds">The sites that the others contact first.</param>
+    /// <param name="sites">The number of sites; null where the file gives it.</param>
     /// <param name="authority">The file of the authority's certificate; null makes a secret.</param>
     public static (Invitation Invitation, Experiment Experiment) Make(
         string path,
         IEnumerable<Change> changes,
         IReadOnlyList<PeerAddress> seeds,
-        string? authority
+        string? authority,
+        int? sites = null
     )
     {
         string text = Experiment.TextOf(path, "an experiment file");
         Change[] all = [.. changes, ProcessPlan.ToCluster("gossip invite"), new("runtime.time", RuntimeSettings.Real, "gossip invite")];
-        Change[] own = [.. all, .. DataChanges(Document.Parse(text, path, all).Given, SiteNames.OwnTable, "gossip invite")];
+        Document given = Document.Parse(text, path, all);
+        Change[] own = [.. all, .. FromOwnRows(given, path), .. DataChanges(given.Given, SiteNames.OwnTable, "gossip invite")];
+        if (sites is { } count)
+            own = [.. own, .. ForSites(Document.Parse(text, path, own), path, count)];
         Experiment experiment = Experiment.Parse(text, path, own);
         Refuse(experiment);
         YamlMappingNode tree = Copy(Document.Parse(text, path, own).Given);
@@ -91,6 +99,35 @@ internal static class Invitations
             ? $"{name}"
             : throw InputException.At($"{place}: name", $"'{name}'", "a valid folder name, without slashes");
 
+    /// <summary>The keys that no site may choose by its own rows: the loss of the sender's table, and that sparse files keep their scale.</summary>
+    private static IEnumerable<Change> FromOwnRows(Document file, string path)
+    {
+        Givens given = new(file, path, Purpose.Of(file));
+        if (Purpose.Of(file).Value == Purposes.Paper || given.IsLive || given.IsNetwork)
+            yield break;
+        given.OfColumns = given.Open(ProblemDefaults.OfColumns(given));
+        if (given.Files is not null)
+            foreach (Default loss in ProblemDefaults.OfLoss(given))
+                yield return new(loss.Key, loss.Value, path);
+        bool isSparse = given.IsSparse || FileKind.OfName(given.Word("problem.data") ?? "") == FileKind.Libsvm;
+        if (isSparse && !given.Has("problem.standardise"))
+            yield return new("problem.standardise", "false", path);
+    }
+
+    /// <summary>The nodes of so many sites, for the method that the file has without them.</summary>
+    private static Change[] ForSites(Document file, string path, int sites)
+    {
+        const string Place = "--sites";
+        Givens given = new(file, path, Purpose.Of(file));
+        if (given.Has("graph") || given.Has("clients.count"))
+            throw InputException.At(Place, "a file that has its nodes", "no --sites, or no graph and no clients.count");
+        if (given.Method is { } named && MethodDefaults.IsServer(named))
+            return [new("clients.count", $"{sites}", Place)];
+        Change graph = new("graph", $"complete:{sites}", Place);
+        bool isFit = given is { Method: null, IsStream: false, IsNetwork: false, IsPrivate: false, IsForEstimates: false };
+        return isFit ? [graph, new("method.name", "lbfgs", Place)] : [graph];
+    }
+
     /// <summary>Each site's own table takes the place of the data, and of the keys that would divide them.</summary>
     private static IEnumerable<Change> DataChanges(YamlMappingNode tree, string data, string place)
     {
@@ -104,7 +141,7 @@ internal static class Invitations
         yield return new(
             stream is null ? "problem.data" : "problem.stream.file",
             YamlText.Flow(new YamlScalarNode(data)),
-            $"the table of {place}"
+            $"{SiteNames.PlaceOfOwnTable} {place}"
         );
         if (problem.Children.ContainsKey("split"))
             yield return new("problem.split", "null", place);
@@ -119,8 +156,12 @@ internal static class Invitations
             throw InputException.At(
                 experiment.Source.Name,
                 "no number of sites",
-                "a graph, such as complete:3, or clients.count for a method with a server"
+                "a graph, such as complete:3, clients.count for a method with a server, or --sites"
             );
+        string delta = experiment.Problem.Stream is null ? "problem.delta" : "problem.stream.delta";
+        bool isHuber = (experiment.Problem.Stream?.Loss ?? experiment.Problem.Loss) == "huber";
+        if (isHuber && experiment.Purpose != Purposes.Paper && !experiment.Source.Has(delta))
+            throw experiment.Refusal(delta, "a usual residual in the unit of the target, since no site has all targets");
         if (experiment.Nodes.Speed is not null && NodeCount.GraphOf(experiment) is { } graph)
             _ = SimulatedMachines.Speeds(experiment, graph);
         if (experiment.Profile.IsOnGraph && experiment.Rates.Plan is null)

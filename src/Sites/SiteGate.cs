@@ -26,6 +26,8 @@ internal sealed class SiteGate(ProcessPlan plan) : IGate
     private Entry? _last;
     private bool _isDescribed;
 
+    public int LeastRows => plan.Options.Guards.Least;
+
     public void Check(bool hasToldRows, ReadOptions reading)
     {
         _isDescribed = false;

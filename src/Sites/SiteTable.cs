@@ -7,6 +7,7 @@ using Gossip.Data.Tables;
 using Gossip.Experiments;
 using Gossip.Hosting.Members;
 using Gossip.Objectives;
+using Gossip.Objectives.Models;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Building;
 using Gossip.Runs.Families.Fits;
@@ -65,7 +66,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
                 Sites = new Dictionary<string, string> { [data] = name },
             }
             : null;
-        options = options with { Table = options.Table with { Formula = formula }, Guards = guards };
+        options = options with { Table = options.Table with { Formula = formula, LeastAtSite = guards.Least }, Guards = guards };
         RawData file = SiteProblem.Read(options, data, reading);
         SiteColumns columns = SiteColumns.Of(file, options.Table);
         if (guards.CheckColumns(WithSources(columns, file, options.Table), data) is { } forbidden)
@@ -76,7 +77,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         options = options with { Table = SiteColumns.Agreed([columns], options.Table) };
         TableSet read = NodeRows.Read(options, data, reading);
         // Ids are sought in all rows, so that an invitation cannot thin them out by holding most rows out.
-        if (guards.CheckIds(ColumnTally.Of(read.Tables[0], read.Categories, options), data) is { } ids)
+        if (guards.CheckIds(WithRareTexts(options, data, read, reading), data) is { } ids)
             return Refused(ids);
         string batchKey = experiment.Profile.Local?.Batch is null ? "problem.batch" : "method.local.batch";
         if (!experiment.Profile.IsFit && options.Batch < guards.Least)
@@ -136,6 +137,16 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
                 .Of(terms, new Dictionary<string, IReadOnlyList<string>>(), options)
                 .Take(terms.Width)
                 .Where(term => !read.Tables[0].Columns.Contains(term.Name));
+    }
+
+    /// <summary>The columns of which some level would leave the site, with all their texts. Only the rare ones show that others are ids.</summary>
+    private static IEnumerable<ColumnTally> WithRareTexts(ProblemOptions options, string data, TableSet read, ReadOptions? reading)
+    {
+        if (!options.Table.PoolsRareTexts)
+            return ColumnTally.Of(read.Tables[0], read.Categories, options);
+        TableSet all = NodeRows.Read(options with { Table = options.Table with { LeastAtSite = 1 } }, data, reading);
+        IEnumerable<string> silent = all.Categories.Keys.Where(name => read.Categories.GetValueOrDefault(name) is null or [FeatureMap.Gap]);
+        return ColumnTally.Of(all.Tables[0], all.Categories, options).ExceptBy(silent, column => column.Name);
     }
 
     /// <summary>What leaves a site with the sums of its columns, for its log.</summary>

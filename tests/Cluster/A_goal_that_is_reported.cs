@@ -259,7 +259,7 @@ public sealed class A_goal_that_is_reported : IDisposable
             {{further}}
             """
         );
-        Experiment experiment = Experiment.Parse(text, Path.Combine(_folder, "run.yaml"));
+        Experiment experiment = Experiment.Parse(Paper.Of(text), Path.Combine(_folder, "run.yaml"));
         string folder = Path.Combine(_folder, "out");
         if (Directory.Exists(folder))
             Directory.Delete(folder, recursive: true);

@@ -17,7 +17,7 @@ public sealed class A_late_joiner
                 edge-rates: { local-steps: 2 }
                 cluster: { min-time-scale: 0.02 }
                 """;
-            Experiment experiment = Experiment.Parse(keys, Path.Combine(world.Folder, "late.yaml"));
+            Experiment experiment = Experiment.Parse(Paper.Of(keys), Path.Combine(world.Folder, "late.yaml"));
             (await SeenBy("first", 0, 1)).ShouldBe(1, 1e-3);
 
             // Had its start counted, all would be at 2/3.
@@ -51,7 +51,7 @@ public sealed class A_late_joiner
                 stop: { time: 20 }
                 cluster: { wait-to-start: 5, wait-for-return: 100000 }
                 """;
-            Experiment experiment = Experiment.Parse(Keys, Path.Combine(world.Folder, "late.yaml"));
+            Experiment experiment = Experiment.Parse(Paper.Of(Keys), Path.Combine(world.Folder, "late.yaml"));
 
             await world.ShouldAllEndWithout("node 2", Start(0), Start(1));
 

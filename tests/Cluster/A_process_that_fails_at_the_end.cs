@@ -27,7 +27,7 @@ public sealed class A_process_that_fails_at_the_end : IDisposable
             case "$*" in *"--name p1 "*) echo 'error: the disk is gone' >&2; exit 3 ;; esac
             """;
         string yaml = $"problem: {{ loss: least-squares, data: shards, l2: 4 }}\ngraph: complete:8\nmethod: {method}\nstop: {{ time: 20 }}";
-        Experiment experiment = Experiment.Parse(yaml, _lab["run.yaml"], ["runtime={ kind: cluster, time: real, processes: 2 }"]);
+        Experiment experiment = Experiment.Parse(Paper.Of(yaml), _lab["run.yaml"], ["runtime={ kind: cluster, time: real, processes: 2 }"]);
         ConcurrentQueue<string> told = [];
         ClusterLaunch launch = new() { Command = ["sh", "-c", Wrapper, "sh", .. Execution.OwnCommand()], Told = told.Enqueue };
 

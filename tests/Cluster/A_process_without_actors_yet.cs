@@ -20,7 +20,7 @@ public sealed class A_process_without_actors_yet : IDisposable
     public async Task Reports_that_it_has_not_joined(string layout)
     {
         string yaml = $"problem: {{ loss: least-squares, data: shards, l2: 4 }}\nmethod: fedavg\n{layout}\nstop: {{ time: 5 }}";
-        LiveFederation all = NodeSetup.Of(Experiment.Parse(yaml, _lab["run.yaml"]), "0", "test").Federated!;
+        LiveFederation all = NodeSetup.Of(Experiment.Parse(Paper.Of(yaml), _lab["run.yaml"]), "0", "test").Federated!;
         HostOptions options = new() { Name = "returning", Nodes = [0] };
         await using ProcessHost host = all.Federation.Graph is null
             ? new FederatedHost(all, [0], options, recording: null)

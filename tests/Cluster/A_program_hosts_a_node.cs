@@ -590,7 +590,7 @@ public sealed class A_program_hosts_a_node : IDisposable
         return _world?.Await(all) ?? all.WaitAsync(Effort.Patience(20), Never);
     }
 
-    private Experiment Parse(string text) => Experiment.Parse(text, _lab["own.yaml"]);
+    private Experiment Parse(string text) => Experiment.Parse(Paper.Of(text), _lab["own.yaml"]);
 
     private void Until(Func<bool> holds) => Wait.Until(holds, 20, () => string.Join('\n', _notices));
 

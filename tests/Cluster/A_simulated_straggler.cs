@@ -125,7 +125,7 @@ public sealed class A_simulated_straggler : IDisposable
             method: {{method}}
             nodes: { speed: [1, 0.2] }
             """;
-        using GossipSetup setup = GossipSetup.Of(Experiment.Parse(text, _lab["simulated.yaml"], [timing]));
+        using GossipSetup setup = GossipSetup.Of(Experiment.Parse(Paper.Of(text), _lab["simulated.yaml"], [timing]));
         using IRuntime run = setup.Runtime();
         run.Advance(Time);
         return (run.State.GradientsOf(0) / Time, run.State.GradientsOf(1) / Time);

@@ -293,7 +293,7 @@ public sealed class A_sum_that_waits
     {
         string text = $"problem: {{ loss: logistic, data: tables, l2: 0.1 }}\ngraph: ring:4\nruntime: cluster\n{keys}";
 
-        AbsenceRules.PolicyOf(Experiment.Parse(text, "job.yaml"), Enum.Parse<ClusterKind>(kind)).SumsWait.ShouldBe(waits);
+        AbsenceRules.PolicyOf(Experiment.Parse(Paper.Of(text), "job.yaml"), Enum.Parse<ClusterKind>(kind)).SumsWait.ShouldBe(waits);
     }
 
     private static string[] KeysOf(string method) =>

@@ -49,7 +49,7 @@ public sealed class Absences_in_a_simulation
             let end = each.Start + each.Accident.Seconds
             select FormattableString.Invariant($"{each.Accident.Victim},{each.Start / UnitSeconds},{end / UnitSeconds}");
         lab.Write("trace.csv", string.Join('\n', ["node,start,end", "0,0,0", .. rows]));
-        Experiment experiment = Experiment.Parse(s_keys + "nodes: { downtime: { file: trace.csv } }", lab["run.yaml"], [$"seed={seed}"]);
+        Experiment experiment = Experiment.Parse(Paper.Of(s_keys + "nodes: { downtime: { file: trace.csv } }"), lab["run.yaml"], [$"seed={seed}"]);
         return UnitSeconds * Trainer.Run(experiment, stop: TestContext.Current.CancellationToken).Summary.SimulatedTime!.Value;
     }
 
@@ -60,7 +60,7 @@ public sealed class Absences_in_a_simulation
         await World.With(seed, async world =>
         {
             string pace = FormattableString.Invariant($"cluster: {{ time-scale: {UnitSeconds}, min-time-scale: {UnitSeconds} }}");
-            Experiment experiment = Experiment.Parse(s_keys + pace, Path.Combine(world.Folder, "job.yaml"));
+            Experiment experiment = Experiment.Parse(Paper.Of(s_keys + pace), Path.Combine(world.Folder, "job.yaml"));
             string seeds = string.Join(',', Enumerable.Range(0, Nodes).Select(node => world.AddressOf($"p{node}")));
             Process[] all = [.. Enumerable.Range(0, Nodes).Select(Start)];
             await world.Until(() => all[0].Time is not null);

@@ -63,7 +63,7 @@ public sealed class Changes_of_a_pool
 
     private static Process Start(World world, Parabola[] objectives, int host, params string[] changes) =>
         world.Start(
-            Experiment.Parse(Job, "job.yaml", changes),
+            Experiment.Parse(Paper.Of(Job), "job.yaml", changes),
             new()
             {
                 Name = $"p{host}",

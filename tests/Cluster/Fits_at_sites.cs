@@ -215,7 +215,7 @@ public class Fits_at_sites
     public void On_processes_in_virtual_time_have_the_bits_of_one_thread()
     {
         using ThreeSites sites = new(apart: false);
-        File.WriteAllText(sites["run.yaml"], Newton);
+        Paper.Write(sites["run.yaml"], Newton);
 
         Running[] runs =
         [

@@ -262,7 +262,7 @@ public sealed class No_machine_stops_the_run
                 rounds.Add(world.Now);
                 return 1e-4;
             };
-            Experiment experiment = Experiment.Parse(Keys, "learners.yaml");
+            Experiment experiment = Experiment.Parse(Paper.Of(Keys), "learners.yaml");
             Process[] all = [.. Enumerable.Range(0, 4).Select(p => world.Node(experiment, $"p{p}", $"{p}", checkpoint: "kept"))];
             await world.Until(() => rounds.Count > 200);
             (int victim, int before) = (1 + world.Random.Next(3), rounds.Count);

@@ -23,7 +23,7 @@ public sealed class Peers_on_a_cluster
     public void Learn_with_several_nodes_in_a_process_and_save_their_mean()
     {
         using ThreeSites sites = new(apart: false);
-        File.WriteAllText(sites["run.yaml"], Peers);
+        Paper.Write(sites["run.yaml"], Peers);
 
         Running run = sites.Start(
             "cluster",

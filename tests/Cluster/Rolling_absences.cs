@@ -99,7 +99,7 @@ public sealed class Rolling_absences(ITestOutputHelper output)
             stop: { gradient-norm: {{GradientNorm:0.0e0}}, time: 100000 }
             """
         );
-        Experiment experiment = Experiment.Parse(text, "job.yaml");
+        Experiment experiment = Experiment.Parse(Paper.Of(text), "job.yaml");
         string seeds = string.Join(',', Enumerable.Range(0, machines).Select(p => world.AddressOf($"p{p}")));
         Process[] all = [.. Enumerable.Range(0, machines).Select(StartAt)];
         Turns turns = new(world, all)

@@ -27,7 +27,7 @@ public class Sites_under_accidents
     public Task End_with_the_model_of_the_pooled_rows(string method) => World.Each(40, async world =>
         {
             Study sites = new(world);
-            File.WriteAllText(sites["pooled.yaml"], Problem + "graph: complete:3\nmethod: newton\n");
+            Paper.Write(sites["pooled.yaml"], Problem + "graph: complete:3\nmethod: newton\n");
             sites.Run("run pooled.yaml --out pooled");
             sites.Invite(Problem + Pace + method);
             Process[] all = sites.JoinAll();

@@ -240,7 +240,7 @@ public class Sites_with_their_own_tables
     public Task As_nodes_need_no_sums_or_constants_and_hand_out_their_model() => World.Each(10, async world =>
         {
             Study sites = new(world);
-            File.WriteAllText(sites["run.yaml"], Logistic + "graph: complete:3\nstop: { time: 1.0e6 }\n");
+            Paper.Write(sites["run.yaml"], Logistic + "graph: complete:3\nstop: { time: 1.0e6 }\n");
             Process[] nodes =
             [
                 .. SiteFolders.Names.Select(

@@ -73,7 +73,7 @@ public sealed class The_table_of_absences
         }
     }
 
-    private static Experiment Read(string keys) => Experiment.Parse(keys + "\nruntime: cluster", "absences.yaml");
+    private static Experiment Read(string keys) => Experiment.Parse(Paper.Of(keys + "\nruntime: cluster"), "absences.yaml");
 
     private static string CellOf(Experiment experiment, ClusterKind kind)
     {

@@ -194,7 +194,7 @@ public sealed class Runs_begin_and_end : IDisposable
 
     private string Write(string file, string text)
     {
-        File.WriteAllText(Path.Combine(_folder, file), text);
+        Paper.Write(Path.Combine(_folder, file), text);
         return Path.Combine(_folder, file);
     }
 

@@ -16,7 +16,7 @@ public sealed class An_invitation : IDisposable
 
     public An_invitation()
     {
-        File.WriteAllText(_shell["run.yaml"], "problem: { data: absent.csv, loss: logistic, l2: 0.1 }\ngraph: net.edges\n");
+        Paper.Write(_shell["run.yaml"], "problem: { data: absent.csv, loss: logistic, l2: 0.1 }\ngraph: net.edges\n");
         File.WriteAllText(_shell["net.edges"], "bern graz\ngraz oslo\n");
         File.WriteAllText(_shell["own.csv"], Table);
     }
@@ -111,7 +111,7 @@ public sealed class An_invitation : IDisposable
     public void Of_the_live_learner_shows_the_sums_that_its_steps_need(string file, string rows, string keys, string line)
     {
         string problem = $"problem: {{ stream: {{ file: tables, loss: {keys} }}";
-        File.WriteAllText(_shell["run.yaml"], $"{problem}\nmethod: {{ name: sea-omd, schedule: asynchronous }}\ngraph: ring:3\n");
+        Paper.Write(_shell["run.yaml"], $"{problem}\nmethod: {{ name: sea-omd, schedule: asynchronous }}\ngraph: ring:3\n");
         File.WriteAllText(_shell[file], rows);
         Invite();
 
@@ -180,7 +180,7 @@ public sealed class An_invitation : IDisposable
     public void Needs_consent_where_its_code_is_loaded_or_started(string experiment, string code)
     {
         File.WriteAllText(_shell["code.cs"], "no C#");
-        File.WriteAllText(_shell["run.yaml"], $"{experiment}\ngraph: ring:3\n");
+        Paper.Write(_shell["run.yaml"], $"{experiment}\ngraph: ring:3\n");
 
         Finished refused = Consent.Withheld("consent", () => _shell.Inside("run", "run.yaml"));
 
@@ -193,7 +193,7 @@ public sealed class An_invitation : IDisposable
     {
         const string Network = "problem: { data: own.csv, drop: ward, loss: torch, module: net.pt }\nmethod: ad-psgd\nstop: { time: 1 }\n";
         File.WriteAllText(_shell["net.pt"], "no TorchScript, so loading it would give another message");
-        File.WriteAllText(_shell["run.yaml"], Network + "graph: ring:3\n");
+        Paper.Write(_shell["run.yaml"], Network + "graph: ring:3\n");
         Invite();
 
         _shell.ShouldRefuse("net.pt), expected --allow-programs", _shell.Inside, "join", "run.gossip", "--data", "own.csv", "--dry-run");

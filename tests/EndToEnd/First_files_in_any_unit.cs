@@ -66,7 +66,7 @@ public sealed class First_files_in_any_unit : IDisposable
     {
         File.WriteAllLines(_shell["rows.csv"], Draw("poisson", seed: 1, unit: 1).Select(row => row.Line).Prepend("a,b,c,y"));
         string[] command = ["new", "rows.csv", "--network=server:8", "--set=problem.loss=poisson"];
-        _shell.ShouldRefuse("ring:8 without --method, or your own step size by --set method.local.step-size", _shell.Inside, command);
+        _shell.ShouldRefuse("method.local.step-size", _shell.Inside, command);
         Succeed([.. command, "--set=method.local.step-size=0.01"]);
     }
 

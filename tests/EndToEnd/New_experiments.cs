@@ -26,7 +26,7 @@ public sealed class New_experiments : IDisposable
         string text = _shell.Read("first.yaml");
         text.ShouldContain($"loss: {loss}");
         text.ShouldContain("drop: [name]");
-        text.ShouldContain(network.StartsWith("server", StringComparison.Ordinal) ? "missing: mean" : "missing: drop");
+        text.ShouldContain("missing: mean");
         text.Split('\n').ShouldAllBe(line => line.Length < 140);
         Finished run = _shell.Inside("run", "first.yaml", "--set", "problem.test=0.2");
         run.Code.ShouldBe(0, run.Error);
@@ -34,25 +34,23 @@ public sealed class New_experiments : IDisposable
     }
 
     [Theory]
-    [InlineData("{0},25", "has another decimal mark", "another decimal mark")]
-    [InlineData("person {0}", "has too many different texts", "problem.categories: 200")]
-    [InlineData("{0}", "counts the rows", null)]
-    [InlineData("", "is empty", null)]
-    [InlineData("{0:0.5;;unknown}", "has texts among its numbers", "found 'unknown'")]
-    public void Say_why_a_column_is_dropped(string cell, string reason, string? refusal)
+    [InlineData("person {0}", null)]
+    [InlineData("", null)]
+    [InlineData("{0},25", "another decimal mark")]
+    [InlineData("{0:0.5;;unknown}", "line 2: found 'unknown'")]
+    public void Leave_out_a_column_that_says_nothing_and_refuse_a_spoilt_one(string cell, string? refusal)
     {
         IEnumerable<string> rows = Enumerable
             .Range(0, 200)
             .Select(k => $"{k * 7 % 50}.5;{string.Format(System.Globalization.CultureInfo.InvariantCulture, cell, k)};{k % 13}.25\n");
         _shell.Write("rows.csv", "a;b;y\n" + string.Concat(rows));
-        _shell.Inside("new", "rows.csv").Code.ShouldBe(0);
-        _shell.Read("rows.yaml").ShouldMatch($@"drop: \[b\] +# b {reason}");
-        if (refusal is null)
+        if (refusal is not null)
+        {
+            _shell.ShouldRefuse(refusal, _shell.Inside, "new", "rows.csv");
             return;
-        _shell.Write("all.yaml", "problem: { loss: least-squares, data: rows.csv, l2: 1 }\ngraph: ring:4\n");
-        Finished run = _shell.Inside("run", "all.yaml");
-        run.Code.ShouldBe(2);
-        run.Error.ShouldContain(refusal);
+        }
+        _shell.Inside("new", "rows.csv").Code.ShouldBe(0);
+        _shell.Read("rows.yaml").ShouldContain("problem.drop: [b]");
     }
 
     [Fact]
@@ -74,10 +72,10 @@ public sealed class New_experiments : IDisposable
     }
 
     [FullFact]
-    public void Ask_on_a_terminal_for_the_purpose_and_what_whole_numbers_are()
+    public void Ask_on_a_terminal_what_whole_numbers_are()
     {
         _shell.Write("rows.csv", Counts);
-        string line = $"printf 'predictions\\ncounts\\n' | {Python.With("pty")} -c 'import pty, sys; pty.spawn(sys.argv[1:])' \"$@\"";
+        string line = $"printf 'counts\\n' | {Python.With("pty")} -c 'import pty, sys; pty.spawn(sys.argv[1:])' \"$@\"";
 
         using System.Diagnostics.Process process = _shell.StartIn(
             line,
@@ -93,7 +91,6 @@ public sealed class New_experiments : IDisposable
 
         Shell.Wait(process).Out.ShouldContain("classes or amounts or counts?");
         _shell.Read("rows.yaml").ShouldContain("loss: poisson");
-        _shell.Read("rows.yaml").ShouldContain("\n  test: 0.2");
     }
 
     [Fact]
@@ -105,7 +102,7 @@ public sealed class New_experiments : IDisposable
     }
 
     [Theory]
-    [InlineData("digits.csv", "softmax")]
+    [InlineData("diabetes.csv", "least-squares")]
     [InlineData("breast_cancer.csv", "logistic")]
     public void Know_the_loss_by_the_labels(string file, string loss)
     {

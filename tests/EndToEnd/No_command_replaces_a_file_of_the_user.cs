@@ -41,7 +41,7 @@ public sealed class No_command_replaces_a_file_of_the_user : IDisposable
     public No_command_replaces_a_file_of_the_user()
     {
         File.WriteAllText(_shell["rows.csv"], "x,y\n1,0\n2,1\n3,0\n4,1\n");
-        File.WriteAllText(_shell["run.yaml"], "problem: { data: rows.csv, loss: logistic, l2: 0.1 }\ngraph: path:2\nstop: { time: 2 }\n");
+        Paper.Write(_shell["run.yaml"], "problem: { data: rows.csv, loss: logistic, l2: 0.1 }\ngraph: path:2\nstop: { time: 2 }\n");
         _shell.Inside("run", "run.yaml", "--out", "run").Code.ShouldBe(0);
     }
 
@@ -140,7 +140,7 @@ public sealed class No_command_replaces_a_file_of_the_user : IDisposable
     [InlineData("results.csv", "sweep", "sweep.yaml"), InlineData("model.json", "export", "--results", "run")]
     public void In_an_output_folder(string file, params string[] command)
     {
-        File.WriteAllText(_shell["sweep.yaml"], "experiment: run.yaml\nseeds: 2\n");
+        Paper.Write(_shell["sweep.yaml"], "experiment: run.yaml\nseeds: 2\n");
         Directory.CreateDirectory(_shell["ours"]);
         File.WriteAllText(_shell[$"ours/{file}"], Own);
 

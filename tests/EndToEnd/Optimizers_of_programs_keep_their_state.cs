@@ -82,7 +82,7 @@ public sealed class Optimizers_of_programs_keep_their_state : IDisposable
             method: { name: fedavg, local: { steps: 3, optimizer: program, state: {{state}} } }
             stop: { rounds: 4 }
             """;
-        File.WriteAllText(_shell["e.yaml"], experiment);
+        Paper.Write(_shell["e.yaml"], experiment);
         return _shell.Inside("run", "e.yaml", "--json");
     }
 }

@@ -115,7 +115,7 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
         DigestOf(moved).ShouldBe(DigestOf(here));
         DigestOf(more).ShouldNotBe(DigestOf(here));
 
-        Experiment Of(string plugins) => Experiment.Parse($"plugins: {plugins}\n{Lazy}", _shell["digest.yaml"]);
+        Experiment Of(string plugins) => Experiment.Parse(Paper.Of($"plugins: {plugins}\n{Lazy}"), _shell["digest.yaml"]);
 
         static byte[] DigestOf(Experiment experiment)
         {
@@ -240,7 +240,7 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
 
     private string Digest(string experiment)
     {
-        using Setup setup = Setup.Of(Experiment.Parse(experiment, _shell["run.yaml"]));
+        using Setup setup = Setup.Of(Experiment.Parse(Paper.Of(experiment), _shell["run.yaml"]));
         using Runnable run = setup.Begin();
         run.Advance(20);
         return run.Digest;

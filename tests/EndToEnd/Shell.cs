@@ -20,7 +20,7 @@ public sealed class Shell : IDisposable
     public string Write(string file, string text)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(this[file])!);
-        File.WriteAllText(this[file], text);
+        Paper.Write(this[file], text);
         return file;
     }
 

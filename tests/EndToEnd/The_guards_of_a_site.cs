@@ -16,7 +16,7 @@ public sealed class The_guards_of_a_site : IDisposable
     public The_guards_of_a_site()
     {
         _seed.Start();
-        File.WriteAllText(_shell["run.yaml"], "problem: { data: absent.csv, target: y, loss: logistic }\ngraph: ring:3\nmethod: newton\n");
+        Paper.Write(_shell["run.yaml"], "problem: { data: absent.csv, target: y, loss: logistic }\ngraph: ring:3\nmethod: newton\n");
     }
 
     public void Dispose()
@@ -58,7 +58,7 @@ public sealed class The_guards_of_a_site : IDisposable
     public void Show_that_a_recorded_least_accuracy_is_not_masked()
     {
         const string Line = "this site's own accuracy";
-        File.WriteAllText(_shell["run.yaml"], "problem: { data: absent.csv, target: y, loss: logistic }\nmethod: fedavg\n");
+        Paper.Write(_shell["run.yaml"], "problem: { data: absent.csv, target: y, loss: logistic }\nmethod: fedavg\n");
         WriteTable(40, row => $"{row % 2}");
         string[] masked = ["clients.count=3", "exchange.secure=true", "stop.time=10"];
 
@@ -246,7 +246,7 @@ public sealed class The_guards_of_a_site : IDisposable
     [Fact]
     public void Count_the_values_by_class_in_a_sparse_file()
     {
-        File.WriteAllText(_shell["run.yaml"], "problem: { data: absent.svm, loss: logistic }\ngraph: ring:3\nmethod: lbfgs\n");
+        Paper.Write(_shell["run.yaml"], "problem: { data: absent.svm, loss: logistic }\ngraph: ring:3\nmethod: lbfgs\n");
         Invite();
         IEnumerable<string> rows = Enumerable
             .Range(0, 40)

@@ -18,7 +18,7 @@ public sealed class A_large_graph : IDisposable
         File.WriteAllLines(_folder["nodes.csv"], ["a,c", .. Enumerable.Range(0, nodes).Select(node => $"1,{node % 7}")]);
         string text = $"problem: {{ data: nodes.csv, loss: quadratic }}\ngraph: ring:{nodes}\nmethod: gossip\nstop: {{ time: 1 }}";
 
-        Summary summary = Runner.Run(Experiment.Parse(text, _folder["run.yaml"]), new() { Folder = _folder["out"] }).Summary;
+        Summary summary = Runner.Run(Experiment.Parse(Paper.Of(text), _folder["run.yaml"]), new() { Folder = _folder["out"] }).Summary;
 
         summary.ForecastRate.HasValue.ShouldBe(isPredicted);
     }
@@ -29,7 +29,7 @@ public sealed class A_large_graph : IDisposable
     {
         File.WriteAllLines(_folder["nodes.csv"], ["a,c", .. Enumerable.Range(0, 1 << 15).Select(node => $"1,{node % 7}")]);
         const string Text = "problem: { data: nodes.csv, loss: quadratic }\ngraph: hypercube:15\nstop: { time: 2 }";
-        Experiment experiment = Experiment.Parse(Text, _folder["run.yaml"]);
+        Experiment experiment = Experiment.Parse(Paper.Of(Text), _folder["run.yaml"]);
         RunFolder folder = new(Directory.CreateDirectory(_folder["out"]).FullName);
         using Setup setup = Setup.Of(experiment, new() { Predicts = false });
         using Session session = new(setup, end: 1);

@@ -184,7 +184,7 @@ public sealed class A_mean_of_latest_models : IDisposable
 
     [Fact]
     public void Is_what_a_first_experiment_takes() =>
-        new Inspection.FirstExperiment("rows.csv", "y", $"{FirstMethod.Server}4", 10) { Method = "async-fedavg" }
+        new Inspection.FirstExperiment("rows.csv", "y", $"server:4", 10) { Method = "async-fedavg" }
             .Text(_bench["new.yaml"], new())
             .ShouldMatch("(?s)weights: samples.*combine: latest-models");
 

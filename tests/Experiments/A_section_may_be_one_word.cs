@@ -47,7 +47,7 @@ public sealed class A_section_may_be_one_word
         Read(Base + "replay-events: e.csv").Stop.ShouldBe(new(null, null));
     }
 
-    private static Experiment Read(string yaml, params string[] changes) => Experiment.Parse(yaml, "test.yaml", changes);
+    private static Experiment Read(string yaml, params string[] changes) => Experiment.Parse(Paper.Of(yaml), "test.yaml", changes);
 
     private static SortedDictionary<string, string> Values(string yaml, params string[] changes) => Read(yaml, changes).Source.Values();
 }

@@ -18,12 +18,12 @@ internal sealed class Bench(string experiment) : IDisposable
     public void Write(string file, string text)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(this[file])!);
-        File.WriteAllText(this[file], text);
+        Paper.Write(this[file], text);
     }
 
     public void Write(string file, IEnumerable<double[]> rows) => Write(file, string.Join('\n', rows.Select(row => string.Join(',', row.Select(cell => Key.Text(cell))))));
 
-    public Experiment Read(params string[] changes) => Experiment.Parse(experiment, this["run.yaml"], changes);
+    public Experiment Read(params string[] changes) => Experiment.Parse(Paper.Of(experiment), this["run.yaml"], changes);
 
     /// <summary>Runs into the folder out.</summary>
     public Summary Run(params string[] changes) => Runner.Run(Read(changes), new() { Folder = this["out"], Predicts = false }).Summary;

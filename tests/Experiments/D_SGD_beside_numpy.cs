@@ -70,9 +70,9 @@ public sealed class D_SGD_beside_numpy : IDisposable
     {
         Summary alone = Run();
         const string Swept = "experiment: run.yaml\nmeasure: node-accuracy-mean\nseeds: 1";
-        File.WriteAllText(_temp["run.yaml"], Text);
+        Paper.Write(_temp["run.yaml"], Text);
 
-        SweepRunner.Run(Sweep.Parse(Swept, _temp["sweep.yaml"], ["record.measures=[]"]), new() { Folder = _temp["swept"] });
+        SweepRunner.Run(Sweep.Parse(Paper.Of(Swept), _temp["sweep.yaml"], ["record.measures=[]"]), new() { Folder = _temp["swept"] });
 
         string[][] lines = [.. File.ReadLines(_temp["swept/results.csv"]).Select(line => line.Split(','))];
         foreach (string column in (string[])["node_accuracy_mean", "node_accuracy_median", "node_accuracy_worst"])
@@ -150,5 +150,5 @@ public sealed class D_SGD_beside_numpy : IDisposable
         SweepRunner.Run(Sweep.Read(Repository.PathOf($"examples/{name}.yaml"), changes), new() { Folder = _temp["out"] });
 
     private Summary Run(params string[] changes) =>
-        Runner.Run(Experiment.Parse(Text, _temp["run.yaml"], changes), new() { Folder = _temp["out"], Predicts = false }).Summary;
+        Runner.Run(Experiment.Parse(Paper.Of(Text), _temp["run.yaml"], changes), new() { Folder = _temp["out"], Predicts = false }).Summary;
 }

@@ -74,12 +74,12 @@ public sealed class Defaults_never_diverge
     {
         using TempFolder temp = new();
         List<string> notices = [];
-        RunResult result = Runner.Run(Experiment.Parse($$"""
+        RunResult result = Runner.Run(Experiment.Parse(Paper.Of($$"""
             problem: { loss: least-squares, l2: 0.01, data: '{{Repository.PathOf("examples/data/breast_cancer.csv")}}', standardise: true, bias: true }
             clients: 50
             method: { name: async-fedavg, server: {{server}} }
             stop: { time: 100 }
-            """, temp["run.yaml"]), new() { Folder = temp["out"], Notice = notices.Add, Predicts = false });
+            """), temp["run.yaml"]), new() { Folder = temp["out"], Notice = notices.Add, Predicts = false });
         (result.Points[^1]["loss"] > result.Points[0]["loss"] / 2).ShouldBe(isWorse);
         notices.Exists(line => line.EndsWith("a smaller step size may help", StringComparison.Ordinal)).ShouldBe(isWorse);
     }
@@ -97,7 +97,7 @@ public sealed class Defaults_never_diverge
     {
         using TempFolder temp = new();
         string problem = seed == 0 ? $"loss: least-squares, l2: 0.1, data: '{Repository.PathOf("examples/data/diabetes.csv")}', standardise: true, bias: true" : Problem(new(seed), temp, 4, needsMu: true);
-        using Setup setup = Setup.Of(Experiment.Parse($"problem: {{ {problem} }}\n{method}\nstop: {{ time: {(seed == 0 ? 2 * time : time)} }}", temp["run.yaml"]), new() { Predicts = false });
+        using Setup setup = Setup.Of(Experiment.Parse(Paper.Of($"problem: {{ {problem} }}\n{method}\nstop: {{ time: {(seed == 0 ? 2 * time : time)} }}"), temp["run.yaml"]), new() { Predicts = false });
         using Session run = new(setup);
         return run.Run(TestContext.Current.CancellationToken);
     }, Effort.Of(4, 60)).ShouldBeEmpty();
@@ -111,7 +111,7 @@ public sealed class Defaults_never_diverge
         using TempFolder temp = new();
         double[] a = [.. Enumerable.Range(0, 400).Select(r => r == 7 ? 14.0 : 1)];
         File.WriteAllText(temp["rows.csv"], "a,y\n" + string.Concat(a.Select(value => FormattableString.Invariant($"{value},0\n"))));
-        FederatedSetup setup = FederatedSetup.Of(Experiment.Parse("problem: { data: rows.csv, loss: least-squares }\nclients: 1\nmethod: { name: fedavg, local: { correction: fedspeed, batch: 1 } }", temp["run.yaml"]));
+        FederatedSetup setup = FederatedSetup.Of(Experiment.Parse(Paper.Of("problem: { data: rows.csv, loss: least-squares }\nclients: 1\nmethod: { name: fedavg, local: { correction: fedspeed, batch: 1 } }"), temp["run.yaml"]));
         double scale = setup.Problem.L / a.Average(value => value * value), most = 2 * a.Average(Steep) / a.Average(value => Steep(value) * Steep(value));
         setup.Federation.Method.Local.Rate.ShouldBeInRange(most / 4, most);
 
@@ -156,7 +156,7 @@ public sealed class Defaults_never_diverge
         using Session run = new(setup);
         return run.Run(TestContext.Current.CancellationToken);
 
-        GossipSetup Read(params string[] changes) => GossipSetup.Of(Experiment.Parse(text, temp["run.yaml"], changes), new() { Predicts = false });
+        GossipSetup Read(params string[] changes) => GossipSetup.Of(Experiment.Parse(Paper.Of(text), temp["run.yaml"], changes), new() { Predicts = false });
     }
 
     private static StopReason WithServer(string method, int seed)
@@ -172,7 +172,7 @@ public sealed class Defaults_never_diverge
             (servers, optimizer, corrections) = (["plain"], optimizer.Split(',')[0], [.. corrections.Where(each => each != "fedspeed")]);
         string[] times = ["F0", "F80", "F95", $"[{string.Join(", ", Enumerable.Range(0, clients).Select(_ => Text(Math.Pow(10, -1.5 * draw.NextDouble()))))}]"];
         string[] laws = ["fixed", "fixed", "exponential", "log-normal"], importances = ["uniform", "uniform", "samples"];
-        Experiment experiment = Experiment.Parse($$"""
+        Experiment experiment = Experiment.Parse(Paper.Of($$"""
             seed: {{seed}}
             problem: { {{Problem(draw, temp, clients, needsMu: false)}} }
             clients:
@@ -185,7 +185,7 @@ public sealed class Defaults_never_diverge
               server: {{servers[draw.Next(servers.Length)]}}
               local: { steps: {{draw.Next(1, 6)}}, optimizer: {{optimizer}}, correction: {{(optimizer.Contains("keep", StringComparison.Ordinal) ? "fedprox" : corrections[draw.Next(corrections.Length)])}}{{(draw.Next(3) == 0 ? "" : $", batch: {draw.Next(1, 5)}")}} }
             stop: { time: 100 }
-            """, temp["run.yaml"]);
+            """), temp["run.yaml"]);
         using Session run = new(FederatedSetup.Of(experiment));
         return run.Run(TestContext.Current.CancellationToken);
     }

@@ -25,7 +25,7 @@ public sealed class Defaults_of_a_learner : IDisposable
     [Fact]
     public void Continue_from_a_saved_state_to_the_same_bits()
     {
-        using Setup setup = Setup.Of(Experiment.Parse(Rows + "method: sea-omd", _temp["run.yaml"]));
+        using Setup setup = Setup.Of(Experiment.Parse(Paper.Of(Rows + "method: sea-omd"), _temp["run.yaml"]));
         using MemoryStream state = new();
         using Runnable first = setup.Begin();
         first.Advance(30);
@@ -96,5 +96,5 @@ public sealed class Defaults_of_a_learner : IDisposable
     }
 
     private RunResult Run(string text) =>
-        Runner.Run(Experiment.Parse(text, _temp["run.yaml"]), new() { Folder = _temp["out"], Notice = _notes.Add });
+        Runner.Run(Experiment.Parse(Paper.Of(text), _temp["run.yaml"]), new() { Folder = _temp["out"], Notice = _notes.Add });
 }

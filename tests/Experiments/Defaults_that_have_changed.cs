@@ -67,12 +67,12 @@ public sealed class Defaults_that_have_changed : IDisposable
         const string Axes = "sweep: { method: [dadao, extra] }\n";
         _bench.Write("run.yaml", $"{Text}graph: ring:4");
         string stored = $"experiment: run.yaml\n{Axes}format: 2\ndefaults: {{ extra: {{ problem.bias: true }} }}";
-        SweepRunner.Run(Sweep.Parse(stored, _bench["stored.yaml"]), new() { Folder = _bench["out"] });
+        SweepRunner.Run(Sweep.Parse(Paper.Of(stored), _bench["stored.yaml"]), new() { Folder = _bench["out"] });
         string[] digests = Digests();
         File.Delete(_bench["out/cells/000001.json"]);
 
         SweepRunner.Run(
-            Sweep.Parse($"experiment: run.yaml\n{Axes}", _bench["own.yaml"]),
+            Sweep.Parse(Paper.Of($"experiment: run.yaml\n{Axes}"), _bench["own.yaml"]),
             new() { Folder = _bench["out"], Notice = _notes.Add }
         );
 
@@ -92,8 +92,8 @@ public sealed class Defaults_that_have_changed : IDisposable
             if (Regex.IsMatch(text, @"(?m)^(plugins:|method:\s+[\[-])"))
                 continue;
             Func<string, string, string> store = Regex.IsMatch(text, "(?m)^experiment:")
-                ? (keys, path) => Sweep.Parse(keys, path).ResolvedFor(_bench["out"])
-                : (keys, path) => Experiment.Parse(keys, path).ResolvedFor(_bench["out"]);
+                ? (keys, path) => Sweep.Parse(Paper.Of(keys), path).ResolvedFor(_bench["out"])
+                : (keys, path) => Experiment.Parse(Paper.Of(keys), path).ResolvedFor(_bench["out"]);
             string stored = store(text, file);
 
             stored.ShouldContain("format: 2\n");
@@ -128,7 +128,7 @@ public sealed class Defaults_that_have_changed : IDisposable
 
     private string Digest(string text, string keys)
     {
-        Experiment experiment = Experiment.Parse(text, _bench["run.yaml"], keys.Split(';'));
+        Experiment experiment = Experiment.Parse(Paper.Of(text), _bench["run.yaml"], keys.Split(';'));
         return Runner.Run(experiment, new() { Folder = _bench["whole"], Predicts = false }).Summary.Digest;
     }
 

@@ -72,7 +72,7 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
         Write("train.parquet", Draw(Rows, seed: 1), classes: 8);
         const string Method = "graph: ring:4\nmethod: { name: dadao, constants: adaptive }\nruntime: cluster";
 
-        using Setup launcher = Setup.Of(Experiment.Parse(Common + Method, _bench["run.yaml"], keys) with { OnlyMeasures = true });
+        using Setup launcher = Setup.Of(Experiment.Parse(Paper.Of(Common + Method), _bench["run.yaml"], keys) with { OnlyMeasures = true });
 
         launcher.KnowsOptimum.ShouldBe(isFound);
     }
@@ -84,7 +84,7 @@ public sealed class Embeddings_that_stay_in_their_file : IDisposable
     {
         Write("train.parquet", Draw(Rows, seed: 1));
 
-        using Setup setup = Setup.Of(Experiment.Parse(Common + Adaptive, _bench["run.yaml"], ["problem.dtype=float32", stop]));
+        using Setup setup = Setup.Of(Experiment.Parse(Paper.Of(Common + Adaptive), _bench["run.yaml"], ["problem.dtype=float32", stop]));
 
         double.IsFinite(setup.Data!.L).ShouldBe(hasL);
     }

@@ -207,7 +207,7 @@ public sealed class Every_key_counts : IDisposable
         string told;
         try
         {
-            experiment = Experiment.Parse(s_kinds[kind], _temp["run.yaml"], changes);
+            experiment = Experiment.Parse(Paper.Of(s_kinds[kind]), _temp["run.yaml"], changes);
             if (experiment.Method is Methods.Fits.FitOptions && FitNotes.Before(experiment).Any()) return null;
             told = comesOut(experiment);
         }

@@ -20,7 +20,7 @@ public sealed class Every_phase_hears_a_stop : IDisposable
     [InlineData("problem: { stream: { file: rows.csv, loss: least-squares } }\nmethod: ogd\ngraph: ring:3\nstop: { rounds: 8 }", 2)]
     public void And_leaves_nothing_or_what_can_be_gone_on_from(string yaml, int phases)
     {
-        Experiment experiment = Experiment.Parse(yaml, _temp["run.yaml"]);
+        Experiment experiment = Experiment.Parse(Paper.Of(yaml), _temp["run.yaml"]);
         string whole = Runner.Run(experiment, new() { Folder = _temp["whole"] }).Summary.Digest;
         int at = 1;
         for (; !Ends(experiment, at, whole); at++) at.ShouldBeLessThan(100);
@@ -30,7 +30,7 @@ public sealed class Every_phase_hears_a_stop : IDisposable
     [Fact]
     public void So_does_a_sweep()
     {
-        Sweep sweep = Sweep.Parse("experiment: { problem: { loss: least-squares, data: rows.csv, l2: 1 }, graph: ring:3, stop: { time: 3 } }\nsweep: { problem.l2: [1, 2] }", _temp["sweep.yaml"]);
+        Sweep sweep = Sweep.Parse(Paper.Of("experiment: { problem: { loss: least-squares, data: rows.csv, l2: 1 }, graph: ring:3, stop: { time: 3 } }\nsweep: { problem.l2: [1, 2] }"), _temp["sweep.yaml"]);
         using CancellationTokenSource stop = new();
         Should.Throw<OperationCanceledException>(() => SweepRunner.Run(sweep, new() { Folder = _temp["out"], Threads = 1, Progress = _ => stop.Cancel(), Stop = stop.Token }));
         SweepRunner.Run(sweep, new() { Folder = _temp["out"], Resume = true }).Failed.ShouldBeEmpty();

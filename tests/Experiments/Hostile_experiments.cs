@@ -26,26 +26,26 @@ public class Hostile_experiments
 
     [Fact]
     public void Aliases_of_a_sensible_size_are_values() =>
-        Experiment.Parse("graph: ring:4\nproblem:\n  loss: least-squares\n  data: a.csv\n  l2: &both 0.5\n  mu: *both\n", "run.yaml").Problem.Mu.ShouldBe(0.5);
+        Experiment.Parse(Paper.Of("graph: ring:4\nproblem:\n  loss: least-squares\n  data: a.csv\n  l2: &both 0.5\n  mu: *both\n"), "run.yaml").Problem.Mu.ShouldBe(0.5);
 
     [Fact]
     public void A_sweep_whose_values_multiply()
     {
         string axes = string.Join(", ", Enumerable.Range(0, 12).Select(k => $"key{k}: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]"));
-        Should.Throw<InputException>(() => Sweep.Parse($"experiment: run.yaml\nsweep: {{ {axes} }}\n", "sweep.yaml")).Message.ShouldBe("sweep.yaml: found 1000000000000 cells, expected at most 20000");
+        Should.Throw<InputException>(() => Sweep.Parse(Paper.Of($"experiment: run.yaml\nsweep: {{ {axes} }}\n"), "sweep.yaml")).Message.ShouldBe("sweep.yaml: found 1000000000000 cells, expected at most 20000");
     }
 
     [Fact]
     public void Megabytes()
     {
         using TempFolder folder = new();
-        File.WriteAllText(folder["run.yaml"], new string('#', 11_000_000));
+        Paper.Write(folder["run.yaml"], new string('#', 11_000_000));
         Should.Throw<InputException>(() => Experiment.Read(folder["run.yaml"])).Message.ShouldBe($"{folder["run.yaml"]}: found more than 10 MB, expected a smaller file");
     }
 
     private static string Refusal(string yaml)
     {
-        string message = Should.Throw<InputException>(() => Experiment.Parse(yaml, "run.yaml")).Message;
+        string message = Should.Throw<InputException>(() => Experiment.Parse(Paper.Of(yaml), "run.yaml")).Message;
         message.ShouldNotContain("\n");
         return message;
     }

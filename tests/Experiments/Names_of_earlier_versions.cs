@@ -59,7 +59,7 @@ public sealed class Names_of_earlier_versions : IDisposable
             confidence: 0.95
             """;
 
-        Sweep sweep = Sweep.Parse(Text, _temp["sweep.yaml"]);
+        Sweep sweep = Sweep.Parse(Paper.Of(Text), _temp["sweep.yaml"]);
 
         sweep.Axes.Select(axis => axis.Name).ShouldBe(["method.step-size", "stop.time", "how"]);
         sweep.Experiments.Select(experiment => experiment!.Settings()["method.step-size"]).ShouldBe(["0.1", "0.2"]);
@@ -92,5 +92,5 @@ public sealed class Names_of_earlier_versions : IDisposable
 
     private Experiment Read(string yaml, params string[] changes) => Experiment.Parse($"problem: {{ loss: quadratic, data: q.csv }}\n{yaml}", _temp["run.yaml"], changes);
 
-    private Summary Run(string yaml, string name) => Runner.Run(Experiment.Parse(yaml, _temp["run.yaml"]), new() { Folder = _temp[name], Predicts = false }).Summary;
+    private Summary Run(string yaml, string name) => Runner.Run(Experiment.Parse(Paper.Of(yaml), _temp["run.yaml"]), new() { Folder = _temp[name], Predicts = false }).Summary;
 }

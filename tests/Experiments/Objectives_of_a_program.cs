@@ -132,5 +132,5 @@ public sealed class Objectives_of_a_program : IDisposable
 
     private Summary Run(string folder, params string[] changes) => Runner.Run(Parse(_served, changes), new() { Folder = _temp[folder] }).Summary;
 
-    private Experiment Parse(string text, params string[] changes) => Experiment.Parse(text, _temp["run.yaml"], changes);
+    private Experiment Parse(string text, params string[] changes) => Experiment.Parse(Paper.Of(text), _temp["run.yaml"], changes);
 }

@@ -186,7 +186,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
             measure: {{asked}}
             """;
 
-        SweepRunner.Run(Sweep.Parse(text, _bench["sweep.yaml"]), new() { Folder = _bench["sweep"] }).Failed.ShouldBeEmpty();
+        SweepRunner.Run(Sweep.Parse(Paper.Of(text), _bench["sweep.yaml"]), new() { Folder = _bench["sweep"] }).Failed.ShouldBeEmpty();
 
         JsonNode summary = JsonNode.Parse(File.ReadAllText(_bench["sweep/summary.json"]))!;
         summary["ranking"]!.AsArray().Count.ShouldBe(3);

@@ -11,7 +11,6 @@ using Gossip.Objectives.Models;
 using Gossip.Runs.Families.Fits;
 using Gossip.Runs.Families.Graphs;
 using Gossip.Runs.Running;
-using Gossip.Runs.Support;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Experiments.Tests;
@@ -83,7 +82,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [InlineData("dadao", false), InlineData("async-fedavg", false), InlineData("extra", false), InlineData("sea-omd", false)]
     public void Wherever_the_zero_of_the_target_lies_at_every_moment(string method, bool isFree)
     {
-        bool learns = FirstMethod.Find(method) is LearnerOptions;
+        bool learns = FirstExperiment.Find(method) is LearnerOptions;
         string[] changes = [learns ? "stop.rounds=300" : "stop.time=20", .. isFree ? [] : (string[])["problem.free-intercept=false"]];
         // Only fixed constants take the same steps. The next test has the adaptive ones.
         changes = method == "dadao" ? [.. s_tuned, .. changes] : changes;
@@ -157,7 +156,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
 
         foreach (string method in (string[])["dadao", "extra", "async-fedavg", "lbfgs", "sea-omd", "adagrad"])
         {
-            bool learns = FirstMethod.Find(method) is LearnerOptions;
+            bool learns = FirstExperiment.Find(method) is LearnerOptions;
             using Setup setup = Setup.Of(
                 New(method, "start.from=last/model.json", learns ? "record.average-from=null" : "problem.test=0.3")
             );
@@ -278,7 +277,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [Fact]
     public void With_a_proof_only_where_the_loss_stays_strongly_convex()
     {
-        string[] paper = ["method={ name: dadao }", "stop={ time: 5 }", "problem.l2=1"];
+        string[] paper = ["method={ name: dadao, constants: paper }", "stop={ time: 5 }", "problem.l2=1"];
         DrawnTable table = Draw(1, classes: 2);
         Summary ofClasses = Train(New("dadao", [.. paper, "problem.test=null"])).Summary;
         Draw(1, classes: 0);
@@ -327,7 +326,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         Draw(1, classes: 0);
 
-        TrainingResult result = Train(New("dadao", "method=null", method, $"stop={{ time: {time} }}"));
+        TrainingResult result = Train(New("dadao", "purpose=paper", "problem.loss=least-squares", "problem.l2=0.01", "method=null", method, $"stop={{ time: {time} }}"));
 
         result.Warnings.Count(note => note.Contains("constants: auto } often needs")).ShouldBe(notes);
     }
@@ -350,7 +349,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
         }
         else
         {
-            advice.ShouldContain("'gossip new' without --method", customMessage: which);
+            advice.ShouldContain("a file without a method", customMessage: which);
             experiment = New(null);
         }
         Distance(table, experiment, Train(experiment).Model!).ShouldBeLessThan(Alike, $"{which}: {advice}");
@@ -374,9 +373,14 @@ public sealed partial class One_table_gives_one_model : IDisposable
     /// <summary>What <c>gossip new</c> writes for a method. A learner gets all rows in one file.</summary>
     private Experiment New(string? method, params string[] changes)
     {
-        string data = FirstMethod.Find(method) is LearnerOptions ? "rows.csv" : "sites";
+        bool learns = FirstExperiment.Find(method) is LearnerOptions;
         int time = s_costly.Contains(method) ? 15 : 1000;
-        FirstExperiment first = new(data, "y", FirstMethod.UsualNetwork(method, 4), time) { Method = method, Changes = _answers };
+        FirstExperiment first = new(learns ? "rows.csv" : "sites", "y", Time: time)
+        {
+            Method = method,
+            Purpose = method is null ? "estimates" : "predictions",
+            Changes = learns || method is null ? _answers : [.. _answers, "problem.test=0.2"],
+        };
         return Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"], changes);
     }
 

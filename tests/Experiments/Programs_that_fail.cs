@@ -184,5 +184,5 @@ public sealed class Programs_that_fail : IDisposable
         return Runner.Run(Parse(text, changes), new() { Folder = _temp[folder], Late = late.Token }).Summary;
     }
 
-    private Experiment Parse(string text, params string[] changes) => Experiment.Parse(text, _temp["run.yaml"], changes);
+    private Experiment Parse(string text, params string[] changes) => Experiment.Parse(Paper.Of(text), _temp["run.yaml"], changes);
 }

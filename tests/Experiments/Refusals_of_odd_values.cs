@@ -34,12 +34,12 @@ public sealed class Refusals_of_odd_values : IDisposable
 
     [Fact]
     public void Rows_of_nothing_but_zeros_teach_no_learner() =>
-        Should.Throw<InputException>(() => Runner.Run(Experiment.Parse("problem: { stream: { file: same.csv, loss: softmax }, standardise: true }\nmethod: { name: sea-ensemble, domain: ball }", _temp["run.yaml"]), new() { Folder = _temp["out"] }))
+        Should.Throw<InputException>(() => Runner.Run(Experiment.Parse(Paper.Of("problem: { stream: { file: same.csv, loss: softmax }, standardise: true }\nmethod: { name: sea-ensemble, domain: ball }"), _temp["run.yaml"]), new() { Folder = _temp["out"] }))
             .Message.ShouldContain("only features that are 0");
 
     [Fact]
     public void A_domain_of_one_point_leaves_a_learner_no_choice() =>
-        Should.Throw<InputException>(() => OnlineSetup.Of(Experiment.Parse("problem: { stream: { file: same.csv, loss: least-squares } }\nmethod: { name: ader, domain: simplex, gradient-bound: 3 }", _temp["run.yaml"])))
+        Should.Throw<InputException>(() => OnlineSetup.Of(Experiment.Parse(Paper.Of("problem: { stream: { file: same.csv, loss: least-squares } }\nmethod: { name: ader, domain: simplex, gradient-bound: 3 }"), _temp["run.yaml"])))
             .Message.ShouldContain("method.domain: found 'simplex' of 1 coordinate, which is a single point");
 
     [Theory]
@@ -47,7 +47,7 @@ public sealed class Refusals_of_odd_values : IDisposable
     [InlineData("{ file: same.csv, loss: least-squares, batch: [2147483647] }", "the rows of all rounds: found 5 times 2,147,483,647 numbers")]
     [InlineData("{ dimension: 2147483647 }", "the losses of a round: found 1 times 2,147,483,647 numbers")]
     public void Streams_of_more_than_there_is_room_for_are_refused(string stream, string expected) =>
-        Should.Throw<InputException>(() => OnlineSetup.Of(Experiment.Parse($"problem: {{ stream: {stream} }}\nmethod: sea-omd\nstop: {{ rounds: 5 }}", _temp["run.yaml"]))).Message.ShouldContain(expected);
+        Should.Throw<InputException>(() => OnlineSetup.Of(Experiment.Parse(Paper.Of($"problem: {{ stream: {stream} }}\nmethod: sea-omd\nstop: {{ rounds: 5 }}"), _temp["run.yaml"]))).Message.ShouldContain(expected);
 
     [Theory]
     [InlineData(1)]

@@ -278,7 +278,7 @@ public sealed class Second_runs : IDisposable
                 Way.Sites => Rows + "graph: complete:2",
                 _ => Rows + "graph: ring:4",
             };
-            File.WriteAllText(this["run.yaml"], $"{keys}\nstop: {{ time: 300 }}\n");
+            Paper.Write(this["run.yaml"], $"{keys}\nstop: {{ time: 300 }}\n");
             if (Way == Way.Sites)
                 File.WriteAllText(
                     this["invitation"],

@@ -1,7 +1,7 @@
-using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Tests.Drawn;
+using Gossip.Runs.Resolving;
 using Gossip.Runs.Running;
 
 namespace Gossip.Experiments.Tests;
@@ -22,7 +22,7 @@ public sealed class Sites_give_one_file : IDisposable
     /// <summary>A null loss stands for a question.</summary>
     [Theory]
     [InlineData("amounts", "least-squares"), InlineData("prices", "least-squares"), InlineData("rare", "logistic")]
-    [InlineData("words", "softmax"), InlineData("five codes", "softmax"), InlineData("twelve codes", null), InlineData("counts", null)]
+    [InlineData("words", "softmax"), InlineData("five codes", null), InlineData("twelve codes", null), InlineData("counts", null)]
     public void However_they_share_the_rows_and_whatever_their_order(string target, string? loss)
     {
         foreach (int seed in Enumerable.Range(1, Effort.Of(1, 10)))
@@ -42,46 +42,41 @@ public sealed class Sites_give_one_file : IDisposable
             if (loss is null)
             {
                 string question = folders.Select(Question).Distinct().ShouldHaveSingleItem();
-                question.ShouldContain("for classes: problem.loss=softmax; for amounts: problem.loss=least-squares; for counts: ");
+                question.ShouldContain("for classes: --set problem.loss=softmax; for amounts: --set problem.loss=least-squares; for counts: ");
             }
-            string[] answer = loss is null ? ["problem.loss=softmax"] : [];
-            string file = folders.Select(folder => New(folder, answer, ModelUse.Estimates)).Distinct().ShouldHaveSingleItem();
+            string[] keys = ["problem.drop=note", .. loss is null ? ["problem.loss=softmax"] : (string[])[]];
+            string file = folders.Select(folder => New(folder, keys)).Distinct().ShouldHaveSingleItem();
 
-            file.ShouldContain($"loss: {loss ?? "softmax"} ");
-            file.ShouldMatch(@"drop: \[id, note\] +# id counts the rows; note has texts among its numbers");
-            file.ShouldContain("missing: drop");
+            file.ShouldContain($"loss: {loss ?? "softmax"}");
+            file.ShouldContain("problem.drop: [id]");
         }
     }
 
     [Theory]
-    [InlineData("label", 12, true), InlineData("y", 10, true), InlineData("y", 11, false), InlineData("rings", 30, false)]
-    public void Where_a_name_or_few_even_codes_are_evidence_of_classes(string name, int classes, bool isEvident)
+    [InlineData("label", 12, false), InlineData("y", 10, true), InlineData("y", 3, true), InlineData("rings", 30, true)]
+    public void Where_only_a_name_is_evidence_of_classes(string name, int classes, bool asks)
     {
         _bench.Write("t/rows.csv", $"a,{name}\n" + string.Concat(Enumerable.Range(0, 300).Select(k => $"{k % 7}.5,{k % classes}\n")));
 
-        DataQuestion question = First("rows.csv").Describe(_bench["t/new.yaml"], new()).Question.ShouldNotBeNull();
-
-        (question.Evident?.Meaning).ShouldBe(isEvident ? "classes" : null);
+        (Asked(First("rows.csv"), "t") is not null).ShouldBe(asks);
     }
 
     /// <summary>Of 250 rows, the first has a code of its own.</summary>
     [Theory]
     [InlineData("label", 150, 6, true), InlineData("class_id", 150, 6, true), InlineData("price", 150, 6, false)]
-    [InlineData("label", 100, 1, true), InlineData("y", 100, 1, true)]
+    [InlineData("label", 100, 1, false), InlineData("y", 100, 1, true)]
     public void Or_a_question_where_many_rare_numbers_may_be_classes(string name, int codes, int gap, bool asks)
     {
         IEnumerable<int> targets = Enumerable.Range(0, 249).Select(k => gap * (1 + k % (codes - 1))).Prepend(0);
         _bench.Write("t/rows.csv", $"a,{name}\n" + string.Concat(targets.Select((y, k) => $"{k % 7}.5,{y}\n")));
 
-        FirstProblem problem = First("rows.csv").Describe(_bench["t/new.yaml"], new());
-
-        (problem.Question is { Evident: null }).ShouldBe(asks);
+        (Asked(First("rows.csv"), "t") is not null).ShouldBe(asks);
     }
 
     /// <summary>The target has a number of different numbers, each in eight rows, in some format.</summary>
     [Theory]
     [InlineData("{0}%", 30, "for amounts, save plain numbers"), InlineData("${0}", 30, "for amounts, save plain numbers")]
-    [InlineData("{0}07", 150, "for classes: problem.loss=softmax"), InlineData("C{0}", 30, null)]
+    [InlineData("{0}07", 150, "for classes: --set problem.loss=softmax"), InlineData("C{0}", 30, null)]
     [InlineData("checked", 30, "only 'checked' in the target y"), InlineData("7", 30, "only 7 in the target y")]
     public void Or_a_refusal_where_the_target_has_a_unit_repeated_codes_or_one_value(string format, int values, string? advice)
     {
@@ -102,23 +97,25 @@ public sealed class Sites_give_one_file : IDisposable
             "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k % 7}.5,{(k % 4 == 3 ? "5more" : k % 4)}\n"))
         );
 
-        Question("t").ShouldMatch("line 5: found '5more'.*for classes: problem.codes=y");
+        Question("t").ShouldMatch("line 5: found '5more'.*for classes: --set problem.codes=y");
 
         New("t", ["problem.codes=y"]).ShouldContain("loss: softmax");
     }
 
-    [Theory, InlineData(null, 3), InlineData("sea-omd", 3), InlineData("dadao", 3), InlineData("fedavg", 2)]
-    public void With_each_answer_that_its_method_is_offered(string? method, int answers)
+    [Theory, InlineData(null), InlineData("sea-omd"), InlineData("dadao")]
+    public void With_each_answer_that_it_is_offered(string? method)
     {
         Dice dice = new(1);
-        string path = _bench[$"{WriteSites(dice, [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, "counts"))])}/new.yaml"];
+        string folder = WriteSites(dice, [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, "counts"))]);
         FirstExperiment first = First("sites") with { Method = method };
 
-        DataQuestion question = first.Describe(path, new()).Question.ShouldNotBeNull();
+        DataQuestion question = Asked(first, folder).ShouldNotBeNull();
 
-        question.Answers.Length.ShouldBe(answers);
+        question.Answers.Length.ShouldBe(3);
         foreach (DataQuestion.Answer answer in question.Answers)
-            (first with { Changes = [answer.Change] }).Text(path, new()).ShouldContain(answer.Change.Split('=')[1]);
+            (first with { Changes = [answer.Change, "problem.drop=note"] })
+                .Text(_bench[$"{folder}/new.yaml"], new())
+                .ShouldContain(answer.Change.Split('=')[1]);
     }
 
     [Theory, InlineData("first"), InlineData("last")]
@@ -158,14 +155,12 @@ public sealed class Sites_give_one_file : IDisposable
         _bench.Write("t/sites/0.csv", first.Replace('|', '\n'));
         _bench.Write("t/sites/1.csv", second.Replace('|', '\n'));
 
-        DataQuestion? question = First("sites").Describe(_bench["t/new.yaml"], new()).Question;
+        DataQuestion? question = Asked(First("sites"), "t");
 
         foreach (DataQuestion.Answer answer in question?.Answers ?? [])
-            (First("sites", answer.Change).Describe(_bench["t/new.yaml"], new()).Question is { Evident: null }).ShouldBeFalse(
-                answer.Change
-            );
+            Asked(First("sites", answer.Change), "t").ShouldBeNull(answer.Change);
         if (question is null)
-            First("sites").Describe(_bench["t/new.yaml"], new()).Loss.ShouldBe("least-squares");
+            Experiment.Parse("problem: { data: sites }", _bench["t/new.yaml"]).Problem.Loss.ShouldBe("least-squares");
     }
 
     [Theory]
@@ -186,23 +181,19 @@ public sealed class Sites_give_one_file : IDisposable
         Dice dice = new(1);
         string path = _bench[$"{WriteSites(dice, [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, "counts"))])}/new.yaml"];
 
-        string text = (First("sites", changes) with { Method = method }).Text(path, new());
+        string text = (First("sites", [.. changes, "problem.drop=note"]) with { Method = method }).Text(path, new());
 
         Experiment.Parse(text, path).Settings().ShouldBe(Experiment.Parse(text, path, changes).Settings());
-        Regex.Count(text, "as you have set it").ShouldBeGreaterThan(1);
     }
 
     [Fact]
-    public void And_the_user_learns_of_a_dropped_column_by_its_cell()
+    public void Or_a_refusal_with_the_cell_of_a_stray_text()
     {
         Dice dice = new(1);
-        string path = _bench[$"{WriteSites(dice, [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, "rare"))])}/new.yaml"];
-        FirstExperiment first = First("sites", "problem.drop=[grade]");
 
-        (string text, string[] decisions) = first.Write(first.Describe(path, new()), path, new());
+        string folder = WriteSites(dice, [.. Enumerable.Range(0, Rows).Select(row => Row(dice, row, "rare"))]);
 
-        text.ShouldContain("drop: [grade, id, note]");
-        decisions.ShouldContain(line => Regex.IsMatch(line, @"column note is dropped.*\.csv, line \d+: found 'unknown'"));
+        Question(folder).ShouldMatch(@"\.csv, line \d+: found 'unknown' in column note");
     }
 
     /// <summary>A small site has as many grades as rows, and only few rows have a gap or a text.</summary>
@@ -223,7 +214,7 @@ public sealed class Sites_give_one_file : IDisposable
     }
 
     private static FirstExperiment First(string data, params string[] changes) =>
-        new(data, null, $"ring:{Sites}", 100) { Changes = changes };
+        new(data, null, Time: 100) { Changes = changes };
 
     /// <summary>Cuts the rows into a small site and three others, and gives each a drawn name and its own order of columns.</summary>
     private string WriteSites(Dice dice, string[][] rows)
@@ -244,8 +235,16 @@ public sealed class Sites_give_one_file : IDisposable
     }
 
     /// <summary>The file without its first line, which has its path.</summary>
-    private string New(string folder, string[] changes, ModelUse? purpose = null) =>
-        (First("sites", changes) with { Purpose = purpose }).Text(_bench[$"{folder}/new.yaml"], new()).Split('\n', 2)[1];
+    private string New(string folder, string[] changes) =>
+        First("sites", changes).Text(_bench[$"{folder}/new.yaml"], new()).Split('\n', 2)[1];
+
+    /// <summary>The question that the rows leave open; null for none, whether or not they have other mistakes.</summary>
+    private DataQuestion? Asked(FirstExperiment first, string folder)
+    {
+        Survey survey = new();
+        Record.Exception(() => first.Write(_bench[$"{folder}/new.yaml"], survey));
+        return survey.OpenQuestion;
+    }
 
     private string Question(string folder) => Should.Throw<InputException>(() => New(folder, [])).Message;
 }

@@ -19,7 +19,7 @@ public class The_agenda_of_sites
 
     private static double AfterTime100(double bytes, double unit)
     {
-        Experiment experiment = Experiment.Parse("problem: { data: rows.csv, loss: logistic }\ngraph: ring:3", "run.yaml");
+        Experiment experiment = Experiment.Parse(Paper.Of("problem: { data: rows.csv, loss: logistic }\ngraph: ring:3"), "run.yaml");
         NamedSums maxima = new();
         maxima.Add("unit", unit);
         maxima.Add("measuring", 0);

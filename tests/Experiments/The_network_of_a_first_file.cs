@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Running;
 using Gossip.Runs.Families.InCluster;
+using Gossip.Runs.Resolving;
 using Gossip.Runs.Running;
 using Gossip.Runs.Support;
 using Gossip.Runs.Support.Contracts;
@@ -18,7 +19,7 @@ public sealed class The_network_of_a_first_file : IDisposable
 
     [Theory]
     [InlineData(2, "complete:2"), InlineData(15, "ring:15"), InlineData(16, "exponential:16"), InlineData(128, "exponential:128")]
-    public void Is_exponential_from_sixteen_nodes_on(int nodes, string graph) => FirstMethod.UsualNetwork("dadao", nodes).ShouldBe(graph);
+    public void Is_exponential_from_sixteen_nodes_on(int nodes, string graph) => MethodDefaults.GraphOf(nodes).ShouldBe(graph);
 
     [Fact]
     public void Gets_a_note_with_the_cost_that_a_run_then_counts()
@@ -98,7 +99,7 @@ public sealed class The_network_of_a_first_file : IDisposable
 
     [Theory]
     [InlineData("problem.l2=0.1", "async-fedavg"), InlineData("clients.count=3", "async-fedavg"), InlineData("stop.time=9", "async-fedavg")]
-    [InlineData("method.local.steps=2", "fedavg"), InlineData("exchange.secure=true", "fedavg"), InlineData("stop.rounds=9", "fedavg")]
+    [InlineData("method.local.steps=2", "async-fedavg"), InlineData("exchange.secure=true", "fedavg"), InlineData("stop.rounds=9", "fedavg")]
     public void Has_a_server_with_rounds_only_for_keys_that_may_count_on_them(string change, string method)
     {
         WriteSorted("rows.csv", rows: 200, columns: 2);
@@ -110,10 +111,10 @@ public sealed class The_network_of_a_first_file : IDisposable
     {
         File.Copy(Repository.PathOf("examples/data/breast_cancer.csv"), _bench["rows.csv"]);
 
-        LossOn("server:8").ShouldBe(LossOn("ring:8"), tolerance: 1e-5);
+        LossOn("server:8").ShouldBe(LossOn(""), tolerance: 1e-5);
 
         double LossOn(string network) =>
-            Run(Write(new("rows.csv", "benign", network, 1000) { Purpose = ModelUse.Predictions }).File).Loss!.Value;
+            Run(Write(new("rows.csv", "benign", network, 1000)).File).Loss!.Value;
     }
 
     [Theory]
@@ -122,7 +123,7 @@ public sealed class The_network_of_a_first_file : IDisposable
     {
         _bench.Write("rows.csv", "ward,y\n" + string.Concat(Enumerable.Repeat("a,yes\na,no\nb,no\n", 20)));
 
-        ModelUse purpose = isForEstimates ? ModelUse.Estimates : ModelUse.Predictions;
+        string purpose = isForEstimates ? "estimates" : "predictions";
 
         Experiment file = Write(new("rows.csv", "y", "ring:4", 100) { Method = "dadao", Purpose = purpose }).File;
 
@@ -148,7 +149,7 @@ public sealed class The_network_of_a_first_file : IDisposable
     public void Trains_a_neural_network_where_the_loss_asks_for_one(string network, string? method)
     {
         File.Copy(Repository.PathOf("examples/data/digits.csv"), _bench["rows.csv"]);
-        FirstExperiment first = new("rows.csv", "digit", network, 30) { Method = method, Changes = ["problem.loss=torch"] };
+        FirstExperiment first = new("rows.csv", "digit", network, 30) { Method = method, Changes = ["problem.loss=torch", "problem.test=0.2"] };
 
         Run(Write(first).File).TestAccuracy!.Value.ShouldBeGreaterThan(0.9);
     }
@@ -161,7 +162,7 @@ public sealed class The_network_of_a_first_file : IDisposable
     private (Experiment File, string[] Notes) Write(FirstExperiment first)
     {
         string path = _bench["new.yaml"];
-        (string text, string[] notes) = first.Write(first.Describe(path, new()), path, new());
+        (string text, _, string[] notes) = first.Write(path, new());
         return (Experiment.Parse(text, path), notes);
     }
 

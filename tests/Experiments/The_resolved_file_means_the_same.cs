@@ -17,7 +17,7 @@ public sealed class The_resolved_file_means_the_same
                 graph: { schedule: [{{Quoted(data)}}, ring:4], every: {{every:R}} }
                 record: { at: [{{every:R}}, 3] }
                 """);
-            Experiment first = Experiment.Parse(yaml, "a.yaml"), second = Experiment.Parse(first.Source.Resolved(), "b.yaml");
+            Experiment first = Experiment.Parse(Paper.Of(yaml), "a.yaml"), second = Experiment.Parse(first.Source.Resolved(), "b.yaml");
             second.Source.Values().ShouldBe(first.Source.Values());
             (second.Problem with { Targets = null }).ShouldBe(first.Problem with { Targets = null });
             second.Problem.Target.ShouldBe(first.Problem.Target);

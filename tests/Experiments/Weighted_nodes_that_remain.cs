@@ -26,7 +26,7 @@ public sealed class Weighted_nodes_that_remain : IDisposable
             graph: complete:3
             clients: { weights: {{weights}} }
             """;
-        using GossipSetup setup = (GossipSetup)Setup.Of(Experiment.Parse(file, _folder["run.yaml"]));
+        using GossipSetup setup = (GossipSetup)Setup.Of(Experiment.Parse(Paper.Of(file), _folder["run.yaml"]));
         Problem remaining = setup.PartOf([0, 1]);
         remaining.Optimum.Point[0].ShouldBe(2, 1e-9);
     }

@@ -68,5 +68,5 @@ public sealed class Work_beside_the_training : IDisposable
     }
 
     private Experiment Read(string keys) =>
-        Experiment.Parse($"problem: {{ data: rows.svm, loss: softmax, l2: 0.01 }}\n{keys}", _temp["run.yaml"]);
+        Experiment.Parse(Paper.Of($"problem: {{ data: rows.svm, loss: softmax, l2: 0.01 }}\n{keys}"), _temp["run.yaml"]);
 }

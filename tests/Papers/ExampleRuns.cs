@@ -80,9 +80,9 @@ public sealed class ExampleRuns : IDisposable
         if (text.Contains("python3", StringComparison.Ordinal))
             text = text.Replace("python3", Python.With("numpy"), StringComparison.Ordinal);
         if (IsSweep(example))
-            SweepRunner.Run(Sweep.Parse(text, PathOf(example), changes), new() { Folder = folder }).Failed.ShouldBeEmpty();
+            SweepRunner.Run(Sweep.Parse(Paper.Of(text), PathOf(example), changes), new() { Folder = folder }).Failed.ShouldBeEmpty();
         else
-            Runner.Run(Experiment.Parse(text, PathOf(example), changes), new() { Folder = folder, Predicts = false });
+            Runner.Run(Experiment.Parse(Paper.Of(text), PathOf(example), changes), new() { Folder = folder, Predicts = false });
         return folder;
     }
 }

@@ -20,7 +20,7 @@ public sealed class A_cluster_in_float32 : IDisposable
     [InlineData("node", "--nodes=0-1 --port=24871", "the bound on the error")]
     public void Ends_at_its_floor(string command, string options, string measure)
     {
-        File.WriteAllText(_lab["run.yaml"], Yaml);
+        Paper.Write(_lab["run.yaml"], Yaml);
 
         (int code, string output, string error) = new Processes(_lab).Gossip([command, "run.yaml", "--out=out", .. options.Split(' ')]);
 
@@ -35,7 +35,7 @@ public sealed class A_cluster_in_float32 : IDisposable
     public async Task Ends_there_if_only_one_process_has_a_device()
     {
         StandIn.SkipIfMissing();
-        File.WriteAllText(_lab["run.yaml"], $"{Yaml}\nexchange: {{ bits: 8 }}".Replace("l2: 2", "l2: 20", StringComparison.Ordinal));
+        Paper.Write(_lab["run.yaml"], $"{Yaml}\nexchange: {{ bits: 8 }}".Replace("l2: 2", "l2: 20", StringComparison.Ordinal));
         int port = Ports.Reserve();
         Processes processes = new(_lab);
         using Process first = processes.Start("node", "run.yaml", "--nodes=0", $"--port={port}", "--out=out-0", "--device=cuda:0");

@@ -67,8 +67,8 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
     [Fact]
     public void Is_learned_without_peers_as_an_earlier_task_unless_it_names_them()
     {
-        File.WriteAllText(_lab["first.yaml"], Yaml + "\nstop: { time: 5 }");
-        File.WriteAllText(_lab["peers.yaml"], Yaml + "\nmethod: peers");
+        Paper.Write(_lab["first.yaml"], Yaml + "\nstop: { time: 5 }");
+        Paper.Write(_lab["peers.yaml"], Yaml + "\nmethod: peers");
 
         Summary run = Runner.Run(Read("problem.after=first.yaml", "stop.time=5"), new() { Folder = _lab["out"] }).Summary;
 
@@ -76,5 +76,5 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
         _lab.Refusal(Yaml.Replace("rows.csv", "rows.csv, after: peers.yaml")).ShouldContain("a task with another method than peers");
     }
 
-    private Experiment Read(params string[] changes) => Experiment.Parse(Yaml, _lab["experiment.yaml"], changes);
+    private Experiment Read(params string[] changes) => Experiment.Parse(Paper.Of(Yaml), _lab["experiment.yaml"], changes);
 }

@@ -125,7 +125,7 @@ public sealed class A_network_in_a_pool : NeedsLibtorch, IDisposable
             cluster: { checkpoint-every: 0.2 }
             stop: { time: {{time.ToString(CultureInfo.InvariantCulture)}} }
             """;
-        File.WriteAllText(_lab["job.yaml"], job);
+        Paper.Write(_lab["job.yaml"], job);
         GossipNodeOptions options = (given ?? new()) with
         {
             AnyNodes = true,

@@ -146,5 +146,5 @@ public sealed class Defaults_for_networks : NeedsLibtorch, IDisposable
         SweepRunner.Run(sweep, new() { Folder = _lab["table"] }).Failed.ShouldBeEmpty();
     }
 
-    private Experiment Read(params string[] changes) => Experiment.Parse(Alone, _lab["experiment.yaml"], changes);
+    private Experiment Read(params string[] changes) => Experiment.Parse(Paper.Of(Alone), _lab["experiment.yaml"], changes);
 }

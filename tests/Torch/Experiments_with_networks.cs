@@ -120,5 +120,5 @@ public sealed class Experiments_with_networks : NeedsLibtorch, IDisposable
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 
-    private Experiment Read(string yaml) => Experiment.Parse(yaml, _lab["experiment.yaml"]);
+    private Experiment Read(string yaml) => Experiment.Parse(Paper.Of(yaml), _lab["experiment.yaml"]);
 }

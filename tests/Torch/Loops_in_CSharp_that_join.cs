@@ -162,7 +162,7 @@ public class Loops_in_CSharp_that_join
             method: { name: peers, step-size: 0.01 }
             stop: { time: 50 }
             """;
-        File.WriteAllText(lab["job.yaml"], Job);
+        Paper.Write(lab["job.yaml"], Job);
 
         TrainingResult trained = await Run(hidden: 8);
         TrainingResult stored = await Run(hidden: 8);

@@ -90,7 +90,7 @@ public sealed class The_saved_model : IDisposable
             _lab.Run(yaml, folder);
             return;
         }
-        File.WriteAllText(_lab["run.yaml"], yaml);
+        Paper.Write(_lab["run.yaml"], yaml);
         string[] command = isAtSite ? ["node", "--nodes", "0-3", "--port", "0"] : ["run"];
         (int code, _, string error) = new Processes(_lab).Gossip([.. command, "run.yaml", "--out", folder]);
         code.ShouldBe(0, error);

@@ -57,7 +57,6 @@ internal static class Execution
         ClusterLaunch? cluster = null,
         ServedNodes? services = null,
         DashboardState? board = null,
-        ReadCache? parsed = null,
         bool replace = false)
     {
         using Signals signals = new();
@@ -71,7 +70,6 @@ internal static class Execution
                 Resume = resume,
                 Replace = replace,
                 Compares = true,
-                Parsed = parsed,
                 Progress = progress => told(ProgressView.Words(progress)),
                 Planning = told,
                 Notice = view.Note,
@@ -140,6 +138,8 @@ internal static class Execution
     {
         string folder = Shown(summary.Folder);
         if (summary.StopReason is StopReason.Diverged or StopReason.LostQuorum) Console.Error.WriteLine($"error: {summary.Name} {summary.Outcome}; its results are in {folder}");
+        if (summary.MissedGoal)
+            Console.Error.WriteLine($"error: {summary.Name} has not reached its goal, and {summary.Outcome}; its results are in {folder}");
         if (summary.StopReason == StopReason.Interrupted)
             Console.Error.WriteLine($"{summary.Name} {summary.Outcome}; {(summary.Cluster is null ? $"resume with: gossip run --resume {folder}" : $"its results are in {folder}")}");
         if (json)
@@ -156,6 +156,7 @@ internal static class Execution
             return;
         }
         if (TargetColumns.Of(experiment, summary.Folder) is { } targets) Console.Out.WriteLine($"  target column   {targets}");
+        foreach (string line in ChoiceText.Lines(experiment)) Console.Out.WriteLine(line);
         if (summary.Fit is not null) PrintFit(summary);
         else if (summary.RoundsPerSecond is not null) PrintOnline(summary);
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);

@@ -19,6 +19,12 @@ internal static class InviteCommand
         HelpName = "HOST:PORT,...",
     };
 
+    private static readonly Option<string?> s_sites = new("--sites")
+    {
+        Description = "The number of sites, for a file without a graph.",
+        HelpName = "N",
+    };
+
     private static readonly Option<string> s_out = new("--out")
     {
         Description = "The invitation to write. One that is there is moved aside. Default: the run's name with .gossip.",
@@ -43,6 +49,7 @@ internal static class InviteCommand
         {
             s_file,
             s_seeds,
+            s_sites,
             s_out,
             s_members,
             s_authority,
@@ -66,7 +73,7 @@ internal static class InviteCommand
         if (parsed.GetValue(s_members) is not null && parsed.GetValue(s_authority) is not null)
             throw InputException.At(s_members.Name, $"{s_authority.Name} too", "one of the two");
         IEnumerable<Change> changes = (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption);
-        (Invitation invitation, Experiment experiment) = Invitations.Make(file, changes, seeds, parsed.GetValue(s_authority));
+        (Invitation invitation, Experiment experiment) = Invitations.Make(file, changes, seeds, parsed.GetValue(s_authority), Options.Whole(parsed, s_sites));
         if (parsed.GetValue(s_members) is { } members)
             invitation = invitation.For(InvitedMembers.Read(members, experiment));
         string path = parsed.GetValue(s_out) ?? $"{experiment.Name}.gossip";

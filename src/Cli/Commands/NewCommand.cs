@@ -5,7 +5,7 @@ using Gossip.Data.Formats;
 using Gossip.Data.Preparation;
 using Gossip.Experiments.Inspection;
 using Gossip.Runs.Config.Yaml;
-using Gossip.Runs.Support;
+using Gossip.Runs.Resolving;
 
 namespace Gossip.Cli.Commands;
 
@@ -13,8 +13,6 @@ namespace Gossip.Cli.Commands;
 internal static class NewCommand
 {
     private static readonly Argument<string?> Data = new("DATA") { Description = "The data file, or a folder with a file for each node.", Arity = ArgumentArity.ZeroOrOne };
-
-    private static readonly Option<string?> Target = new("--target") { Description = "The column to predict.", HelpName = "COLUMN" };
 
     private static readonly Option<string?> Network = new("--network")
     {
@@ -28,9 +26,9 @@ internal static class NewCommand
     private static readonly Option<string?> Use = new("--purpose")
     {
         Description =
-            "estimates fits the complete rows without a penalty, as R does; predictions adds a penalty, fills gaps and holds out "
-            + "test rows. Default: estimates if newton is chosen and enough rows are complete.",
-        HelpName = "estimates|predictions",
+            "predictions, the default, fills gaps and adds a penalty. estimates fits the complete rows without one, as R does. "
+            + "paper takes the objective as it is written.",
+        HelpName = "predictions|estimates|paper",
     };
 
     private static readonly Option<string?> Time = new("--time") { Description = "When the run stops; a node takes about one gradient in a time of 1.", HelpName = "T" };
@@ -45,11 +43,11 @@ internal static class NewCommand
     {
         Command command = new(
             "new",
-            "Write an experiment file for your data, with comments. On a terminal, it asks for what you leave out."
+            "Write an experiment file for your data, with its defaults as comments. On a terminal, it asks for the target."
         )
         {
             Data,
-            Target,
+            TableArgument.Target,
             Use,
             Network,
             Method,
@@ -71,51 +69,25 @@ internal static class NewCommand
         if (File.Exists(path)) throw InputException.At("--out", $"'{path}', which exists", "another name, or no such file");
         _ = DataSource.Find(data);
         Change[] changes = [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption)];
-        string? target = parsed.GetValue(Target)
+        string? target = parsed.GetValue(TableArgument.Target)
             ?? (Given("problem.target") is not null ? null : Ask("Which column is to be predicted?", () => ColumnsOf(data, changes)));
-        ModelUse? purpose = parsed.GetValue(Use) is not { } named ? AskForPurpose()
-            : PurposeOf(named) ?? throw InputException.At("--purpose", $"'{named}'", "estimates or predictions");
         string? method = parsed.GetValue(Method)
             ?? Given("method.name")
             ?? (Given("method") is { } word && !word.Contains('{') ? word : null);
-        FirstExperiment first = new(Path.GetRelativePath(folder, Path.GetFullPath(data)), target, parsed.GetValue(Network) ?? "", 1)
+        FirstExperiment first = new(Path.GetRelativePath(folder, Path.GetFullPath(data)), target, parsed.GetValue(Network) ?? "")
         {
+            Time = TimeOf(parsed),
             Method = method,
-            Purpose = purpose,
+            Purpose = Options.Word(parsed, Use),
             IsRunAtOnce = parsed.GetValue(RunInto) is not null,
             Changes = parsed.GetValue(Execution.Set) ?? [],
         };
-        DataSource source = first.FindFiles(path);
-        string usual = FirstMethod.UsualNetwork(method, source.PerNode ? source.Files.Count : 8, source.PerNode);
-        const string OfNetwork = "Which graph connects the nodes? server:8 is a server with 8 clients, and pool is a pool of machines.";
-        string network = parsed.GetValue(Network) ?? Ask(OfNetwork, () => usual) ?? usual;
-        string time = parsed.GetValue(Time) ?? Ask("At what time does the run stop?", () => "1000") ?? "1000";
-        if (!double.TryParse(time, NumberStyles.Float, CultureInfo.InvariantCulture, out double end) || !(end > 0)) throw InputException.At("--time", $"'{time}'", "a number above 0");
-
-        first = first with { Network = network, Time = end, HasUsualTime = parsed.GetValue(Time) is null && time == "1000" };
-        // A kept table is parsed only once, but is held twice.
-        bool isSmall = source.Files.Sum(file => new FileInfo(file).Length) < Capacity.Bytes / 16;
-        ReadCache? tables = first.IsRunAtOnce || isSmall ? new() : null;
-        FirstProblem problem = Describe();
-        while (problem.Question is { } question && Choose(question) is { } change)
-        {
-            first = first with { Changes = [.. first.Changes, change] };
-            problem = Describe();
-        }
-        if (problem.Question is { Evident: null } open)
-            throw open.Refusal(data, change => $"{CommandLine(parsed)} --set {ShellWord.Of(change)}");
-        (string text, string[] decisions) = ProgressView.Watch("new", "preparing the rows", (told, stop) =>
-            first.Write(problem, path, new(told, stop) { Cache = tables })
-        );
-        Options.Tell(decisions);
+        (string text, Experiments.Experiment written, string[] notes) = Write(first, path, CommandLine(parsed));
+        Options.Tell(notes);
         Directory.CreateDirectory(folder);
         AtomicFile.Write(path, text);
         if (parsed.GetValue(RunInto) is { } results)
-        {
-            Experiments.Experiment written = Experiments.Experiment.Read(path);
-            bool replace = parsed.GetValue(Replace);
-            return Execution.Run(written, results, resume: false, json: true, verbose: false, parsed: tables, replace: replace);
-        }
+            return Execution.Run(written, results, resume: false, json: true, verbose: false, replace: parsed.GetValue(Replace));
         Console.Out.Write($"{text}\nwritten to {path}\n");
         if (first.IsForPool)
             Console.Out.Write(
@@ -125,20 +97,36 @@ internal static class NewCommand
         return ExitCode.Done;
 
         string? Given(string key) => changes.Where(change => change.Path == key).Select(change => change.Value.Trim()).LastOrDefault();
-
-        FirstProblem Describe() =>
-            ProgressView.Watch("new", "reading the data", (told, stop) => first.Describe(path, new(told, stop) { Cache = tables }));
     }
+
+    /// <summary>Writes the text of the file, and asks somebody at a terminal what the data leave open.</summary>
+    private static (string Text, Experiments.Experiment Written, string[] Notes) Write(FirstExperiment first, string path, string command)
+    {
+        Survey? survey = null;
+        try
+        {
+            return ProgressView.Watch("new", "reading the data", (told, stop) => first.Write(path, survey = new(new(told, stop))));
+        }
+        catch (InputException) when (survey?.OpenQuestion is { } question)
+        {
+            string change = Choose(question) ?? throw question.Refusal(first.Data, each => $"{command} --set {ShellWord.Of(each)}");
+            return Write(first with { Changes = [.. first.Changes, change] }, path, command);
+        }
+    }
+
+    private static double? TimeOf(ParseResult parsed) =>
+        parsed.GetValue(Time) is not { } time ? null
+        : double.TryParse(time, NumberStyles.Float, CultureInfo.InvariantCulture, out double end) && end > 0 ? end
+        : throw InputException.At("--time", $"'{time}'", "a number above 0");
 
     /// <summary>The change that somebody at a terminal chooses; null for an empty answer, and where nobody is there.</summary>
     private static string? Choose(DataQuestion question)
     {
         string[] meanings = [.. question.Answers.Select(answer => answer.Meaning)];
-        string usual = question.Evident is { } evident ? $" [{evident.Meaning}]" : "";
         while (
             Ask(
                 Core.Texts.ControlCharacters.Show(
-                    $"The data have {question.Found}. Which is meant: {string.Join(" or ", meanings)}?{usual}"
+                    $"The data have {question.Found}. Which is meant: {string.Join(" or ", meanings)}?"
                 )
             )
                 is { } typed
@@ -147,23 +135,6 @@ internal static class NewCommand
                 return chosen.Change;
         return null;
     }
-
-    /// <summary>The purpose that somebody at a terminal chooses; null for an empty answer, and where nobody is there.</summary>
-    private static ModelUse? AskForPurpose()
-    {
-        while (Ask("Do you need estimates with standard errors, or predictions of new rows? [as the rows allow]") is { } typed)
-            if (PurposeOf(typed) is { } chosen)
-                return chosen;
-        return null;
-    }
-
-    private static ModelUse? PurposeOf(string word) =>
-        word.ToLowerInvariant() switch
-        {
-            "estimates" => ModelUse.Estimates,
-            "predictions" => ModelUse.Predictions,
-            _ => null,
-        };
 
     private static string CommandLine(ParseResult parsed) =>
         string.Join(' ', parsed.Tokens.Select(token => ShellWord.Of(token.Value)).Prepend("gossip"));

@@ -14,7 +14,7 @@ namespace Gossip.Cli.Commands;
 /// <summary><c>gossip node</c>.</summary>
 internal static class NodeCommand
 {
-    private static readonly Argument<string> File = new("FILE") { Description = "The experiment file, the same for all processes." };
+    private static readonly Argument<string> File = new("FILE") { Description = "The experiment file or table, the same for all processes." };
 
     private static readonly Option<string> Out = new("--out") { Description = "Obey stop, and write the model, the summary and the report to this folder. Default: run until stopped.", HelpName = "DIR" };
 
@@ -28,6 +28,7 @@ internal static class NodeCommand
         foreach (NodeOption option in NodeOptions.All) command.Add(option.Option);
         command.Add(NodeOptions.OutboundOnly);
         command.Add(NodeOptions.Insecure);
+        command.Add(TableArgument.Target);
         command.Add(Measure);
         command.Add(WithParent);
         command.Add(Execution.Set);
@@ -45,7 +46,8 @@ internal static class NodeCommand
         if (!isOfPool && parsed.GetValue(Out) is { } output) RunFiles.KeepPool(output);
         // A pool's other members may have written its result already.
         if (!isOfPool) ResultFiles.Withdraw(parsed.GetValue(Out), isReplica: layout is not null);
-        Experiment experiment = Experiment.Read(file, [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption), ProcessPlan.ToCluster("gossip node")]);
+        IEnumerable<Change> changes = (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption);
+        Experiment experiment = TableArgument.Read(parsed, file, [.. changes, ProcessPlan.ToCluster("gossip node")]);
         bool isVirtual = experiment.Runtime.IsVirtualCluster;
         if (layout is not null && isVirtual) throw InputException.At(NodeOptions.Replicas.Place(parsed), "a number of processes", "--nodes, as required in virtual time");
         string? events = NodeOptions.Events.Of(parsed), folder = parsed.GetValue(Out);

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Gossip.Core;
-using Gossip.Data.Formats;
 using Gossip.Experiments;
+using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Results;
 
 namespace Gossip.Cli.Commands;
@@ -11,7 +11,7 @@ internal static class RunCommand
 {
     private static readonly Argument<string?> File = new("FILE")
     {
-        Description = "The experiment file. Optional with --resume.",
+        Description = "The experiment file, or a table. Optional with --resume.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -31,7 +31,7 @@ internal static class RunCommand
     {
         Command command = new("run", "Run an experiment and write its numbers, picture and report to a folder.")
         {
-            File, Execution.Set, Execution.Out, Execution.Replace, Resume, Threads, Execution.Json,
+            File, TableArgument.Target, Execution.Set, Execution.Out, Execution.Replace, Resume, Threads, Execution.Json,
         };
         foreach (NodeOption option in SiteSettings.All) command.Add(option.Option);
         command.SetAction(Run);
@@ -43,17 +43,15 @@ internal static class RunCommand
         string? resume = parsed.GetValue(Resume), file = parsed.GetValue(File), output = parsed.GetValue(Execution.Out);
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         if (file is null && resume is null) throw InputException.At("gossip run", "no file", "an experiment file, such as examples/quickstart.yaml");
-        if (file is not null && FileKind.OfName(file) is not null)
-            throw InputException.At(file, "a table", $"an experiment file; 'gossip new {file}' writes one for it");
         if (resume is not null && output is not null && Path.GetFullPath(resume) != Path.GetFullPath(output))
             throw InputException.At("--out", $"'{output}' with --resume {resume}", "one of them: a run resumes in its own folder");
 
         file ??= Path.Combine(resume!, RunFolder.Experiment);
         string[] changes = [.. parsed.GetValue(Execution.Set) ?? [], .. ThreadsAsChange(parsed.GetValue(Threads))];
         (bool replace, bool json) = (parsed.GetValue(Execution.Replace), parsed.GetValue(Execution.Json));
-        if (LearnerComparison.Read(file, changes) is { } several)
+        if (!TableArgument.IsTable(parsed, file) && LearnerComparison.Read(file, changes) is { } several)
             return ComparisonText.Run(several, resume ?? output ?? Path.Combine("runs", several.Name), resume is not null, replace, json);
-        Experiment experiment = Experiment.Read(file, changes);
+        Experiment experiment = TableArgument.Read(parsed, file, changes.Select(Change.OfOption));
         if (!experiment.Serves && SiteSettings.All.FirstOrDefault(option => parsed.GetValue(option.Option) is not null) is { } unused)
             throw InputException.At(unused.Option.Name, "a run that serves nothing", "problem.stream.input: http as well; 'gossip dashboard' shows other runs");
         using ServicePage? page = experiment is { Serves: true, Graph.Specs.Count: 0 } ? new(experiment, SiteSettings.OrDefault(parsed)) : null;

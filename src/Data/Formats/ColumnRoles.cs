@@ -23,6 +23,9 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
     /// <summary>The columns that a formula removes; see <see cref="ModelFrame.Removed"/>.</summary>
     public int[] Removed { get; init; } = [];
 
+    /// <summary>The columns that are left out as <see cref="IdColumns"/>.</summary>
+    public int[] Ids { get; init; } = [];
+
     public bool Uses(int column) => column == Client || Targets.Contains(column) || Features.Contains(column);
 
     /// <summary>Whether a column is named like the numbers of rows. Its cells then decide whether it is a feature.</summary>
@@ -39,12 +42,14 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         if (cluster >= 0) dropped.Add(cluster);
         if (data.HasRowNames) dropped.Add(0);
         HashSet<int>? chosen = options.Columns is null ? null : Found(data, options.Columns, "columns");
-        DropFillers(data, client, areChosen: chosen is not null, dropped, notes);
+        DropFillers(data, client, areChosen: chosen is not null, dropped, options.ChoosesColumns ? [] : notes);
         int[] targets = data.Labels is null ? TargetsOf(data, options, k => k != client && !dropped.Contains(k), notes)
             : options.Target is null || data.HasNamedTarget ? []
             : throw InputException.At(
                 data.Source, "no column names", $"no target '{options.Target}': files of this kind contain their own targets");
         int[] features = [.. Enumerable.Range(0, data.Width).Where(k => k != client && !targets.Contains(k) && !dropped.Contains(k) && chosen?.Contains(k) != false)];
+        int[] ids = options.DropsIds && features.Length > 1 ? Array.FindAll(features, k => IdColumns.IsId(data, k)) : [];
+        features = ids is [] ? features : [.. features.Except(ids)];
         int[] removed = [];
         if (options.Formula is { } formula) (features, removed) = (ModelFrame.Used(data, features, formula, cluster), ModelFrame.Removed(data, features, formula));
         if (options.Missing == MissingValues.Drop && data.HasGaps)
@@ -52,7 +57,9 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
                 notes.Add($"rows without {data.NameOf(k)} are left out, as in R, although the formula removes it");
         int[] others = [client, cluster, .. strata, .. targets];
         data.RequireReadable(k => others.Contains(k) || features.Contains(k), features);
-        return features.Length > 0 || options.AdmitsNoFeatures ? new(features, targets, client) { Cluster = cluster, Strata = strata, Removed = removed } : throw InputException.At(data.Source, data.Width == 1 ? "one column" : "no column left", "features and a target");
+        if (features.Length == 0 && !options.AdmitsNoFeatures)
+            throw InputException.At(data.Source, data.Width == 1 ? "one column" : "no column left", "features and a target");
+        return new(features, targets, client) { Cluster = cluster, Strata = strata, Removed = removed, Ids = ids };
     }
 
     /// <summary>Drops the columns that only come from the way in which the table was saved.</summary>
@@ -120,7 +127,7 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         return found;
     }
 
-    private static bool IsEmpty(RawData data, int column)
+    public static bool IsEmpty(RawData data, int column)
     {
         double[] values = data.Values;
         for (int at = column; at < values.Length; at += data.Width)

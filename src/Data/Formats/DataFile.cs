@@ -56,7 +56,8 @@ public static class DataFile
                 FileKind.Arrow => ArrowFile.Read(path, options, reading),
                 _ => throw InputException.At(path, "a file of unknown kind", $"{Kinds}; docs/how-to/plug-ins.md shows how to add one"),
             }, options);
-            return kind is FileKind.Csv or FileKind.Arff or FileKind.Excel ? Codes.InCategories(data, options, reading) : data;
+            bool isSpelt = kind is FileKind.Csv or FileKind.Arff or FileKind.Excel;
+            return isSpelt ? RareTexts.WithMixedAsTexts(Codes.InCategories(data, options, reading), options, reading) : data;
         }
         catch (InputException mistake) when (mistake.IsOfEncoding && options is { Encoding: null, StoredEncoding: { } stored })
         {

@@ -34,6 +34,12 @@ internal static class EmbeddingFiles
         return tables is null || tests is null ? null : read with { Tables = tables, Test = tests.SingleOrDefault() };
     }
 
+    /// <summary>The name and the length of the lists that may stay in some files; null for none.</summary>
+    public static (string Name, int Width)? ListsIn(DataSource source, ColumnOptions options) =>
+        Find(source) is { } lists && (long)lists.Rows * lists.Width >= LeastNumbers && !NamesPart(lists, options)
+            ? (lists.Name, lists.Width)
+            : null;
+
     /// <summary>Makes the first pass over the files. Returns the warnings on test rows; null where some row is irregular.</summary>
     /// <param name="training">The training rows, which get their sums.</param>
     /// <param name="test">The test rows, if any.</param>

@@ -53,7 +53,7 @@ internal static class FileGroup
         GapWords.Settle(files, options, found);
         MatchLetterCase(files, options, found);
         MatchTruthValues(files);
-        if (options.Dates == DateColumns.Days && !files.Any(file => file.HasDates))
+        if (options is { Dates: DateColumns.Days, ChoosesColumns: false } && !files.Any(file => file.HasDates))
             found.Add("problem.dates: days has no effect: no column has dates such as 2024-12-31");
         notes.AddRange(found.Distinct());
         return files;

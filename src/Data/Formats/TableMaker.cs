@@ -18,6 +18,9 @@ internal sealed class TableMaker
     private readonly ColumnOptions _options;
     private readonly bool _isPlain;
 
+    /// <summary>So many of the files have training rows.</summary>
+    private readonly int _training;
+
     /// <summary>
     /// Looks at all files, and notes what could have been meant otherwise. The last <paramref name="tests"/> files have test rows.
     /// </summary>
@@ -31,15 +34,22 @@ internal sealed class TableMaker
         notes.AddRange(Codes.NoteOnNumbers(files.Zip(_roles)));
         if (options.Levels is not null)
             foreach ((RawData file, ColumnRoles roles) in files.Zip(_roles)) PublicColumns.Check(file, roles, options, notes);
-        _isPlain = files.All(file => file is { Words.Count: 0, Mixed.Count: 0 }) && options.All?.HasTexts != true;
+        _training = files.Count - tests;
+        notes.AddRange(_roles[0].Ids.SelectMany(column => IdColumns.NoteOnGroups(files[0], column)));
+        Unused = [.. _roles[0].Ids.Select(files[0].FeatureOf)];
+        _isPlain = files.All(file => file is { Words.Count: 0, Mixed.Count: 0 })
+            && options.All?.HasTexts != true
+            && !(files[0].HasGaps && Enumerable.Range(0, _roles[0].Features.Length).Any(feature => IsEmpty(files, feature)));
         _features = new TextColumn?[_isPlain ? 0 : _roles[0].Features.Length];
         if (_isPlain) return;
         for (int k = 1; k < files.Count; k++)
             if (_roles[k].Features.Length != _features.Length) throw InputException.At(files[k].Source, $"{_roles[k].Features.Length} features", $"{_features.Length} as in {Path.GetFileName(files[0].Source)}");
         for (int p = 0; p < _features.Length; p++)
-            _features[p] = TextsOf(files, p);
+            _features[p] = TextsOf(files, p, notes);
+        if (options.TextLimit != 0)
+            Unused = [.. Unused, .. _features.OfType<TextColumn>().Where(texts => texts.Width == 0).Select(texts => texts.Name)];
         TextColumn[] several = [.. _features.OfType<TextColumn>().Where(texts => !texts.IsFlag)];
-        if (several.Length > 0 && options.Formula is null) notes.Add(options.TextLimit == 0
+        if (several.Length > 0 && options is { Formula: null, ChoosesColumns: false }) notes.Add(options.TextLimit == 0
             ? $"text columns are not used: {WordList.Of([.. several.Select(texts => texts.Name)])}; problem.categories: auto makes features of them"
             : $"each text of a column becomes a feature, 0 or 1: {WordList.Of([.. several.Select(texts => $"{texts.Name} ({texts.Width})")])}; problem.drop removes columns");
         if (_roles[0].Client >= 0)
@@ -60,6 +70,9 @@ internal sealed class TableMaker
 
     /// <summary>What the columns of each file are.</summary>
     public IReadOnlyList<ColumnRoles> Roles => _roles;
+
+    /// <summary>The columns that were left out unasked: ids, names and empty ones.</summary>
+    public string[] Unused { get; }
 
     /// <summary>Whether a column of text is used. A dropped one does not count.</summary>
     public bool UsesWords { get; }
@@ -105,24 +118,48 @@ internal sealed class TableMaker
     }
 
     /// <summary>The texts of the feature column of a number in all files; null for a column of numbers.</summary>
-    private TextColumn? TextsOf(IReadOnlyList<RawData> files, int feature)
+    private TextColumn? TextsOf(IReadOnlyList<RawData> files, int feature, List<string> notes)
     {
         string name = files[0].FeatureOf(_roles[0].Features[feature]);
+        if (IsEmpty(files, feature))
+            return new(name, [], GapIsText: false, IsLeft: true);
         IEnumerable<string>? known = _options.Levels is null ? _options.All?.TextsOf(name) : _options.Levels.GetValueOrDefault(name);
         int[] places = [.. _roles.Select(role => role.Features[feature])];
         TextColumn? texts = TextColumn.Of(files, places, _options, known, _options.All?.HasGaps(name) == true);
         if (_options.Dates == DateColumns.Days && texts is { IsDeclared: false } && DateTexts.Doubt(texts.Texts) is { } doubt)
         {
             string expected = "dates that problem.dates: days can read without doubt, such as 2024-12-31";
-            string cure = $"problem.drop: {name} removes the column";
+            string cure = $"problem.drop: {name} removes the column, and problem.dates: text makes categories of all dates";
             throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"{expected}; {cure}").In(name);
         }
-        if (texts is not { IsFlag: false, IsLeft: false } || _options.IsPart || _options.Levels is not null)
+        if (texts is not { IsFlag: false, IsLeft: false } || _options.Levels is not null)
             return texts;
+        (RawData, int)[] training = [.. files.Zip(places).Take(_training)];
+        if (_options.PoolsRareTexts && !texts.HasOtherMark)
+        {
+            notes.AddRange(RareTexts.NoteOnUnit(texts));
+            return RareTexts.Pooled(texts, training, _options);
+        }
+        if (_options.IsPart)
+            return texts;
+        if (_options is { DropsIds: true, TextLimit: null, All: null } && !texts.HasOtherMark && RareTexts.AreNames(training))
+            return texts with { IsLeft = true };
         bool isInFormula = _options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
         bool isNeeded = isInFormula || _features.Length == 1;
         texts.Check(files[0].Source, _options.All?.Rows ?? files.Sum(file => (long)file.Rows), _options.TextLimit, isNeeded);
         return texts;
+    }
+
+    /// <summary>Whether a feature column is left out because no training row of any node has a value in it.</summary>
+    private bool IsEmpty(IReadOnlyList<RawData> files, int feature)
+    {
+        if (_options is not { DropsIds: true, IsPart: false } || !files[0].HasGaps || files[0].Content is SparseRows)
+            return false;
+        if (_options.All is { } all)
+            return all.Columns.GetValueOrDefault(files[0].FeatureOf(_roles[0].Features[feature])) is { Count: 0 };
+        return files.Zip(_roles).Take(_training).All(each =>
+            feature < each.Second.Features.Length && ColumnRoles.IsEmpty(each.First, each.Second.Features[feature])
+        );
     }
 
     /// <summary>The texts of the target that are declared, or that other sites have told; null takes those of the files.</summary>

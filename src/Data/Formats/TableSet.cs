@@ -25,6 +25,9 @@ internal sealed record TableSet(
     /// <summary>The columns of dates and of truth values; null where a model is to store none.</summary>
     internal IReadOnlyDictionary<string, CellKind>? Kinds { get; private init; }
 
+    /// <inheritdoc cref="TableMaker.Unused"/>
+    internal IReadOnlyList<string> Unused { get; private init; } = [];
+
     /// <summary>How the files write their labels.</summary>
     internal LabelSpelling Spelling { get; private init; } = LabelSpelling.None;
 
@@ -68,6 +71,7 @@ internal sealed record TableSet(
         return new(training, tests.Length == 0 ? null : HeldOut.Joined(tests, made[0][0]), maker.Categories, notes)
         {
             Formula = formula,
+            Unused = maker.Unused,
             FirstIndex = files[0].FirstIndex,
             NeedsAll = (trustsRows && maker.UsesWords) || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop),
             Kinds = trustsRows ? CellKinds.Of(files[..count], maker.Roles) : null,

@@ -14,22 +14,31 @@ namespace Gossip.Data.Formats;
 internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, bool IsLeft)
 {
     /// <summary>Beyond so few texts there must be two rows for each, lest they are names of rows.</summary>
-    private const int Few = 10;
+    public const int Few = 10;
 
     /// <summary>The place of a text that no site has in its training rows. It sets no feature.</summary>
     public const int Unseen = -2;
 
     /// <summary>Whether rows with gaps are kept.</summary>
-    private bool KeepsGaps { get; init; }
+    public bool KeepsGaps { get; private init; }
+
+    /// <summary>The texts that have too few rows here to leave the site. These rows count as those of <see cref="StandIn"/>.</summary>
+    public HashSet<string> Hidden { get; init; } = [];
+
+    /// <summary>Whether the same holds for the gaps.</summary>
+    public bool HidesGaps { get; init; }
+
+    /// <summary>The commonest text of the site; null where that is rare too.</summary>
+    public string? StandIn { get; init; }
 
     /// <summary>Whether a file declares the column to be a category.</summary>
     public bool IsDeclared { get; private init; }
 
     /// <inheritdoc cref="RawData.HasOtherMark"/>
-    private bool HasOtherMark { get; init; }
+    public bool HasOtherMark { get; private init; }
 
     /// <summary>Whether the texts are false and true, which are 0 and 1.</summary>
-    public bool IsFlag { get; } = Array.TrueForAll(Texts, text => text.Equals("true", StringComparison.OrdinalIgnoreCase) || text.Equals("false", StringComparison.OrdinalIgnoreCase));
+    public bool IsFlag { get; } = Texts is not [] && Array.TrueForAll(Texts, text => text.ToUpperInvariant() is "TRUE" or "FALSE");
 
     /// <summary>What each feature tells apart; nothing where there is one that is 0 or 1.</summary>
     public IReadOnlyList<string> Kinds => IsFlag || IsLeft ? [] : GapIsText ? [.. Texts, FeatureMap.Gap] : Texts;
@@ -98,12 +107,17 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
     public int[] Places(RawData data, int column) =>
         data.Words.TryGetValue(column, out string[]? words) ? [.. words.Select(PlaceOf)] : [];
 
-    private int PlaceOf(string text) => Array.BinarySearch(Texts, text, StringComparer.Ordinal) is >= 0 and var place ? place
-        : Array.FindIndex(Texts, known => SameText.AreSame(known, text)) is >= 0 and var twin ? twin : Unseen;
+    private int PlaceOf(string text) => !Hidden.Contains(text) ? Find(text) : StandIn is null ? Unseen : Find(StandIn);
+
+    private int Find(string text) =>
+        Array.BinarySearch(Texts, text, StringComparer.Ordinal) is >= 0 and var place ? place
+        : SameText.Truth(text) is not null && Array.FindIndex(Texts, known => SameText.AreSame(known, text)) is >= 0 and var twin ? twin
+        : Unseen;
 
     /// <summary>The one feature that the text of a place sets, and its value. A gap has the place −1, and may be NaN.</summary>
     public (int Feature, double Value) EntryOf(int place) =>
-        place >= 0 ? IsFlag ? (0, Texts[place][0] is 't' or 'T' ? 1 : 0) : (place, 1)
+        place == -1 && HidesGaps ? EntryOf(StandIn is null ? Unseen : Find(StandIn))
+        : place >= 0 ? IsFlag ? (0, Texts[place][0] is 't' or 'T' ? 1 : 0) : (place, 1)
         : IsFlag ? (0, double.NaN)
         : place != Unseen && GapIsText ? (Width - 1, 1)
         : (0, place == Unseen || KeepsGaps ? 0 : double.NaN);

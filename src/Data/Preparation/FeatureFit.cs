@@ -42,6 +42,18 @@ internal sealed class FeatureFit(TableSet read, ColumnOptions options, Merge mer
     /// <summary>What a user should know about the data, a sentence each.</summary>
     public List<string> Notes { get; } = [.. read.Notes];
 
+    /// <summary>Takes the notes on choices that are usual for the purpose. Nobody reads it unless the user has made all choices.</summary>
+    public List<string> RoutineNotes => options.ChoosesColumns ? [] : Notes;
+
+    /// <summary>Filled gaps make estimates look more certain than they are. Predictions need no such note.</summary>
+    private List<string> NotesOnGaps => options.IsForPredictions ? [] : Notes;
+
+    /// <summary>The sum of the rows' weights, or else their number.</summary>
+    public double Weight =>
+        _columns.Map.Columns.ToList().IndexOf(options.RowWeights!) is >= 0 and var k
+            ? _columns.Sums.Value[k].Count * _columns.Sums.Value[k].Mean
+            : Merge.RowsOf(_columns.Tables);
+
     /// <summary>Leaves out the rows without a target, and drops or fills the other gaps. Then a formula makes its terms.</summary>
     public void MakeFeatures()
     {
@@ -52,7 +64,7 @@ internal sealed class FeatureFit(TableSet read, ColumnOptions options, Merge mer
         if (options.Missing != MissingValues.Drop)
             FillGaps();
         if (options.Missing is MissingValues.Mean or MissingValues.Median && (options.IsOfFit || options.Formula is not null))
-            Notes.AddRange(Gaps.NoteOfLevels(read.Categories, _truths.Where(_fills.ContainsKey)));
+            NotesOnGaps.AddRange(Gaps.NoteOfLevels(read.Categories, _truths.Where(_fills.ContainsKey)));
         if (read.Formula is not { } formula)
             return;
         _matrix = ModelMatrix.Of(formula, Tables, read.Categories, areAgreed: !Merge.HasAllRows) with { Fills = _fills };
@@ -96,6 +108,7 @@ internal sealed class FeatureFit(TableSet read, ColumnOptions options, Merge mer
             Factors = Array.ConvertAll(standard?.Factors ?? [.. Enumerable.Repeat(1.0, Tables[0].Width)], factor => factor / scale),
             Fills = _fills,
             SpareFills = _spareFills,
+            Unused = read.Unused,
             Reading = options.ForNewRows(read.FirstIndex),
         };
         return map.After(_matrix);
@@ -140,7 +153,7 @@ internal sealed class FeatureFit(TableSet read, ColumnOptions options, Merge mer
         if (gaps.Count == 0)
             return;
         IEnumerable<int> numbers = gaps.Select(gap => gap.Column).Where(k => !_truths.Contains(names[k]));
-        Notes.AddRange(Gaps.NoteOfFilled([.. numbers.Select(k => (names[k], _columns.Sums.Value.GapsOf(k)))], options.Missing));
+        NotesOnGaps.AddRange(Gaps.NoteOfFilled([.. numbers.Select(k => (names[k], _columns.Sums.Value.GapsOf(k)))], options.Missing));
         Change(table => Gaps.Filled(table, gaps));
     }
 
@@ -161,11 +174,14 @@ internal sealed class FeatureFit(TableSet read, ColumnOptions options, Merge mer
         bool areSummed = _columns.Sums.IsValueCreated && Tables.SequenceEqual(_columns.Tables);
         FeatureSums sums = (areSummed ? _columns.Sums.Value.WithSquares?.Invoke() : null) ?? Merge.OfScaled(Tables, names, scale);
         Standardisation standard = Standardisation.Of(sums, Tables[0]);
+        // A scaled indicator of a rare text would have next to no penalty.
+        foreach ((int k, (_, string? text)) in options.IsForPredictions ? names.Origins.Index() : [])
+            standard.Factors[k] = text is not null && standard.Factors[k] != 0 ? scale : standard.Factors[k];
         if (Tables[0].Sparse is not null)
-            Notes.Add("standardise scales sparse features to deviation 1 without centring them");
+            RoutineNotes.Add("standardise scales sparse features to deviation 1 without centring them");
         IEnumerable<int> constant = Enumerable.Range(0, Tables[0].Width).Where(k => standard.Factors[k] == 0);
         if (Merge.HasAllRows)
-            Notes.AddRange(NoteOfConstants([.. constant.Where(k => unfitted is [] || !unfitted.Contains(Tables[0].Columns[k]))]));
+            RoutineNotes.AddRange(NoteOfConstants([.. constant.Where(k => unfitted is [] || !unfitted.Contains(Tables[0].Columns[k]))]));
         return standard;
     }
 

@@ -46,6 +46,12 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>What tells versions of the training rows apart where their L, which does so otherwise, may be spared; else null.</summary>
     internal uint? HashOfRows { get; init; }
 
+    /// <summary>The columns that the training has left out unasked. No model stores them.</summary>
+    internal IReadOnlyList<string> Unused { get; init; } = [];
+
+    /// <summary>The l2 that the set-up has chosen for these features; null where it is given, or 0. No model stores it.</summary>
+    internal double? ChosenL2 { get; init; }
+
     /// <summary>How files of new rows are read.</summary>
     public ColumnOptions Reading { get; init; } = new();
 

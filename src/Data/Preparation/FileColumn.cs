@@ -71,7 +71,7 @@ internal sealed record FileColumn(string Name, string Role, string Kind, int Gap
         return new(data.FeatureOf(column), role, mixed is not null ? "mixed" : words is null ? "numbers" : "text", gaps, range,
             [.. Enumerable.Range(0, Math.Min(Rows, data.Rows)).Select(row => Text(values[row * data.Width + column]))])
         {
-            HasFlaw = sums.Flaw is not null,
+            HasFlaw = !sums.IsUsable,
             Labels = words is [var first, var second] && ClassLabels.MeansNo(second) ? [second, first] : words ?? (mixed is null ? Different(data, values, column) : null),
         };
 

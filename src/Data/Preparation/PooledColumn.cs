@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Data.Formats;
 using Gossip.Data.Tables;
@@ -8,22 +7,14 @@ using Gossip.Objectives;
 namespace Gossip.Data.Preparation;
 
 /// <summary>A column in the rows of all files together. Only <see cref="Example"/> depends on the order of the files.</summary>
-internal sealed partial class PooledColumn
+internal sealed class PooledColumn
 {
-    /// <summary>So few rows may count up by chance.</summary>
-    private const int FewRows = 5;
-
-    /// <summary>Among so many rows, whole numbers that lie close together are hardly all different by chance.</summary>
-    private const int ManyRows = 30;
-
     private readonly Part[] _parts;
-    private readonly int? _textLimit;
 
-    private PooledColumn(string name, Part[] parts, int? textLimit)
+    private PooledColumn(string name, Part[] parts)
     {
         Name = name;
         _parts = parts;
-        _textLimit = textLimit;
         Rows = parts.Sum(part => (long)part.File.Rows);
         Texts = [.. parts.SelectMany(part => part.Texts).Distinct().Order(StringComparer.Ordinal)];
         foreach (Part part in parts)
@@ -52,20 +43,14 @@ internal sealed partial class PooledColumn
     /// <summary>Whether some file declares it to be a category.</summary>
     public bool IsCategory => _parts.Any(part => part.File.Is(part.Column, ColumnType.Category));
 
-    /// <summary>Whether it has dates that would be no features as texts, or that their file declares to be dates.</summary>
-    public bool NeedsDays =>
-        !IsCategory
-        && Numbers == 0
-        && Texts.Length > 0
-        && (Flaw is not null || _parts.Any(part => part.File.Is(part.Column, ColumnType.Date)))
-        && _parts.All(part => DateTexts.Days(part.Texts) is not null);
+    /// <summary>Whether its numbers were dates in the files.</summary>
+    public bool HasDays => _parts.Any(part => part.File.Is(part.Column, ColumnType.Days));
 
-    /// <summary>Whether <c>problem.dates: days</c> would refuse it.</summary>
-    public bool HasDoubtfulDates =>
-        !IsCategory && Texts.Length > 0 && _parts.Any(part => DateTexts.Days(part.Texts) is null) && DateTexts.Doubt(Texts) is not null;
+    /// <summary>Its numbers, file after file.</summary>
+    public IEnumerable<double> Values => Texts is [] ? _parts.SelectMany(part => part.Cells()).Where(double.IsFinite) : [];
 
-    /// <summary>Whether some file has no value in it.</summary>
-    public bool IsEmptyInSomeFile => Gaps > 0 && _parts.Any(part => part.Cells().All(IsGap));
+    /// <summary>About how many features it becomes. At most so many of its texts can repeat.</summary>
+    public long Width => Texts is [] ? 1 : Math.Min(Texts.Length, Rows - Gaps - Texts.Length);
 
     /// <summary>The value of a constant column, for messages; null for other columns.</summary>
     public string? OnlyValue =>
@@ -82,8 +67,9 @@ internal sealed partial class PooledColumn
     /// <summary>The value of <c>problem.decimal</c> that would read such texts.</summary>
     public string OtherMark => _parts.Any(part => part.Texts.Length > 0 && part.File.HasComma) ? "point" : "comma";
 
-    /// <summary>Why a feature says nothing of new rows, as words that follow its name; null for a usable one.</summary>
-    public string? Flaw => field ??= FindFlaw();
+    /// <summary>Whether a model can learn from it: it is no id, it is not empty, and it has either numbers or texts that repeat.</summary>
+    public bool IsUsable =>
+        Texts is [] ? Gaps < Rows && !IdColumns.IsId(_parts[0].File, _parts[0].Column) : Numbers == 0 && Width > 0 && !HasOtherMark;
 
     /// <summary>Where the first text stands, or else the first cell, as in "rows.csv, line 2: found 'n/a'".</summary>
     public string Example
@@ -102,7 +88,7 @@ internal sealed partial class PooledColumn
     public static PooledColumn[] Of(RawData file, double[] values)
     {
         Func<int, Part> partOf = PartsOf(file, values);
-        return [.. Enumerable.Range(0, file.Width).Select(k => new PooledColumn(file.FeatureOf(k), [partOf(k)], null))];
+        return [.. Enumerable.Range(0, file.Width).Select(k => new PooledColumn(file.FeatureOf(k), [partOf(k)]))];
     }
 
     /// <summary>The columns of some files, which are matched by their names.</summary>
@@ -112,6 +98,7 @@ internal sealed partial class PooledColumn
         RawData[] files = FileGroup.Read(source.Files, options, reading, notes);
         List<(string Name, Part Part)> targets = [];
         List<(string Name, Part Part)> features = [];
+        List<Part> clients = [];
         foreach (RawData file in files)
         {
             ColumnRoles roles = ColumnRoles.Of(file, options, notes);
@@ -125,13 +112,15 @@ internal sealed partial class PooledColumn
             }
             targets.AddRange(roles.Targets.Select(k => (file.FeatureOf(k), partOf(k))));
             features.AddRange(roles.Features.Where(_ => !isSparse).Select(k => (file.FeatureOf(k), partOf(k))));
-            notes.AddRange(file.Notes);
+            clients.AddRange(roles.Client < 0 ? [] : [partOf(roles.Client)]);
         }
-        return new(Pool(targets), Pool(features), [.. notes.Distinct()])
+        return new(Pool(targets), Pool(features), files.Sum(file => (long)file.Rows))
         {
             HasOwnLabels = files.All(file => file.Labels is not null),
             HasTestArrays = files is [{ HasTestArrays: true }],
-            HasSparseGaps = files.Any(file => file is { Content: SparseRows, HasGaps: true }),
+            Clients = clients is [var client] ? client.Cells().Distinct().Count() : null,
+            SparseWidth = files.Max(file => file.Content is SparseRows ? file.Width : 0),
+            SparseEntries = files.Sum(file => (long)((file.Content as SparseRows)?.Values.Length ?? 0)),
         };
 
         PooledColumn[] Pool(List<(string Name, Part Part)> parts) =>
@@ -139,7 +128,7 @@ internal sealed partial class PooledColumn
                 .. parts
                     .GroupBy(each => each.Name, each => each.Part)
                     .OrderBy(same => same.Key, StringComparer.Ordinal)
-                    .Select(same => new PooledColumn(same.Key, [.. same], options.TextLimit)),
+                    .Select(same => new PooledColumn(same.Key, [.. same])),
             ];
     }
 
@@ -161,22 +150,6 @@ internal sealed partial class PooledColumn
         _parts.Select(part =>
             part.Texts.Length > 0 ? part.Texts : [.. part.Cells().Where(double.IsFinite).Distinct().Order().Select(cell => Key.Text(cell))]
         );
-
-    /// <summary>The rows with a gap in at least one of some columns.</summary>
-    public static long CountIncomplete(IEnumerable<PooledColumn> columns) =>
-        columns
-            .Where(column => column.Gaps > 0)
-            .SelectMany(column => column._parts)
-            .GroupBy(part => part.File.Source)
-            .Sum(file =>
-                file.SelectMany(part => part.Cells().Index().Where(cell => IsGap(cell.Item))).DistinctBy(cell => cell.Index).LongCount()
-            );
-
-    [GeneratedRegex(@"(^|[\W_])(?i:id)($|[\W_])|\p{Ll}I[dD]$")]
-    private static partial Regex NameOfId();
-
-    [GeneratedRegex(@"(?i)^t$|(^|[\W_])(time|timestamp|date|year|quarter|month|week|day|hour|minute|second|period)s?($|[\W_])")]
-    private static partial Regex NameOfTime();
 
     private static bool IsGap(double cell) => double.IsNaN(cell) && Cells.TextOf(cell) is null;
 
@@ -206,42 +179,6 @@ internal sealed partial class PooledColumn
         HasFractions |= hasFractions;
     }
 
-    private string? FindFlaw()
-    {
-        if (Gaps == Rows)
-            return "is empty";
-        if (Texts.Length == 0)
-            return CountsRows() ? "counts the rows" : null;
-        bool areKinds = _textLimit is { } most ? most == 0 || Texts.Length <= most : TextColumn.AreKinds(Texts.Length, Rows, IsCategory);
-        if (Numbers == 0 && areKinds)
-            return null;
-        if (HasOtherMark)
-            return "has another decimal mark: save the file with one mark";
-        return Numbers == 0 ? "has too many different texts" : "has texts among its numbers";
-    }
-
-    /// <summary>
-    /// Whether it numbers all rows, or those of each file, as an id does. A filtered table has holes among these numbers. Times and years
-    /// are features all the same.
-    /// </summary>
-    private bool CountsRows()
-    {
-        bool isCalledId = NameOfId().IsMatch(Name);
-        bool areYears = Least >= 1500 && Most < 2200 && !Name.EndsWith("id", StringComparison.OrdinalIgnoreCase);
-        if (HasFractions || Numbers <= FewRows || (!isCalledId && (areYears || Numbers < Rows || NameOfTime().IsMatch(Name))))
-            return false;
-        return AreIds(_parts) || (Numbers > FewRows * _parts.Length && _parts.All(part => AreIds([part])));
-
-        bool AreIds(Part[] parts)
-        {
-            HashSet<double> seen = [];
-            if (!parts.SelectMany(part => part.Cells()).Where(double.IsFinite).All(seen.Add))
-                return false;
-            double holes = seen.Count == 0 ? 0 : seen.Max() - seen.Min() + 1 - seen.Count;
-            return isCalledId || holes == 0 || (Numbers >= ManyRows && holes <= seen.Count / 2);
-        }
-    }
-
     /// <summary>The column in one file. Its cells stand in an array from a first place on, a step apart.</summary>
     private sealed record Part(RawData File, int Column, double[] Values, int First, int Step, ColumnRanges Ranges)
     {
@@ -258,13 +195,20 @@ internal sealed partial class PooledColumn
 /// <summary>The columns of all files together, each kind in the ordinal order of its names.</summary>
 /// <param name="Targets">The columns that some file takes for its target.</param>
 /// <param name="Features">The features of files that are not sparse.</param>
-/// <param name="Notes">What the reader has assumed, a sentence each.</param>
-internal sealed record PooledTable(PooledColumn[] Targets, PooledColumn[] Features, string[] Notes)
+/// <param name="Rows">The rows of all files.</param>
+internal sealed record PooledTable(PooledColumn[] Targets, PooledColumn[] Features, long Rows)
 {
     /// <summary>Whether the targets stand apart from the columns, and so have no name.</summary>
     public bool HasOwnLabels { get; init; }
 
-    public bool HasSparseGaps { get; init; }
+    /// <summary>The different values of the client column; null without one.</summary>
+    public int? Clients { get; init; }
+
+    /// <summary>The columns of sparse files; 0 for others.</summary>
+    public int SparseWidth { get; init; }
+
+    /// <summary>The numbers that sparse files hold.</summary>
+    public long SparseEntries { get; init; }
 
     /// <summary>Whether the only file is an archive with further arrays of test rows.</summary>
     public bool HasTestArrays { get; init; }

@@ -57,6 +57,21 @@ public sealed record ColumnOptions
     /// <summary>Words such as None that are categories in text columns, and no missing values.</summary>
     public ColumnNames? NotMissing { get; init; }
 
+    /// <summary>Whether Gossip leaves out the columns that say nothing of other rows, and tells such routine choices without a note.</summary>
+    internal bool ChoosesColumns { get; init; }
+
+    /// <summary>Whether the features are for predictions of new rows. Indicators then stay 0 and 1, and gaps need no note.</summary>
+    internal bool IsForPredictions { get; init; }
+
+    /// <summary>The fewest rows of a text whose name and sums may leave this site.</summary>
+    internal int LeastAtSite { get; init; } = 1;
+
+    /// <summary>Whether ids and empty columns are left out. Whoever lists the columns, or drops none, has chosen already.</summary>
+    internal bool DropsIds => ChoosesColumns && Columns is null && Formula is null && Drop is not { Names: [] };
+
+    /// <summary>Whether a column may have any number of texts, of which the rare ones get no feature.</summary>
+    internal bool PoolsRareTexts => IsForPredictions && Formula is null && TextLimit is null;
+
     /// <summary>Whether the target's numbers are labels, whose spelling may matter.</summary>
     internal bool HasClasses { get; init; }
 
@@ -180,6 +195,7 @@ public sealed record ColumnOptions
         if (Encoding is not null) text.Append($", Encoding = {Encoding}");
         if (NotMissing is not null) text.Append($", NotMissing = {NotMissing}");
         if (CodeNames.Count > 0) text.Append($", Codes = {string.Join(", ", CodeNames)}");
+        if (ChoosesColumns) text.Append($", IsForPredictions = {IsForPredictions}");
         if (Formula is not null) text.Append($", Formula = {Formula}");
         return true;
     }

@@ -153,7 +153,7 @@ internal static class RunTrials
                 .Chunk(Features)
                 .Select((row, r) => string.Join(',', row.Append(r % 3).Select(number => Invariant($"{number}"))));
             File.WriteAllLines(Path.Combine(folder.FullName, "rows.csv"), lines);
-            return Prepare(Experiment.Parse($"{{ {keys} }}", Path.Combine(folder.FullName, "doctor.yaml")), device, stop);
+            return Prepare(Experiment.Parse($"{{ purpose: paper, {keys} }}", Path.Combine(folder.FullName, "doctor.yaml")), device, stop);
         }
         finally
         {

@@ -38,7 +38,11 @@ internal sealed record DataInspection(
     public static ColumnOptions OptionsFor(string path, IEnumerable<Change> changes) => Around(path, changes).Problem.Table;
 
     private static Experiment Around(string path, IEnumerable<Change> changes) =>
-        Experiment.Parse($"problem: {{ data: {JsonSerializer.Serialize(Path.GetFullPath(UserPath.Combine("", path)))}, loss: logistic }}\nmethod: fedavg\n", path, changes);
+        Experiment.Parse(
+            $"problem: {{ data: {JsonSerializer.Serialize(Path.GetFullPath(UserPath.Combine("", path)))}, loss: logistic }}\n"
+                + "method: fedavg\npurpose: paper\n",
+            path,
+            changes);
 
     /// <summary>Of an experiment.</summary>
     public static DataInspection Of(Experiment experiment, ReadOptions reading)

@@ -1,324 +1,250 @@
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using Gossip.Core;
 using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
-using Gossip.Methods.Online.Learners;
+using Gossip.Methods.Federated;
+using Gossip.Methods.Fits;
+using Gossip.Methods.Online;
 using Gossip.Methods.Peers;
 using Gossip.Objectives;
-using Gossip.Objectives.Problems;
+using Gossip.Runs.Config;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Families.Online;
+using Gossip.Runs.Resolving;
 using Gossip.Runs.Running;
 using Gossip.Runs.Support;
 using Gossip.Runs.Support.Contracts;
 
 namespace Gossip.Experiments.Inspection;
 
-/// <summary>An experiment file for somebody's data, with a comment on every line that they may want to change.</summary>
+/// <summary>
+/// An experiment file for somebody's data. It has only the keys that say what they have asked for. The defaults are those of any file,
+/// and stand in comments.
+/// </summary>
 /// <param name="Data">A data file, or a folder with one for each node, as the experiment file names it.</param>
 /// <param name="Target">The column to predict; null for the usual one.</param>
 /// <param name="Network">
 /// A graph such as ring:8, <c>server:8</c> for a server with 8 clients, or <c>pool</c> for as many nodes as suit a pool of machines.
-/// Empty for an online learner that learns alone.
+/// Empty for none.
 /// </param>
-/// <param name="Time">When the run stops at the latest.</param>
-internal sealed record FirstExperiment(string Data, string? Target, string Network, double Time)
+/// <param name="Time">When the run stops at the latest; null leaves that open.</param>
+internal sealed record FirstExperiment(string Data, string? Target, string Network = "", double? Time = null)
 {
     /// <summary>What a network with a server begins with.</summary>
-    public const string Server = FirstMethod.Server;
+    public const string Server = "server:";
 
-    /// <summary>The limit of a run that ends by itself, where nobody has chosen a time.</summary>
-    private const double UsualLimit = 20_000;
-
-    private static readonly JsonSerializerOptions s_plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private const string Place = "gossip new";
 
     /// <summary>The name of a method of any family; null for the one that suits the data and the network.</summary>
     public string? Method { get; init; }
 
-    /// <summary>
-    /// Keys that the file gets, as for <c>--set</c>: <c>problem.loss=softmax</c>. They also decide how the data are read.
-    /// </summary>
+    /// <summary>Keys that the file gets, as for <c>--set</c>: <c>problem.loss=softmax</c>.</summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
 
-    /// <summary>Whether nobody has chosen <see cref="Time"/>.</summary>
-    internal bool HasUsualTime { get; init; }
+    /// <summary>The value of the key <c>purpose</c>; null leaves it open.</summary>
+    public string? Purpose { get; init; }
 
-    /// <summary>What the model is for; null lets the rows decide.</summary>
-    internal ModelUse? Purpose { get; init; }
+    /// <summary>Whether the file is run at once. That run checks it.</summary>
+    public bool IsRunAtOnce { get; init; }
 
-    /// <summary>Whether the file is run at once. That run checks it, and nobody reads the notes on its purpose.</summary>
-    internal bool IsRunAtOnce { get; init; }
+    public bool IsForPool => Network == FirstPool.Network;
 
-    /// <summary>Whether the file is for a pool, also once its network has been chosen.</summary>
-    internal bool IsForPool
+    private MethodOptions? Asked => Find(Method);
+
+    /// <summary>The method of a name, with its defaults; null for no name.</summary>
+    public static MethodOptions? Find(string? name)
     {
-        get => field || Network == FirstPool.Network;
-        private init;
+        if (name is null)
+            return null;
+        IReadOnlyList<Entry> methods = Catalogue.Of<MethodOptions>();
+        string hint = Nearest.Hint(name, methods.Select(entry => entry.Name));
+        return (MethodOptions?)methods.FirstOrDefault(entry => entry.Name == MethodNames.Usual(name))?.Make(_ => null)
+            ?? throw InputException.At("--method", $"'{name}'", $"a name of 'gossip list methods'{hint}");
     }
 
-    private bool IsPrivate => Parsed.Any(change => change.IsWithin("privacy"));
+    /// <summary>The text of the file, whose folder is that of <paramref name="path"/>.</summary>
+    public string Text(string path, ReadOptions reading) => Write(path, new(reading)).Text;
 
-    private Change[] Parsed => [.. Changes.Select(Change.OfOption)];
-
-    /// <summary>The file, which is read and checked as a run does. Its folder is that of <paramref name="path"/>, where it will be written.</summary>
-    /// <exception cref="InputException">
-    /// The data are wrong, or they allow two readings. The message then has the <see cref="Changes"/> for each.
-    /// </exception>
-    public string Text(string path, ReadOptions reading)
+    /// <summary>The text of the file, its experiment, and what the user should know, a sentence each.</summary>
+    /// <exception cref="InputException">The data or the keys are wrong. If the data allow two readings, the survey has the question.</exception>
+    public (string Text, Experiment Experiment, string[] Notes) Write(string path, Survey survey)
     {
-        FirstProblem problem = Describe(path, reading);
-        return problem.Question is { Evident: null } open ? throw open.Refusal(Data, change => change) : Write(problem, path, reading).Text;
-    }
-
-    /// <summary>The files of the training rows, which are not read.</summary>
-    internal DataSource FindFiles(string path) => FirstProblem.FindFiles(Data, path, Parsed);
-
-    /// <summary>Reads the rows of all sites.</summary>
-    internal FirstProblem Describe(string path, ReadOptions reading) =>
-        new(Data, Target, path, Parsed, reading, FirstMethod.HasPoisson(Method, Network));
-
-    /// <summary>
-    /// The file for a problem whose question, if it has one, takes the evident answer; and what was decided, a sentence each.
-    /// </summary>
-    internal (string Text, string[] Decisions) Write(FirstProblem problem, string path, ReadOptions reading)
-    {
-        if (Network == FirstPool.Network)
-            return InPool(problem.Source.PerNode ? problem.Source.Files.Count : FirstPool.FewestNodes).Write(problem, path, reading);
-        // the lines have these already
-        Change[] changes = [.. Parsed.Where(change => !FirstProblem.IsOfLoss(change) && change.Path != "problem.drop")];
-        Experiment draft = Draft(
-            problem,
-            path,
-            [.. changes.Where(change => FirstProblem.IsOfRows(change) || change.IsWithin("graph") || change.IsWithin("clients.count"))]
-        );
-        MethodOptions? asked = FirstMethod.Find(Method);
-        string loss = asked is PeerMethod ? FirstMethod.Torch : problem.Loss;
-        PreparedTables tables = DataInspection.Read(draft, IsRunAtOnce ? reading with { Advises = false } : reading);
-        FirstMethod method = MethodFor(draft, tables, asked);
-        FirstPurpose purpose = Purpose is { } given ? new(given) : FirstPurpose.Usual(problem, tables, method);
-        FirstPool? pool = PoolOf(problem, tables, method, purpose);
-        FirstExperiment placed = pool is null ? this : InPool(pool.Nodes);
+        Draft draft = new(path, survey, [.. Changes.Select(Change.OfOption).Select(InSectionOfLoss)]);
+        List<string> notes = [];
+        DataSource source = AddData(draft, notes);
+        AddMethod(draft, source);
         if (IsForPool)
-            method = placed.MethodFor(draft, tables, asked).InPool();
-        // Synchronous rounds cannot move.
-        if (IsForPool && method.Passes is not null)
-            changes = [Change.OfOption("method.schedule=asynchronous"), .. changes];
-        bool hasEstimates = loss != FirstMethod.Torch && method.Passes is null;
-        method = For(purpose.Use, method, hasEstimates, problem, tables);
-        if (!IsPrivate)
-            method = method.InUnitOf(tables, loss);
-        // Adaptive constants do not go with all keys, such as privacy or a penalty.
-        Experiment plain = Experiment.Parse(TextOf(method), path);
-        if (IsRunAtOnce && plain.HasSecretNoise)
-            throw plain.Refusal("privacy", "none, or an experiment for 'gossip run': here the rows choose the loss and the columns");
+            notes.AddRange(AddPool(draft, source));
+        AddLayout(draft, source);
+        Experiment experiment = draft.Read();
+        if (IsRunAtOnce && experiment.HasSecretNoise)
+            throw experiment.Refusal("privacy", "none, or an experiment for 'gossip run': here the rows choose the loss and the columns");
         if (IsForPool)
-            SupportTable.Require(plain, RunsOn.Pool);
-        method = Tuned(method, plain, loss, tables);
-        bool needsCheck = !IsRunAtOnce && (asked is not null || Changes.Count > 0 || Purpose is not null);
-        if (needsCheck || method.Passes is not null)
-            method = Tried(method, Experiment.Parse(TextOf(method), path), reading);
-        IEnumerable<string> ofPurpose = hasEstimates && !IsRunAtOnce ? purpose.Notes(problem) : [];
-        string?[] others = [NoteOfDelta(loss), pool?.Note, IsRunAtOnce ? null : CostlyGraph.Note(plain)];
-        return (TextOf(method), [.. problem.Decisions(loss), .. tables.Differences, .. ofPurpose, .. others.OfType<string>()]);
-
-        string TextOf(FirstMethod chosen)
-        {
-            List<(string, string)> lines = placed.Lines(path, problem, loss, chosen, asked);
-            string keys = CommentedLines.Text(changes.Length == 0 ? lines : CommentedLines.Changed(lines, path, changes));
-            return $"# Run it with: {(IsForPool ? FirstPool.Command(path) : $"gossip run {path}")}\n{keys}";
-        }
+            SupportTable.Require(experiment, RunsOn.Pool);
+        if (Asked is LearnerOptions || !(IsRunAtOnce || experiment.Problem.Network is not null))
+            experiment = Tried(draft, experiment, notes);
+        string command = IsForPool ? FirstPool.Command(path) : $"gossip run {path}";
+        string text = $"# Run it with: {command.ReplaceLineEndings(" ")}\n{draft.Text}{FirstText.OfDefaults(experiment)}";
+        return (text, experiment, [.. notes.Append(IsRunAtOnce ? null : CostlyGraph.Note(experiment)).OfType<string>()]);
     }
 
-    /// <summary>What a user must know of a private Huber loss without a <c>delta</c>; else null.</summary>
-    private string? NoteOfDelta(string loss) =>
-        IsPrivate && loss == "huber" && !Parsed.Any(change => change.Path.EndsWith(".delta", StringComparison.Ordinal))
-            ? FirstUnit.NoteOfPrivacy
-            : null;
-
-    /// <summary>The lines of a method for a purpose.</summary>
-    private FirstMethod For(ModelUse use, FirstMethod method, bool hasEstimates, FirstProblem problem, PreparedTables tables)
-    {
-        if (use == ModelUse.Predictions)
-            return Method is null ? method.ForPredictions(tables.Nodes.Sum(table => (long)table.Rows)) : method;
-        string cause = problem.Loss == FirstMethod.Torch ? "another loss: a network" : $"no --method: {Method}";
-        return hasEstimates
-            ? method.ForInference()
-            : throw InputException.At("--purpose", "'estimates'", $"predictions, or {cause} gives no estimates");
-    }
-
-    /// <summary>The lines of a method with the keys that suit <paramref name="plain"/>, the experiment without them.</summary>
-    private FirstMethod Tuned(FirstMethod method, Experiment plain, string loss, PreparedTables tables)
-    {
-        bool learnsCounts = loss == "poisson" && method.Passes is not null && !IsPrivate;
-        if (learnsCounts && LiveDefaults.TakesCountUnit(plain))
-            method = method with { CountUnit = FirstUnit.CountUnitOf(tables) };
-        else if (learnsCounts)
-            FirstUnit.RequirePlainCounts(tables);
-        if (plain.IsAdaptive)
-            method = method.Measuring(tables, HasUsualTime ? UsualLimit : Time, plain.Problem.IsSingle);
-        if (AdaptiveRules.WouldHeedSeparation(plain))
-            method = method with { OfRun = [.. method.OfRun, ("start: { far-levels: true }", "in case a level separates the classes")] };
-        // In one pass, new rows count as much as those that a start has learned.
-        if (plain is { Method: SeaOmd, Problem.Stream: not null, Start.IsModel: true }) method = method.InPasses(1);
-        return method;
-    }
-
-    /// <summary>Sets the experiment of some lines up, which checks it. A learner gets the number of passes that proves best.</summary>
-    private FirstMethod Tried(FirstMethod method, Experiment written, ReadOptions reading)
+    /// <summary>Sets the experiment up, which checks it. A learner gets the number of passes that proves best.</summary>
+    private Experiment Tried(Draft draft, Experiment written, List<string> notes)
     {
         // Only a run that has no time needs its optimum to be checked.
-        if (written.Stop.Time is not null && !method.IsFit)
-            written = written with { Record = written.Record with { Optimum = RecordSettings.Never } };
-        using Setup setup = SetupOf(written, reading);
-        return !IsPrivate && PassTrial.Best(setup) is { } passes ? method.InPasses(passes) : method;
+        bool needsOptimum = written.Stop.Time is null || written.Method is FitOptions or LearnerOptions;
+        Experiment quick = needsOptimum ? written : written with { Record = written.Record with { Optimum = RecordSettings.Never } };
+        using Setup setup = Setup.Of(quick, new() { Predicts = false });
+        notes.AddRange(IsRunAtOnce ? [] : setup.Warnings);
+        if (written.Privacy is not null || PassTrial.Best(setup) is not { } passes)
+            return written;
+        draft.Add(FirstLearner.Passes, $"{passes}");
+        return draft.Read();
     }
 
-    /// <summary>Sets up a file that is not written yet, so a missing step size is told in the words of the command.</summary>
-    private Setup SetupOf(Experiment written, ReadOptions reading)
+    private Change InSectionOfLoss(Change change) =>
+        change.Path == "problem.loss" && Asked is LearnerOptions ? change with { Path = "problem.stream.loss" } : change;
+
+    /// <summary>Adds the data, their target, and the test files that stand beside them.</summary>
+    private DataSource AddData(Draft draft, List<string> notes)
     {
-        try
+        Change[] ofRows = [.. draft.Given.Where(change => change.IsWithin("problem") && !change.IsWithin("problem.stream"))];
+        Experiment keys = ExperimentReader.Bind(Document.Parse("", draft.Path, [new("problem.data", "x", Place), .. ofRows]), draft.Path);
+        (DataSource source, string data, string? test) = TestFiles.Find(Data, keys, draft.Gives("problem.test"));
+        draft.Add(Asked is LearnerOptions ? "problem.stream.file" : "problem.data", YamlText.Flow(data));
+        if (Target is not null)
+            draft.Add("problem.target", YamlText.Flow(Target));
+        if (test is not null && LacksTarget(source, keys.FindData(test), keys.Problem.Table) is { } target)
         {
-            return Setup.Of(written, new() { Predicts = false, Parsed = reading.Cache });
+            if (source.TestFiles.Count > 0)
+                throw InputException.At(test, $"no column {target}", "rows without a target outside the folder of the sites");
+            notes.Add($"{test} has no target, and is left out; gossip score predicts its rows");
         }
-        catch (InputException error) when (error.MissingStep is { } key && written.Problem.Loss == "poisson")
-        {
-            throw InputException.At(
-                Method is null ? "--network" : "--method",
-                $"'{Method ?? Network}', which has no default step size for the Poisson loss",
-                $"a graph such as --network ring:8 without --method, or your own step size by --set {key}=NUMBER"
-            );
-        }
+        else if (test is not null && Asked is not LearnerOptions)
+            draft.Add("problem.test", YamlText.Flow(test));
+        return source;
     }
 
-    /// <summary>The lines of the named method, or of the one that suits the rows, the network and the user's keys.</summary>
-    private FirstMethod MethodFor(Experiment draft, PreparedTables tables, MethodOptions? asked)
+    /// <summary>The name of the target, if test files lack it as those of a competition do; else null.</summary>
+    private string? LacksTarget(DataSource training, DataSource test, ColumnOptions options)
     {
-        if (asked is null && draft.Problem.Loss == FirstMethod.Torch)
-            return FirstMethod.OfNeuralNetwork(HasUsualTime ? null : Time);
-        string[] ofRounds = ["method", "privacy", "exchange", "messages", "nodes", "clients", "stop.rounds"];
-        bool countsOnRounds = Parsed.Any(change => change.Path != "clients.count" && ofRounds.Any(change.IsWithin));
-        return FirstMethod.For(draft, tables, Network, Time, asked, countsOnRounds);
+        options = options with { Target = Target is null ? options.Target : new([Target]) };
+        RawData first = DataFile.ReadRaw(training.Files[0], options);
+        string? target = ColumnRoles.Of(first, options, []).Targets is [var column, ..] ? first.FeatureOf(column) : null;
+        return DataFile.ReadRaw(test.Files[0], options with { Target = null }).Names?.Contains(target) == false ? target : null;
     }
 
-    /// <summary>The same for a pool of so many nodes.</summary>
-    private FirstExperiment InPool(int nodes) =>
-        this with
-        {
-            Network = FirstMethod.UsualNetwork(Method, nodes, hasFilePerNode: true),
-            IsForPool = true,
-        };
-
-    /// <summary>The nodes of a pool; null for another file, and where the user's keys give the nodes.</summary>
-    private FirstPool? PoolOf(FirstProblem problem, PreparedTables tables, FirstMethod method, FirstPurpose purpose)
+    /// <summary>Adds the purpose, the method and the network.</summary>
+    private void AddMethod(Draft draft, DataSource source)
     {
-        string[] ofNodes = ["graph", "clients.count", "problem.client-column"];
+        if (Purpose is not null)
+            draft.Add(Purposes.Key, Purpose);
+        if (Asked is { } asked)
+            draft.Add("method", asked.Name);
+        if (Asked is PeerMethod)
+            draft.Add("problem.loss", ProblemOptions.Network);
+        bool hasServer = Network.StartsWith(Server, StringComparison.Ordinal);
+        if (hasServer && Asked is not (null or ServerOptions))
+            throw InputException.At("--network", $"'{Network}'", $"a graph such as ring:8: {Asked.Name} has no server");
+        if (!hasServer && Network is not ("" or FirstPool.Network) && Asked is ServerOptions { Trigger: BufferTrigger })
+            throw InputException.At("--network", $"'{Network}'", $"{Server}8: {Asked.Name} needs one server");
+        if (hasServer && (Network != Server || !source.PerNode))
+            draft.Add("clients.count", Network[Server.Length..]);
+        else if (Network is not ("" or Server or FirstPool.Network))
+            draft.Add("graph", YamlText.Flow(Network));
+        else if (Asked is LearnerOptions && (source.PerNode || IsForPool))
+            draft.Add("graph", MethodDefaults.GraphOf(source.PerNode ? source.Files.Count : FirstPool.FewestNodes));
+        // These methods have keys without a default.
+        if (Asked is FedBuff)
+            draft.Add("method.buffer", $"{Math.Max(1, ClientsOf(source) / 2)}");
+        if (Asked is FedFix)
+            draft.Add("method.interval", "0.5");
+    }
+
+    private int ClientsOf(DataSource source) =>
+        Network.StartsWith(Server, StringComparison.Ordinal) && int.TryParse(Network[Server.Length..], out int clients) ? clients
+        : source.PerNode ? source.Files.Count
+        : FirstPool.FewestNodes;
+
+    /// <summary>Adds the nodes of a pool, and what follows from all rows, so that a member reads only those of its nodes.</summary>
+    private IEnumerable<string> AddPool(Draft draft, DataSource source)
+    {
+        // Synchronous rounds cannot move.
+        if (Asked is LearnerOptions)
+            draft.Add("method.schedule", "asynchronous");
+        // Fits need float64, in which most GPUs are at least 32 times slower.
+        if (Asked is null && draft.Read().Problem is { Network: null, Type: null, Device: not (null or "cpu") })
+            draft.Add("method", "dadao");
+        Experiment plain = draft.Read();
+        foreach (Default each in plain.Source.Defaults ?? [])
+            if (each.Key is "problem.loss" or "method.name" or "method.tolerance" or "method.combine" || each.Key == Purposes.Key)
+                draft.Add(each.Key, each.Value);
         // Peers are not dealt, so further nodes would gain nothing.
-        if (!IsForPool || FirstMethod.Find(Method) is PeerMethod || Parsed.Any(change => ofNodes.Any(change.IsWithin)))
-            return null;
-        // A file for estimates also trains on the rows that the draft has held out.
-        bool takesAll = purpose.Use == ModelUse.Estimates && problem.Test is null && !Parsed.Any(change => change.IsWithin("problem.test"));
-        return problem.Source.PerNode ? FirstPool.OfFiles(tables.Nodes.Count) : FirstPool.Of(tables, method.IsFit, takesAll);
+        if (plain.Method is PeerMethod || ((string[])["graph", "clients.count", "problem.client-column"]).Any(draft.Gives))
+            return [];
+        FirstPool pool = source.PerNode ? FirstPool.OfFiles(source.Files.Count) : FirstPool.Of(draft.Facts!, plain, plain.Method is FitOptions);
+        (string key, string nodes) = plain.Method is ServerOptions ? ("clients.count", $"{pool.Nodes}") : ("graph", MethodDefaults.GraphOf(pool.Nodes));
+        draft.Add(key, nodes);
+        return [pool.Note];
     }
 
-    /// <summary>
-    /// An experiment with which the rows can be prepared. The method and l2 follow from these rows, which do not depend on them.
-    /// </summary>
-    private Experiment Draft(FirstProblem problem, string path, Change[] changes)
+    /// <summary>Adds the keys that follow from the method: those of a stream or a GPU, and the end.</summary>
+    private void AddLayout(Draft draft, DataSource source)
     {
-        FirstExperiment onNetwork =
-            Network == ""
-                ? this with
-                {
-                    Network = FirstMethod.UsualNetwork(null, problem.Source.PerNode ? problem.Source.Files.Count : 2),
-                }
-                : this;
-        try
+        Experiment plain = draft.Read();
+        if (plain.Method is LearnerOptions)
         {
-            return With(FirstMethod.Draft(problem.Loss, Network, Time));
+            bool isSparse = draft.Facts is { } facts && SparseRows.Suit(facts.Rows, (int)facts.Width, facts.Entries);
+            foreach ((string key, string value) in FirstLearner.Keys(plain, draft.Facts, isSparse))
+                draft.Add(key, value);
+            return;
         }
-        catch (InputException)
-            when (Changes.Count > 0 && problem.Loss != FirstMethod.Torch && !Network.StartsWith(Server, StringComparison.Ordinal))
-        {
-            // only fits have some losses and keys
-            return With(FirstMethod.DraftOfFit(Time));
-        }
-
-        Experiment With(FirstMethod method) =>
-            Experiment.Parse(CommentedLines.Text(onNetwork.Lines(path, problem, problem.Loss, method)), path, changes);
+        if (FileKind.OfName(source.Files[0]) == FileKind.Zipped && draft.Facts is { HasTestArrays: true })
+            draft.Add("problem.test", YamlText.Flow(plain.Problem.Data));
+        if (plain.Problem is { Network: { Module: null }, Classes: null } && draft.Facts is { Loss.Loss: "least-squares" } amounts)
+            throw InputException.At(Data, $"{amounts.Loss.Values} in the target", "classes for a first network; or a problem.module of yours");
+        if (plain is { Method: not FitOptions, Problem: { Network: null, Type: null, Device: not (null or "cpu") } })
+            draft.Add("problem.dtype", "float32");
+        if (Time is not { } limit)
+            return;
+        // A time alone would replace the method's own goal.
+        foreach (Default each in draft.Read().Source.Defaults ?? [])
+            if (each.Key.StartsWith("stop.", StringComparison.Ordinal) || each.Key == "start.far-levels")
+                draft.Add(each.Key, each.Value);
+        draft.Add("stop.time", Key.Text(limit));
     }
 
-    private List<(string, string)> Lines(string path, FirstProblem problem, string loss, FirstMethod method, MethodOptions? asked = null)
+    /// <summary>The keys of the file so far. The user's own come last, and win.</summary>
+    private sealed record Draft(string Path, Survey Survey, Change[] Given)
     {
-        DataSource source = problem.Source;
-        bool isStream = method.Passes is not null;
-        bool isSparse = source.Files.Any(DataFile.IsSparse);
-        // New rows may have gaps where the training rows have none. A private model must not contain the means that fill them.
-        bool expectsGaps = problem.HasGaps || !(method.IsForInference || isSparse || IsPrivate);
-        string unit =
-            method.Delta is not null ? $" delta: {method.Delta},"
-            : method.CountUnit is not null ? $" count-unit: {method.CountUnit},"
-            : "";
-        (string, string)[] ofDelta =
-            method.Delta is null || isStream
-                ? []
-                : [($"  delta: {method.Delta}", "the median distance of the targets from their median; larger errors pull no harder")];
-        (string, string) test = problem.Test is { } held
-            ? ($"  test: {Quoted(held)}", "test rows, which no node trains on")
-            : (method.IsForInference ? "  # test: 0.2" : "  test: 0.2", "share of rows held out to test the model");
-        string[] unfit = problem.Dropped;
-        string targets = problem.TargetNames is [var only] ? Quoted(only) : $"[{string.Join(", ", problem.TargetNames.Select(Quoted))}]";
-        IEnumerable<string> flaws = problem.Flaws.Select(each => $"{Quoted(each.Column)} {each.Flaw}");
-        return
-        [
-            ($"name: {Quoted(Path.GetFileNameWithoutExtension(path))}", "results go to runs/<name>"),
-            ("problem:", ""),
-            isStream
-                ? (
-                    $"  stream: {{ file: {Quoted(problem.Data)}, loss: {Quoted(loss)},{unit} order: random, passes: {method.Passes} }}",
-                    "one row in each round"
-                )
-                : ($"  data: {Quoted(problem.Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
-            .. problem.TargetNames.Count == 0 ? [] : ((string, string)[])[($"  target: {targets}", problem.TargetValues)],
-            .. isStream ? [] : ((string, string)[])[($"  loss: {Quoted(loss)}", "'gossip list losses' shows the others"), method.L2],
-            .. ofDelta,
-            IsPrivate && !isStream ? ("  # deviations: { age: 15 }", "public sizes of the features; means centres them")
-            : IsPrivate ? ("  # scale: 10", "a public size of the features")
-            : isSparse ? ("  # standardise: true", "would give every feature deviation 1, also the rarest")
-            : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
-            .. method.OfModel(loss),
-            .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", string.Join("; ", flaws))],
-            .. problem.Dates is [] ? [] : ((string, string)[])[("  dates: days", $"numbers of days for {WordList.Of(problem.Dates)}")],
-            .. !expectsGaps
-                ? []
-                : ((string, string)[])
-                    [
-                        IsPrivate ? ("  missing: drop", "only complete rows, since a private model must not contain means")
-                        : method.IsForInference && !problem.HasUnmeasured
-                            ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps")
-                        : asked is SeaOmd ? ("  missing: indicator", "the learner knows a gap for what it is; or mean, drop")
-                        : ("  missing: mean", "fills gaps; or median, indicator, drop"),
-                    ],
-            .. source.PerNode || isStream || IsForPool ? [] : ((string, string)[])[
-                ("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
-                ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
-            .. isStream ? [] : ((string, string)[])[test],
-            .. Network == "" ? [] : ((string, string)[])[Network.StartsWith(Server, StringComparison.Ordinal)
-                ? method.HasUnevenClients ? ($"clients: {{ count: {Network[Server.Length..]}, weights: samples, round-times: F50 }}", "every row counts the same; the fastest client takes half the time of the slowest")
-                    : ($"clients: {{ count: {Network[Server.Length..]}, weights: samples }}", "each trains on its own rows, and every row counts the same")
-                : ($"graph: {Quoted(Network)}", method.OfGraph)],
-            .. method.OfRun,
-        ];
-    }
+        private readonly List<Change> _added = [];
 
-    /// <summary>A word as YAML takes it: with quotes where it could be something else.</summary>
-    internal static string Quoted(string word) =>
-        word.Length > 0
-        && char.IsLetter(word[0])
-        && word.All(c => char.IsLetterOrDigit(c) || c is '_' or '-' or '.' or '/' or ':')
-        && !word.EndsWith(':')
-        && word is not ("true" or "false" or "null" or "yes" or "no" or "on" or "off")
-            ? word
-            : JsonSerializer.Serialize(word, s_plain);
+        public string Text => FirstText.OfKeys([.. _added, .. Given], Path);
+
+        /// <summary>The facts of the rows; null for private ones.</summary>
+        public TableFacts? Facts
+        {
+            get
+            {
+                Document file = Parse();
+                Givens given = new(file, Path, Runs.Resolving.Purpose.Of(file));
+                given.OfColumns = given.Open(ProblemDefaults.OfColumns(given));
+                return given.Facts;
+            }
+        }
+
+        public void Add(string key, string value) => _added.Add(new(key, value, Place));
+
+        public bool Gives(string key) => Given.Any(change => change.IsWithin(key));
+
+        public Experiment Read() => Experiment.Of(Parse(), Path);
+
+        private Document Parse()
+        {
+            Document file = Document.Parse("", Path, [.. _added, .. Given]);
+            file.Survey = Survey;
+            return file;
+        }
+    }
 }

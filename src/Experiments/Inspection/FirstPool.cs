@@ -1,6 +1,6 @@
-using Gossip.Objectives;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Losses;
-using Gossip.Objectives.Problems;
+using Gossip.Runs.Resolving;
 
 namespace Gossip.Experiments.Inspection;
 
@@ -37,17 +37,17 @@ internal sealed record FirstPool(int Nodes, string Reason)
     private const double SpareNumbers = 1 << 27;
 
     /// <summary>The pool of a table.</summary>
-    /// <param name="tables">The rows, in any split.</param>
+    /// <param name="facts">The rows.</param>
+    /// <param name="experiment">The experiment without the nodes.</param>
     /// <param name="isFit">Whether the nodes only add up their gradients, as for <c>newton</c> and <c>lbfgs</c>.</param>
-    /// <param name="withTestRows">Whether they train on the test rows too.</param>
-    public static FirstPool Of(PreparedTables tables, bool isFit, bool withTestRows)
+    public static FirstPool Of(TableFacts facts, Experiment experiment, bool isFit)
     {
-        Table[] training = [.. withTestRows && tables.Test is { } test ? tables.Nodes.Append(test) : tables.Nodes];
-        double rows = training.Sum(table => (long)table.Rows);
-        double width = tables.Features.Width;
-        double numbers = training.Sum(table => table.Sparse?.Values.Length ?? table.Rows * width);
-        double model = width * (tables.Classes > 2 ? tables.Classes : 1);
-        bool whitensFully = tables.Nodes[0].Sparse is null && width <= FullWhitening.MostColumns;
+        double rows = facts.Rows * (1 - (experiment.Problem.TestShare ?? 0));
+        double width = facts.Width;
+        bool isSparse = SparseRows.Suit(facts.Rows, (int)Math.Min(int.MaxValue, facts.Width), facts.Entries);
+        double numbers = rows * (isSparse ? (double)facts.Entries / facts.Rows : width);
+        double model = facts.CoefficientsOf(experiment.Problem.Loss);
+        bool whitensFully = !isSparse && width <= FullWhitening.MostColumns;
         double rowsOfNode = isFit ? RowsOfSums : RowsOfTraining + (whitensFully ? width : 0);
         for (int nodes = FewestNodes; nodes < MostNodes; nodes += FewestNodes)
         {

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Support;
 using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Experiments.Sweeps;
@@ -21,7 +22,10 @@ internal sealed record ExperimentSource(string Text, string Path, string? Inside
         // Cells are compared seed by seed, and leave no model.
         if (document.Has("privacy") && !document.Has(PrivacySettings.GeneratorKey))
             document = document.With([document.Default(PrivacySettings.GeneratorKey, PrivacySettings.Seed)]);
-        return Experiment.Of(kept is null ? document : document.Keeping(kept), Path);
+        Experiment cell = Experiment.Of(kept is null ? document : document.Keeping(kept), Path);
+        // A table for each cell would fill the memory.
+        document.Survey.TakeParsed();
+        return cell;
     }
 
     /// <summary>What was given of it, for a file in another folder.</summary>
@@ -30,7 +34,7 @@ internal sealed record ExperimentSource(string Text, string Path, string? Inside
         Document document = Document.Parse(Text, Path, Sets, Inside);
         try
         {
-            Experiment.Of(document, Path);
+            ExperimentReader.Bind(document, Path);
         }
         catch (InputException)
         {

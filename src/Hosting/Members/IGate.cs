@@ -6,6 +6,9 @@ namespace Gossip.Hosting.Members;
 /// <summary>Checks and logs what leaves a member that does not trust the others with its rows. A plain job has no gate.</summary>
 internal interface IGate
 {
+    /// <summary>The fewest rows that a sum may rest on.</summary>
+    int LeastRows { get; }
+
     /// <summary>Checks the member's table, before any connection.</summary>
     /// <param name="hasToldRows">Whether an earlier start has told the others of the rows.</param>
     /// <param name="reading">How the table is read.</param>

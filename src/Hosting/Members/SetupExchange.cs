@@ -26,6 +26,8 @@ internal sealed class SetupExchange(
 
     public bool IsInvited => request.Invitation is not null;
 
+    public int LeastRows => request.Gate?.LeastRows ?? 1;
+
     public string? OwnName => IsInvited ? request.Name : null;
 
     public FileHashes Hashes => request.Hashes;

@@ -38,6 +38,23 @@ internal sealed class Factor
     /// <summary>The columns that were not left out.</summary>
     public IReadOnlyList<int> Kept => _kept;
 
+    /// <summary>The diagonal of the inverse, with so many entries. It is 0 at the columns that were left out.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public double[] InverseDiagonal(int order)
+    {
+        double[] diagonal = new double[order];
+        double[] y = new double[_kept.Count];
+        // Entry j is |y|² for the solution of Ly = eⱼ, which is 0 before its place j.
+        for (int j = 0; j < y.Length; j++)
+        {
+            y[j] = 1 / _rows[j][j];
+            for (int i = j + 1; i < y.Length; i++)
+                y[i] = -FitVectors.Dot(y.AsSpan(j..i), _rows[i].AsSpan(j)) / _rows[i][i];
+            diagonal[_kept[j]] = FitVectors.Dot(y.AsSpan(j), y.AsSpan(j));
+        }
+        return diagonal;
+    }
+
     /// <summary>The solution of Ax = b in the kept columns.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public double[] Solve(ReadOnlySpan<double> b)

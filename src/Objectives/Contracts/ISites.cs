@@ -21,6 +21,9 @@ internal interface ISites
     /// <summary>The name of an invited site; else null.</summary>
     string? OwnName => null;
 
+    /// <summary>The fewest rows that a sum of this process may rest on.</summary>
+    int LeastRows => 1;
+
     /// <summary>The hashes of the process's files.</summary>
     Core.FileHashes Hashes => new();
 

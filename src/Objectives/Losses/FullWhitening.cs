@@ -92,11 +92,10 @@ internal sealed unsafe class FullWhitening : Whitening
     /// Whether the matrix of some nodes' sparse rows is so cheap that a run hardly notices it, even if their columns are not correlated.
     /// A step with it then takes at most half the multiplications of a node's gradient, and making it those of 16 pooled gradients.
     /// </summary>
-    public static bool IsCheap(IReadOnlyList<SparseRows> nodes, double width)
+    public static bool IsCheap(double rows, double width, double entries, int nodes)
     {
-        double entries = nodes.Sum(rows => (double)rows.Values.Length);
-        double products = entries * entries / nodes.Sum(rows => (double)rows.Rows) / 2;
-        return width * width <= entries / nodes.Count && products + Math.Pow(width, 3) / 3 <= 32 * entries;
+        double products = entries * entries / rows / 2;
+        return width * width <= entries / nodes && products + Math.Pow(width, 3) / 3 <= 32 * entries;
     }
 
     /// <summary>S, row after row.</summary>

@@ -41,12 +41,12 @@ internal sealed record LossTargets(int Count, IReadOnlyList<string> Names)
             RequireNumbers(tables, labels);
             return new(labels == Labels.Vectors ? tables[0].Outputs : 0, []);
         }
-        ClassLabels known = fit.Options.Levels is null ? LabelsOf(fit) : ClassLabels.Declared(tables, labels, classes, fit.Notes);
+        ClassLabels known = fit.Options.Levels is null ? LabelsOf(fit) : ClassLabels.Declared(tables, labels, classes, fit.RoutineNotes);
         IReadOnlyList<string> names = labels == Labels.Signs ? known.ToSigns(fit.Options.Positive) : known.ToClasses(classes);
         return new(names.Count, names);
     }
 
-    private static ClassLabels LabelsOf(FeatureFit fit) => new(fit.WithTest, fit.Merge.KnowsAll, fit.Notes, fit.Merge.Told);
+    private static ClassLabels LabelsOf(FeatureFit fit) => new(fit.WithTest, fit.Merge.KnowsAll, fit.RoutineNotes, fit.Merge.Told);
 
     private static void RequireNumbers(IReadOnlyList<Table> tables, Labels labels)
     {

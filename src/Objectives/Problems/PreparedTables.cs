@@ -32,6 +32,9 @@ internal sealed record PreparedTables(
     /// <summary>The <see cref="TargetSums"/> of all nodes' rows, as the files have them; null where no intercept needs them.</summary>
     internal IReadOnlyDictionary<string, ColumnSums>? Targets { get; private init; }
 
+    /// <summary>Whether all rows come from one file, so that every process of the run reads them all.</summary>
+    internal bool AreOfOneFile { get; private init; }
+
     /// <summary>The sums of a fit's first table, by site; one share stands for all where sites have added them up. Empty where there are none.</summary>
     internal IReadOnlyList<NodeShare<FirstTable>> Described { get; init; } = [];
 
@@ -96,7 +99,10 @@ internal sealed record PreparedTables(
             Merge = fit.Merge,
             MeanRows = merge.MeanRowsOf(fit.Tables),
             Targets = ofTargets,
+            AreOfOneFile = merge.HasAllRows && !source.PerNode,
         };
+        if (options.ChooseL2 is { } choose)
+            tables = tables with { Features = features with { ChosenL2 = choose(options, tables, fit.Weight) } };
         return whole?.Complete(tables, fit.Read) ?? tables;
     }
 
@@ -128,7 +134,7 @@ internal sealed record PreparedTables(
         {
             HasBias = options.Bias,
             Classes = targets.Names,
-            TargetShifts = options.FreeIntercept ? TargetSums.Means(ofTargets) : [],
+            TargetShifts = options is { FreeIntercept: true, Targets: not Labels.Counts } ? TargetSums.Means(ofTargets) : [],
         };
         if (options.Gates is not { } count)
             return features;

@@ -135,6 +135,9 @@ public sealed record ProblemOptions
     /// <summary>Whether the method has its step size, so that other processes need not be asked for μ and L.</summary>
     internal bool HasStepSize { get; init; }
 
+    /// <summary>Chooses l2 for prepared tables, given the weight of their rows; null takes <see cref="L2"/>.</summary>
+    internal Func<ProblemOptions, PreparedTables, double, double>? ChooseL2 { get; init; }
+
     /// <summary>Whether l2 leaves the intercepts out, and numeric targets are centred for the training.</summary>
     internal bool FreeIntercept { get; init; }
 
@@ -142,7 +145,11 @@ public sealed record ProblemOptions
     internal bool StartsAtMean { get; init; }
 
     /// <summary>Whether the intercept needs the <see cref="TargetSums"/> of all nodes. A private run must do without them, and a fit finds its intercept at once.</summary>
-    internal bool SumsTargets => !IsPrivate && !Table.IsOfFit && (StartsAtMean || FreeIntercept && (LossOfRow is { FollowsShifts: true } || HasLabels && L2 > 0));
+    internal bool SumsTargets =>
+        (ChooseL2 is not null && Targets == Labels.Counts)
+        || (!IsPrivate && !Table.IsOfFit && (StartsAtMean || (FreeIntercept && (LossOfRow is { FollowsShifts: true } || ShrinksClasses))));
+
+    private bool ShrinksClasses => HasLabels && (L2 > 0 || ChooseL2 is not null);
 
     /// <summary>The loss of a row; null for a network.</summary>
     internal RowsLoss? LossOfRow => LossOfRows(Loss!);
@@ -180,8 +187,8 @@ public sealed record ProblemOptions
             throw InputException.At("loss", $"'{loss}'", string.Join(", ", Losses) + Nearest.Hint(loss, Losses));
 
         var notes = new List<string>();
-        double l2 = L2Of(loss, facts);
         PreparedTables? tables = loss == "quadratic" ? null : PreparedTables.Of(this, source, LossOfRows(loss), null, reading);
+        double l2 = tables?.Features.ChosenL2 ?? L2Of(loss, facts);
         (IObjective[] objectives, TestSet? test, double[]? model) =
             tables is null ? (Quadratics(source, reading), null, null) : FromTables(tables, loss, l2, notes, null);
         ProblemFacts? fitting = Fitting(facts, loss, l2);
@@ -266,6 +273,7 @@ public sealed record ProblemOptions
         if (!knows || (told is null && NeedsSums(loss)) || mine.Files.Any(DataFile.IsSparse)) return null;
         ProblemOptions withSums = this with { Table = Table with { All = told } };
         if (PreparedTables.Of(withSums, mine, LossOfRows(loss), own, reading) is not { } tables) return null;
+        mu = Mu is null && mu is not null ? tables.Features.ChosenL2 ?? mu : mu;
         return Part(tables, loss, l2, own, objectives => StartOf(facts, loss, mine, own, objectives), Known);
 
         Curvature Known(IObjective[] objectives)
@@ -288,7 +296,7 @@ public sealed record ProblemOptions
         Func<IObjective[], Curvature> curvatureOf)
     {
         List<string> notes = [];
-        (IObjective[] objectives, TestSet? test, double[]? model) = FromTables(tables, loss, l2, notes, own);
+        (IObjective[] objectives, TestSet? test, double[]? model) = FromTables(tables, loss, tables.Features.ChosenL2 ?? l2, notes, own);
         Curvature curvature = curvatureOf(objectives);
         return new(objectives, curvature.Mu, curvature.L, curvature: curvature)
         {
@@ -301,7 +309,8 @@ public sealed record ProblemOptions
         };
     }
 
-    private bool NeedsSums(string loss) => Standardise || IsWeighted || SumsTargets || (HasClasses(loss) && Classes is null);
+    private bool NeedsSums(string loss) =>
+        Standardise || IsWeighted || SumsTargets || ChooseL2 is not null || (HasClasses(loss) && Classes is null);
 
     private double L2Of(string loss, ProblemFacts? facts) => L2 ?? (loss == "logistic" && facts?.Task == "logistic" ? facts.Mu : null) ?? 0;
 
@@ -311,7 +320,8 @@ public sealed record ProblemOptions
     /// </summary>
     internal double? AssumedMu(PreparedTables? tables)
     {
-        if (tables is null || !FreeIntercept || L2 is not (> 0 and var l2) || LossOfRow is not { IsCurved: false }) return null;
+        if (tables is null || !FreeIntercept || LossOfRow is not { IsCurved: false }) return null;
+        if ((tables.Features.ChosenL2 ?? L2) is not (> 0 and var l2)) return null;
         double p = TargetSums.RarestShare(tables.Targets);
         return IsPrivate ? l2 : Math.Min(l2, p * (1 - p) / 4);
     }
@@ -337,6 +347,7 @@ public sealed record ProblemOptions
     private string NeedsAll(DataSource mine) =>
         IsWeighted ? $"all of them: clients.weights needs the rows of all nodes{OrSums}"
         : Standardise ? $"all of them: standardise needs the rows of all nodes{OrSums}"
+        : ChooseL2 is not null ? $"all of them: the default of problem.l2 needs the rows of all nodes{OrSums}"
         : SumsTargets ? $"all of them: free-intercept needs the rows of all nodes{OrSums}"
         : HasClasses(Loss) && Classes is null ? $"problem.classes as well: nodes do not know each other's labels"
         : mine.Files.Any(DataFile.IsSparse) ? "all of them: sparse files do not define the number of features"

@@ -51,6 +51,7 @@ internal static class SiteProblem
         ISites sites = options.Sites!;
         Dictionary<int, string> files = sites.Own.Zip(mine.Files).ToDictionary();
         reading?.Admit?.Invoke(mine.Files);
+        options = options with { Table = options.Table with { LeastAtSite = sites.LeastRows } };
         IReadOnlyList<NodeShare<SiteColumns>> shares = sites.Gather(
             SiteColumns.Topic,
             node => options.Kept.Of("columns", node, () => SiteColumns.WithTypes(Read(options, files[node], reading), options)),

@@ -47,7 +47,7 @@ internal sealed record SiteRows(
         NodeRows rows = new(options, read, node);
         TableSums sums = rows.Sum();
         foreach ((string column, ColumnSums each) in sums.Columns)
-            if (each.Texts is { Count: var texts } && AreNames(texts, sums.Rows, options.Table.TextLimit))
+            if (!options.Table.PoolsRareTexts && each.Texts is { Count: var texts } && AreNames(texts, sums.Rows, options.Table.TextLimit))
                 throw InputException
                     .At(
                         file,

@@ -46,7 +46,7 @@ internal static class Problems
         string expected = experiment.Problem.Network is null
             ? "a step size: the smoothness of this loss is unknown"
             : $"a step size: 'gossip run' searches one, and leaves an {RunFolder.Experiment} that works here";
-        return new(InputException.At(experiment.Place("method", key), "nothing", expected).Message) { MissingStep = $"method.{key}" };
+        return InputException.At(experiment.Place("method", key), "nothing", expected);
     }
 
     /// <summary>Of data whose features are all 0.</summary>
@@ -172,6 +172,7 @@ internal static class Problems
             Split = SplitOf(experiment),
             Seed = experiment.Seed,
             L2 = settings.L2,
+            ChooseL2 = settings.ChoosesL2 ? UsualPenalty.Of : null,
             Standardise = settings.Standardise,
             Given = (settings.Means ?? settings.Deviations) is null ? null : new(settings.Means ?? [], settings.Deviations ?? []),
             Bias = settings.Bias,

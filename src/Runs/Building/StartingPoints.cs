@@ -45,7 +45,7 @@ internal static class StartingPoints
     public static bool AreAtMean(Experiment experiment) =>
         experiment is { Privacy: null, Problem: { Standardise: true, Bias: true, FreeIntercept: not true } problem }
         && (problem.Stream?.OfRows ?? problem.OfRows) is { FollowsShifts: true } loss
-        && (loss.IsCurved || problem.L2 is null or 0)
+        && (loss.IsCurved || !problem.HasL2)
         && (experiment.Start.From == StartSettings.Auto || experiment.Start.IsModel)
         && !(experiment.Profile.Is(Traits.ChangesProblem) || experiment.Profile.Is(Traits.Dual) || experiment.Profile.Is(Traits.Averages));
 

@@ -36,6 +36,12 @@ public sealed record Experiment
     [Key("the name of the run; default: the file's name without .yaml. Output goes to runs/<name>", Scope = KeyScope.None)]
     public string Name { get; init; } = null!;
 
+    /// <summary>What the run is for, which chooses the defaults of other keys.</summary>
+    [Key("chooses the defaults (docs/reference/defaults.md): for a model of new rows, for R's estimates, or for the objective exactly "
+        + "as written. Formulas, cox and newton without a penalty imply estimates; synthetic problems and programs imply paper",
+        Words = "predictions | estimates | paper")]
+    public string Purpose { get; init; } = Purposes.Predictions;
+
     /// <summary>The root of all randomness.</summary>
     [Key("the seed of random graphs, splits, minibatches and clocks")]
     public ulong Seed { get; init; } = 1;

@@ -4,6 +4,7 @@ using Gossip.Data.Formulas;
 using Gossip.Methods.Online;
 using Gossip.Methods.Proximal;
 using Gossip.Objectives;
+using Gossip.Runs.Config;
 
 namespace Gossip.Experiments.Settings;
 
@@ -139,11 +140,20 @@ public sealed record ProblemSettings(
     [Key("for built-in linear losses, the default is float64. float32 applies to all that a device holds and computes, and to messages on a graph", Name = "dtype", Words = "float32 | float64", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process")]
     public string? Type { get; init; }
 
+    /// <summary>The purpose by which the rows may choose the columns and l2. That of a private run is <c>paper</c>.</summary>
+    internal string Purpose { get; init; } = Purposes.Paper;
+
+    /// <summary>Whether the set-up chooses l2. Whoever gives a regulariser has chosen the penalty.</summary>
+    internal bool ChoosesL2 => this is { Purpose: Purposes.Predictions, L2: null, Regulariser: null, OfRows: not null };
+
+    /// <summary>Whether l2 is above 0, be it given or chosen.</summary>
+    internal bool HasL2 => L2 > 0 || ChoosesL2;
+
     /// <summary>Whether a linear loss asks for float32.</summary>
     internal bool IsSingle => Type == "float32";
 
     /// <summary>Whether free intercepts leave the loss without strong convexity, so that μ is only assumed.</summary>
-    internal bool AssumesMu => this is { FreeIntercept: true, L2: > 0, OfRows.IsCurved: false };
+    internal bool AssumesMu => this is { FreeIntercept: true, HasL2: true, OfRows.IsCurved: false };
 
     /// <summary>Whether the nodes look for a price.</summary>
     internal bool IsDispatch => Loss == "dispatch";
@@ -172,6 +182,8 @@ public sealed record ProblemSettings(
         NotMissing = NotMissing is null ? null : new(NotMissing),
         CodeNames = Codes ?? [],
         Formula = ParsedFormula,
+        ChoosesColumns = Purpose != Purposes.Paper,
+        IsForPredictions = Purpose == Purposes.Predictions,
     };
 
     /// <summary>The share of the rows that no node learns from, or null.</summary>

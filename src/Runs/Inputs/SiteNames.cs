@@ -16,6 +16,9 @@ internal static class SiteNames
     /// <summary>What stands in the place of the data in an invitation: each site names its own table.</summary>
     public const string OwnTable = "own-table";
 
+    /// <summary>What messages call the key that brings a site's own table.</summary>
+    public const string PlaceOfOwnTable = "the table of";
+
     private const string Separator = Binder.SiteSeparator;
 
     /// <summary>The experiment with the client column that its file implies: each user of a LEAF data set is a client.</summary>

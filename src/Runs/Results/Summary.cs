@@ -287,6 +287,10 @@ public sealed record Summary
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Advice { get; init; }
 
+    /// <summary>Whether the run had no <c>stop.time</c>, and has ended before its method's own goal; else absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MissedGoal { get; init; }
+
     /// <summary>What a private run has spent.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Trust.PrivacyFacts? Privacy { get; init; }

@@ -49,7 +49,7 @@ internal static class FarFromOptimum
     public static string? After(Setup setup, Outcome run, Summary summary, CancellationToken stop)
     {
         if (setup.Experiment.Problem.FreeIntercept == true && HasOtherAim(setup.Experiment.Profile))
-            return $"{summary.Method} {FirstMethod.FarAim}";
+            return $"{summary.Method} does not aim at the fit of all rows; a file without a method and a graph gets that fit";
         // The goal of adaptive constants is an estimate, which a known optimum can check.
         bool isEstimated = run.Reason == StopReason.Goal && setup.Experiment.Stop.Reached(run.Last) is { Name: Columns.ExcessLoss };
         bool isJudged = run.Reason == StopReason.Time || CountOf(setup, run) is not null || (isEstimated && setup.KnowsOptimum);
@@ -81,7 +81,7 @@ internal static class FarFromOptimum
             return ByEstimate(run.Last);
         // Without a penalty, the least loss may belong to no model, or to one that overfits. So it is no aim unless somebody asks for it.
         if (
-            setup.Experiment is { Record.Optimum: RecordSettings.Never, Problem.L2: null or 0 }
+            setup.Experiment is { Record.Optimum: RecordSettings.Never, Problem.HasL2: false }
             && Objectives.Privacy.PrivateGradient.L2Of(setup.Data!.Objectives[0]) == 0
             && !SideWork.SparesOptimum(setup.Experiment)
         )

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
@@ -135,12 +136,16 @@ internal abstract class Setup : IDisposable
     /// <summary>Told once in words: what the user should know while it runs.</summary>
     internal Action<string>? Notice { get; set; }
 
-    /// <summary>Reads and checks all that an experiment names. Throws <see cref="Core.InputException"/> for the user's mistakes.</summary>
+    /// <summary>Reads and checks all that an experiment names. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     public static Setup Of(Experiment experiment, SetupOptions? options = null)
     {
+        ReadCache? surveyed = options?.Parsed is null ? experiment.Source?.Survey.TakeParsed() : null;
+        options = surveyed is null ? options : (options ?? new()) with { Parsed = surveyed };
         experiment = AutoDevice.Before(experiment, options);
         Setup setup = experiment.Problem.Network is null ? AsGiven(AutoDevice.ForProcesses(experiment), options) : Tuning.Of(experiment, options ?? new(), AsGiven);
         setup.Experiment = AutoDevice.After(setup.Experiment);
+        surveyed?.Clear();
+        experiment.Source?.Derived.Add(setup.Features);
         return setup;
     }
 
@@ -157,8 +162,8 @@ internal abstract class Setup : IDisposable
     /// <summary>The model that is reported for a mean of models; see <see cref="Snap"/>. Length d.</summary>
     internal double[] Reported(Problem problem, ReadOnlySpan<double> mean)
     {
-        if (problem.Term is null) return Core.LongVectors.Copy(mean[..Dimension]);
-        double[] x = Core.Padding.Copy(mean[..Dimension]);
+        if (problem.Term is null) return LongVectors.Copy(mean[..Dimension]);
+        double[] x = Padding.Copy(mean[..Dimension]);
         Snap(problem, x);
         return x[..Dimension];
     }
@@ -229,6 +234,6 @@ internal abstract class Setup : IDisposable
     /// <inheritdoc/>
     public virtual void Dispose() => GC.SuppressFinalize(this);
 
-    private Core.InputException NotMeasured() =>
+    private InputException NotMeasured() =>
         Experiment.Refusal("method.name", $"a method that keeps running: the processes of {Experiment.Method.Name} measure and write the model themselves");
 }

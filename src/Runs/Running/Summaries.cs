@@ -36,6 +36,7 @@ internal static class Summaries
             Dimension = setup.Dimension,
             Seed = experiment.Seed,
             StopReason = run.Reason,
+            MissedGoal = run.Reason == StopReason.Time && HasOnlyOwnGoal(setup),
             Outcome = "",
             Time = last.Time,
             SimulatedSeconds = Summary.Known(last["simulated_seconds"]),
@@ -80,6 +81,11 @@ internal static class Summaries
         advice ??= setup.Warnings.FirstOrDefault(Data.Formats.SeenRows.IsWarning);
         return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = advice };
     }
+
+    private static bool HasOnlyOwnGoal(Setup setup) =>
+        setup.Experiment is { Purpose: not Config.Purposes.Paper } experiment
+        && (setup.HasTolerance || experiment.Stop.Asks(Columns.ExcessLoss))
+        && experiment.Source.IsOpen("stop.time");
 
     /// <summary>The page of a run.</summary>
     public static RunReport Report(Setup setup, Outcome run, Summary summary) => new()

@@ -29,10 +29,13 @@ internal static class Tuning
         if (experiment.Defaults.Any(usual => usual.Path == "graph") && Problems.Options(experiment, null).NodesInData(options.Reading) is { } sites) experiment = experiment.With("graph", $"complete:{sites}");
         experiment = WithNotes(experiment);
         if (LeavesScaleOpen(experiment)) experiment = Scaled(experiment, RangeOfImages(Tables(experiment, options)));
-        if (OpenKey(experiment) is not { } key) return make(AutoDevice.ForProcesses(experiment), options);
+        if (OpenKey(experiment) is not { } key)
+            return make(AutoDevice.ForProcesses(TrainingTime.Chosen(experiment, null, options, make)), options);
         (double γ, int trials, Problem? problem) = Search(experiment, key, options, make);
         string told = $"{key}: {Key.Text(γ)}, found by {trials} trials; set it to skip them";
-        Experiment complete = experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] }, placed = AutoDevice.ForProcesses(complete);
+        Experiment complete = experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] };
+        complete = TrainingTime.Chosen(complete, problem, options, make);
+        Experiment placed = AutoDevice.ForProcesses(complete);
         return make(placed, options with { Problem = DeviceChoice.Of(placed) == DeviceChoice.Of(complete) ? problem : null });
     }
 
@@ -40,7 +43,9 @@ internal static class Tuning
     public static Experiment WithNotes(Experiment experiment) => experiment with { Choices = [.. experiment.Choices.Union(experiment.Source.Notes).Union(Notes(experiment))] };
 
     /// <summary>Whether the data are to decide how features are scaled.</summary>
-    public static bool LeavesScaleOpen(Experiment experiment) => (experiment.Defaults.Count > 0 || experiment.Profile.IsOfPeers) && IsUnscaled(experiment);
+    public static bool LeavesScaleOpen(Experiment experiment) => 
+        (experiment.Defaults.Count > 0 || experiment.Profile.IsOfPeers || experiment.Problem.Purpose != Config.Purposes.Paper)
+        && IsUnscaled(experiment);
 
     /// <summary>The step size for an open key, the number of trials that found it, and the problem that was read for them.</summary>
     public static (double Step, int Trials, Problem? Problem) Search(Experiment experiment, string key, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
@@ -124,9 +129,10 @@ internal static class Tuning
                 yield return "no method is given: peers, for the module's training mode";
             if (shown.Length > 0) yield return $"peers on {string.Join(", ", experiment.Graph.Named)}{string.Concat(shown)}";
         }
-        else if (experiment.Defaults.Count > 0)
+        else if (experiment.Defaults.Any(usual => usual.Path == NetworkDefaults.MethodKey))
             yield return $"no method is given: {experiment.Method.Name} {(experiment.Graph.Specs is [var graph, ..] ? $"on {graph}" : "with one server")}{string.Concat(shown)}";
-        else if (IsUnscaled(experiment) && !experiment.Source.IsGiven("problem.batch") && experiment.Profile.Local?.Batch is null)
+        else if (experiment.Problem is { Batch: null, Purpose: Config.Purposes.Paper } && IsUnscaled(experiment)
+            && !experiment.Source.IsGiven("problem.batch") && experiment.Profile.Local?.Batch is null)
             yield return "with a named method, features are not scaled and each gradient takes all rows; set problem.scale and problem.batch, or name no method";
     }
 }

@@ -27,6 +27,7 @@ internal static class StoredDefaults
         ["problem.missing"] = "refuse",
         ["problem.standardise"] = "false",
         ["problem.whiten"] = "false",
+        ["purpose"] = "paper",
     };
 
     /// <summary>The keys that they ignored where these had no effect, each with a part of the text that refuses it today.</summary>

@@ -18,7 +18,7 @@ internal static class AdaptiveRules
 
     /// <summary>The same if the run had the goal <c>excess-loss</c>.</summary>
     public static bool WouldHeedSeparation(Experiment experiment) =>
-        experiment is { IsAdaptive: true, Start.From: StartSettings.Auto, Problem: { L2: null or 0, Bias: true } }
+        experiment is { IsAdaptive: true, Start.From: StartSettings.Auto, Problem: { HasL2: false, Bias: true } }
         && experiment.Problem.OfRows is LogisticLoss or SoftmaxLoss or Poisson;
 
     private const string Adaptive = "method.constants=adaptive";

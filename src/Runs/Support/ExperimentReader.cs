@@ -7,10 +7,12 @@ using Gossip.Methods.Federated.Servers;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
 using Gossip.Methods.Peers;
+using Gossip.Runs.Config;
 using Gossip.Runs.Config.Metrics;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Families;
 using Gossip.Runs.Inputs;
+using Gossip.Runs.Resolving;
 using Gossip.Runs.Stored;
 using Gossip.Runs.Support.Contracts;
 
@@ -19,20 +21,29 @@ namespace Gossip.Runs.Support;
 /// <summary>From a document to an experiment: binds the keys, fills in the defaults that depend on other keys, and asks the <see cref="SupportTable"/>.</summary>
 internal static class ExperimentReader
 {
+    /// <summary>The time by which a method must have reached its own goal, where the user gives none.</summary>
+    private const double LimitOfOwnGoal = 20_000;
+
     /// <summary>The experiment of a document, as if it stood in the file <paramref name="path"/>.</summary>
     /// <exception cref="InputException">A key is wrong, or a rule is broken.</exception>
     public static Experiment Read(Document document, string path)
     {
+        if (Purpose.OfStoredRun(document) is { } purpose)
+            return Read(document.With([purpose]), path);
+        if (new NetworkDefaults(document).Changes() is not [_, ..] defaults)
+            return Resolver.Read(document, path, resolved => ReadResolved(resolved, path));
+        Experiment filled = Read(document.With(defaults), path) with { Defaults = defaults, BeforeDefaults = document };
+        return PeersIfNeeded(filled, module => TorchScriptCode.HasTrainingMode(filled.Locate(module)));
+    }
+
+    /// <summary>The experiment of a document that has the defaults of its purpose.</summary>
+    private static Experiment ReadResolved(Document document, string path)
+    {
         if (FamilyList.Read(document, path) is { } several)
             return several;
-        if (new NetworkDefaults(document).Changes() is [_, ..] defaults)
-        {
-            Experiment filled = Read(document.With(defaults), path) with { Defaults = defaults, BeforeDefaults = document };
-            return PeersIfNeeded(filled, module => TorchScriptCode.HasTrainingMode(filled.Locate(module)));
-        }
         Experiment experiment = Bind(document, path);
         if (AsynchronousDefaults.Of(experiment).Concat(LiveDefaults.Of(experiment)).ToArray() is [_, ..] dependent)
-            return Read(document.WithDefaults(dependent), path);
+            return ReadResolved(document.WithDefaults(dependent.Select(each => new Default(each.Path, each.Value, Why: null))), path);
         if (OpenKeys.FirstChanged(experiment, StoredDefaults.Of(document, experiment)) is { } kept)
             return Read(document.With([kept]), path);
         NoteMistakes(experiment);
@@ -103,7 +114,10 @@ internal static class ExperimentReader
         {
             Name = read.Name ?? name,
             Folder = Path.GetFullPath(UserPath.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, read.Folder)),
-            Problem = Config.FormulaKeys.Apply(read.Problem, root.Child("problem")),
+            Problem = FormulaKeys.Apply(read.Problem, root.Child("problem")) with
+            {
+                Purpose = read.Privacy is null ? read.Purpose : Purposes.Paper,
+            },
             Start = read.Start.Settled(root.Child("start"), root.IsWord("start")),
             Messages = SendsFloat32(read) ? new SinglePrecision() : read.Messages,
             Stop = WithEnd(read, root.Child("stop")),
@@ -136,6 +150,10 @@ internal static class ExperimentReader
         read is { Problem.IsSingle: true, Profile.IsOnGraph: true, Messages: null, Exchange.Bits: null }
         && !read.Profile.Is(Methods.Traits.SendsDifferences);
 
+    private static string NoGraph(Document document) =>
+        "a generator such as ring:16, a graph file, or { schedule: [...], every: ... }"
+        + (document.ChoiceAt("problem.data") == SiteNames.OwnTable ? "; or the number of sites in --sites" : "");
+
     private static string CureOfList(Document document) =>
         document.IsGiven("problem.stream.input")
             ? "one method: only 'gossip run' compares learners on a live stream"
@@ -155,6 +173,9 @@ internal static class ExperimentReader
         bool isOpen = !isSure && stop is { Error: null, Time: null };
         double? error = stop.Error
             ?? (isOpen && goals is null && experiment.Privacy is null && !experiment.Profile.IsFit ? StopSettings.Default.Error : null);
+        bool hasOwnGoal = experiment.Purpose != Purposes.Paper && (experiment.Profile.IsFit || stop.Asks(Columns.ExcessLoss));
+        if (isOpen && hasOwnGoal)
+            return new(Error: null, LimitOfOwnGoal, Rounds: null, goals) { AtOnce = stop.AtOnce };
         double? time = stop.Time ?? (isOpen || (!isSure && goals is not null) ? StopSettings.Default.Time : null);
         return new(section.Fill("error", error), section.Fill("time", time), null, goals) { AtOnce = stop.AtOnce };
     }
@@ -181,6 +202,6 @@ internal static class ExperimentReader
         foreach (Mistake mistake in experiment.Profile.Scheduled?.Mistakes(experiment.Stop.Time) ?? [])
             document.Refuse($"{(experiment.Profile.HasServer ? "method.local" : "method")}.{mistake.Key}", mistake.Expected);
         if ((experiment.Profile.IsOnGraph || experiment.Profile.IsFit) && experiment.Graph.Specs.Count == 0)
-            document.Refuse("graph.spec", "a generator such as ring:16, a graph file, or { schedule: [...], every: ... }");
+            document.Refuse("graph.spec", NoGraph(document));
     }
 }

@@ -1,7 +1,9 @@
 using System.Globalization;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
+using Gossip.Runs.Config;
 using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Resolving;
 using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Runs.Support;
@@ -22,7 +24,9 @@ internal sealed class NetworkDefaults(Document file)
     {
         if (Word(At("problem.loss")) == ProblemOptions.Network && Word(Choice("method", "name")) == Methods.Peers.PeerMethod.Word)
             return [.. OfPeers().Where(usual => !Has(usual.Key)).Select(usual => file.Default(usual.Key, usual.Value))];
-        if (Word(At("problem.loss")) != ProblemOptions.Network || Choice("method", "name") is { } named && !Section.IsNull(named) || Word(At("problem.l")) is not null) return [];
+        if (Word(At("problem.loss")) != ProblemOptions.Network || Word(At("problem.l")) is not null) return [];
+        if (Choice("method", "name") is { } named && !Section.IsNull(named))
+            return [.. OfNamed(Word(named)).Where(usual => !Has(usual.Key)).Select(usual => file.Default(usual.Key, usual.Value))];
         bool hasServer = file.Root.Has("clients") && !file.Root.Has("graph");
         return [file.Default("method.name", hasServer ? "fedavg" : "ad-psgd"), .. (hasServer ? WithServer() : OnGraph()).Where(usual => !Has(usual.Key)).Select(usual => file.Default(usual.Key, usual.Value))];
     }
@@ -34,6 +38,15 @@ internal sealed class NetworkDefaults(Document file)
         if (Choice("method.outer") is null && !Has("exchange.clip")) yield return ("method.outer.kind", "nesterov");
         yield return ("problem.batch", Batch);
         foreach ((string, object) usual in Common("method", Gradients, 1)) yield return usual;
+    }
+
+    /// <summary>A named method gets batches and scaled features too, unless its objective is to be taken as it is written.</summary>
+    private IEnumerable<(string Key, object Value)> OfNamed(string? method)
+    {
+        if (method is null || Purpose.Of(file).Value == Purposes.Paper) yield break;
+        bool hasServer = MethodDefaults.IsServer(MethodNames.Usual(method));
+        if (!hasServer) yield return ("graph", "complete:8");
+        if (!Has("problem.batch")) yield return (hasServer ? "method.local.batch" : "problem.batch", Batch);
     }
 
     /// <summary>Peers are a method for networks alone, so they have these defaults although they are named.</summary>

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Settings;
 using Gossip.Methods.Federated.Corrections;
+using Gossip.Runs.Config;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Inputs;
 
@@ -34,11 +35,13 @@ internal static class OpenKeys
         ["problem.free-intercept"] = _ => "false",
         ["problem.hidden"] = _ => "128",
         // A folder of data can bring the penalty of a logistic loss.
-        ["problem.l2"] = e => e.Problem.Loss is null or "logistic" ? null : "0",
+        ["problem.l2"] = e => e.Problem.Loss is null or "logistic" || e.Problem.ChoosesL2 ? null : "0",
         ["problem.stream.batch"] = _ => "1",
         ["problem.whiten"] = _ => "false",
         ["record.formats"] = _ => "csv",
         ["record.pictures"] = _ => "svg",
+        // This limit stays open in the resolved file, since a run that reaches it has failed.
+        ["stop.time"] = e => e.Stop.Time is { } time ? Key.Text(time) : null,
     };
 
     /// <summary>Such defaults that follow the runtime. No file keeps them, since its user may choose another runtime.</summary>
@@ -116,6 +119,7 @@ internal static class OpenKeys
     /// <summary>Whether the set-up may give an open key another value than the reader has.</summary>
     private static bool IsChosenBySetup(Experiment experiment, string key) =>
         key is "problem.scale" or "problem.standardise" or "graph.spec" ? experiment.Defaults.Count > 0 || experiment.Profile.IsOfPeers
+        : key is "stop.time" or "record.every" ? experiment is { Problem: { Network: not null, Purpose: Purposes.Predictions } }
         : key is "method.step-size" or "method.local.step-size" ? experiment.Problem.Network is not null
         : (key == "method.map" || key.StartsWith("method.domain", StringComparison.Ordinal)) && LiveDefaults.WillLearnFile(experiment);
 

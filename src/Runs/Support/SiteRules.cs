@@ -80,5 +80,5 @@ internal static class SiteRules
     ];
 
     /// <summary>Whether μ is 0 on any rows.</summary>
-    public static bool IsNeverStronglyConvex(Experiment e) => e.Problem is { Loss: "logistic" or "softmax", L2: null or 0, Mu: null or 0 };
+    public static bool IsNeverStronglyConvex(Experiment e) => e.Problem is { Loss: "logistic" or "softmax", HasL2: false, Mu: null or 0 };
 }

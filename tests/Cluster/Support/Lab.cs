@@ -34,7 +34,7 @@ public sealed class Lab : IDisposable
     public void Write(string file, string text)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(this[file])!);
-        File.WriteAllText(this[file], text);
+        Paper.Write(this[file], text);
     }
 
     /// <summary>Starts <c>gossip</c> with arguments.</summary>

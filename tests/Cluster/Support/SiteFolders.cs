@@ -44,7 +44,7 @@ internal abstract class SiteFolders
     /// <summary>Writes an experiment, and gives each site the invitation to it.</summary>
     public void Invite(string experiment)
     {
-        File.WriteAllText(this["run.yaml"], experiment);
+        Paper.Write(this["run.yaml"], experiment);
         Run($"invite run.yaml --seeds {Seed} --out study.gossip");
         foreach (string name in Names)
             File.Copy(this["study.gossip"], this[$"{name}/study.gossip"], overwrite: true);

@@ -74,7 +74,7 @@ internal sealed class Trial(Draft draft)
 
     private static string? InSweep(string whole, TempFolder temp, string name)
     {
-        Sweep sweep = Sweep.Parse($"experiment: whole/{RunFolder.Experiment}\nseeds: 1", temp["sweep.yaml"]);
+        Sweep sweep = Sweep.Parse(Paper.Of($"experiment: whole/{RunFolder.Experiment}\nseeds: 1"), temp["sweep.yaml"]);
         using CancellationTokenSource deadline = new(TimeSpan.FromMinutes(5));
         SweepRunner.Run(sweep, new() { Folder = temp[name], Threads = 1, Cache = temp["cache"], Stop = deadline.Token });
         SweepFolder cells = new(temp[name]);

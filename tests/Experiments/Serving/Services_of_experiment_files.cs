@@ -209,7 +209,7 @@ public sealed class Services_of_experiment_files
 
     private static Experiment FileOf(string stream, string more = "") =>
         Experiment.Parse(
-            $"problem: {{ stream: {{ input: http, {stream} }}, bias: true }}\nmethod: sea-omd\ngraph: complete:2\n{more}",
+            Paper.Of($"problem: {{ stream: {{ input: http, {stream} }}, bias: true }}\nmethod: sea-omd\ngraph: complete:2\n{more}"),
             "service.yaml"
         );
 

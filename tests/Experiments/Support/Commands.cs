@@ -34,7 +34,7 @@ internal sealed class Commands : IDisposable
     public string? Refusal(Example example, RunsOn place) =>
         Refusal(() =>
         {
-            File.WriteAllText(_temp["run.yaml"], TextOf(example));
+            Paper.Write(_temp["run.yaml"], TextOf(example));
             if (place == RunsOn.Pool)
                 new GossipNode(Read(example, place), new() { AnyNodes = true }).Dispose();
             if (place == RunsOn.Sites)
@@ -60,7 +60,7 @@ internal sealed class Commands : IDisposable
         });
 
     public Experiment Read(Example example, RunsOn place) =>
-        Experiment.Parse(TextOf(example), _temp["run.yaml"], ChangesOf(example, place));
+        Experiment.Parse(Paper.Of(TextOf(example)), _temp["run.yaml"], ChangesOf(example, place));
 
     /// <summary>What a rule says of an example, whatever other rules say.</summary>
     public Objection? Ask(Rule rule, Example example, RunsOn place) => rule.Ask(Bound(example, place));

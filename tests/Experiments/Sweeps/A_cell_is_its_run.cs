@@ -49,7 +49,7 @@ public sealed class A_cell_is_its_run : IDisposable
     public void Also_for_learners_in_step_and_for_fits(string keys)
     {
         string text = $"{{ {keys.Replace("DATA", Repository.PathOf("examples/data/breast_cancer.csv"), StringComparison.Ordinal)} }}";
-        Runner.Run(Experiment.Parse(text, _temp["run.yaml"]), new() { Folder = _temp["whole"], Predicts = false });
+        Runner.Run(Experiment.Parse(Paper.Of(text), _temp["run.yaml"]), new() { Folder = _temp["whole"], Predicts = false });
 
         Trial.InSweep(_temp["whole"], _temp).ShouldBeNull();
     }
@@ -80,7 +80,7 @@ public sealed class A_cell_is_its_run : IDisposable
     public void And_tells_that_the_domain_holds_a_learner_back(string graph)
     {
         string stream = $"{{ file: {Repository.PathOf("examples/data/breast_cancer.csv")}, loss: logistic }}";
-        File.WriteAllText(_temp["run.yaml"], $"{{ problem: {{ stream: {stream}, standardise: true }}, method: ogd, {graph} }}");
+        Paper.Write(_temp["run.yaml"], $"{{ problem: {{ stream: {stream}, standardise: true }}, method: ogd, {graph} }}");
 
         NotesInSweep("run.yaml", _temp).ShouldContain(note => note.Contains("on the edge of the default domain"));
     }
@@ -94,7 +94,7 @@ public sealed class A_cell_is_its_run : IDisposable
             sweep: { method.step-size: [0.5, 2.2, 2.3] }
             """;
 
-        SweepSummary summary = SomeSweep.Run(Sweep.Parse(Text, _temp["sweep.yaml"]), _temp["out"]);
+        SweepSummary summary = SomeSweep.Run(Sweep.Parse(Paper.Of(Text), _temp["sweep.yaml"]), _temp["out"]);
 
         summary.Notes.ShouldContain(note => note.Kind == "warning" && note.Concerns.StartsWith("method.step-size 2.2 or 2.3"));
     }
@@ -122,7 +122,7 @@ public sealed class A_cell_is_its_run : IDisposable
     /// <summary>It has a cache of its own, since a resolved file words its advice on keys that it has written down otherwise.</summary>
     private static string[] NotesInSweep(string file, TempFolder temp, string folder = "notes")
     {
-        Sweep sweep = Sweep.Parse($"experiment: {file}\nseeds: 1", temp["notes.yaml"]);
+        Sweep sweep = Sweep.Parse(Paper.Of($"experiment: {file}\nseeds: 1"), temp["notes.yaml"]);
         SweepOptions options = new() { Folder = temp[folder], Cache = temp["cache-of-notes"] };
         return [.. SweepRunner.Run(sweep, options).Notes.Select(note => note.Text)];
     }

@@ -20,7 +20,7 @@ internal static class SomeSweep
         pair: { method: DADAO }
         """;
 
-    public static Sweep Of(string text, params string[] sets) => Sweep.Parse(text, "some.yaml", sets);
+    public static Sweep Of(string text, params string[] sets) => Sweep.Parse(Paper.Of(text), "some.yaml", sets);
 
     public static SweepSummary Run(Sweep sweep, string folder, int threads = 2, bool fresh = false) => SweepRunner.Run(sweep, new() { Folder = folder, Threads = threads, Fresh = fresh });
 }

@@ -109,7 +109,7 @@ public sealed class Private_runs : IDisposable
 
         string Losses(string folder, params string[] changes)
         {
-            SweepRunner.Run(Sweep.Parse(Swept, _bench["sweep.yaml"], changes), new() { Folder = _bench[folder] });
+            SweepRunner.Run(Sweep.Parse(Paper.Of(Swept), _bench["sweep.yaml"], changes), new() { Folder = _bench[folder] });
             return File.ReadAllText(_bench[$"{folder}/curves.csv"]);
         }
     }

@@ -72,7 +72,7 @@ public sealed class A_job_measures_on_its_device : OnTheStandIn
 
     private (MemberScore Score, Problem Problem) Build(params string[] changes)
     {
-        Experiment experiment = Experiment.Parse(Yaml, Lab["experiment.yaml"], changes);
+        Experiment experiment = Experiment.Parse(Paper.Of(Yaml), Lab["experiment.yaml"], changes);
         GraphParts parts = GraphParts.Of(experiment, new(), _ => [0, 1]);
         return (new(MemberModel.Of(experiment, parts), parts.Problem), parts.Problem);
     }

@@ -56,7 +56,7 @@ public sealed class A_kernel_that_hangs : IDisposable
     private void HangAndHeal()
     {
         StandIn.SkipIfMissing();
-        File.WriteAllText(_lab["run.yaml"], Yaml);
+        Paper.Write(_lab["run.yaml"], Yaml);
         using Process process = _processes.Start("node", "run.yaml", "--nodes=0-2", $"--port={Ports.Reserve()}");
         process.ErrorDataReceived += (_, line) => _lines.Enqueue(line.Data);
         process.BeginErrorReadLine();

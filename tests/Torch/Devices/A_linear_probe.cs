@@ -16,8 +16,8 @@ public sealed class A_linear_probe : OnTheStandIn
     [InlineData(null, "server:4", "problem.device=cuda", "async-fedavg", "float32")]
     [InlineData("ad-psgd", "ring:4", "problem.device=cuda", "ad-psgd", "float32")]
     [InlineData("lbfgs", "ring:4", "problem.device=cuda", "lbfgs", null)]
-    [InlineData(null, "ring:4", "problem.device=cuda;problem.dtype=float64", "newton", "float64")]
-    [InlineData(null, "ring:4", "problem.device=cpu", "newton", null)]
+    [InlineData(null, "ring:4", "problem.device=cuda;problem.dtype=float64", "dadao", "float64")]
+    [InlineData(null, "", "problem.device=cpu", "newton", null)]
     public void Gets_float32_with_a_GPU_unless_it_is_a_fit(string? asked, string network, string changes, string method, string? type)
     {
         File.WriteAllLines(Lab["small.csv"], Enumerable.Range(0, 40).Select(r => $"{r % 7}.5,{r % 5}.5,{r % 2}").Prepend("a,b,y"));
@@ -31,29 +31,14 @@ public sealed class A_linear_probe : OnTheStandIn
 
     [Theory]
     [InlineData(3, "cpu", "1.0e-9")]
-    [InlineData(40, "cpu", "1.0e-4")]
     [InlineData(40, "cuda", "1.0e-6")]
-    public void Gets_a_goal_that_test_rows_can_show_if_it_is_large(int classes, string device, string goal)
+    public void Gets_a_goal_that_its_precision_can_reach(int classes, string device, string goal)
     {
         IEnumerable<string> rows = File.ReadLines(Lab["rows.csv"]).Select((row, r) => $"{row[..row.LastIndexOf(',')]},c{r % classes}");
         File.WriteAllLines(Lab["named.csv"], rows.Prepend(string.Join(',', Enumerable.Range(0, 64).Select(k => $"x{k}")) + ",y"));
         FirstExperiment first = new("named.csv", "y", "ring:4", 10) { Method = "dadao", Changes = [$"problem.device={device}"] };
 
         first.Text(Lab["new.yaml"], new()).ShouldContain($"excess-loss: {goal}");
-    }
-
-    /// <summary>The noise of a regression may be any fraction of its first loss.</summary>
-    [Fact]
-    public void Keeps_a_fine_goal_for_a_large_regression()
-    {
-        Random random = new(1);
-        IEnumerable<string> rows =
-            from _ in Enumerable.Range(0, 50)
-            select string.Join(',', Enumerable.Range(0, 2101).Select(_ => random.Next(1_000_000)));
-        File.WriteAllLines(Lab["wide.csv"], rows.Prepend(string.Join(',', Enumerable.Range(0, 2100).Select(k => $"x{k}")) + ",y"));
-        FirstExperiment first = new("wide.csv", "y", "ring:4", 10) { Method = "dadao" };
-
-        first.Text(Lab["new.yaml"], new()).ShouldContain("excess-loss: 1.0e-9");
     }
 
     [Theory]

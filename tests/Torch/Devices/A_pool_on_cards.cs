@@ -39,7 +39,7 @@ public sealed class A_pool_on_cards : OnTheStandIn
     {
         string python = Python.With("numpy", "pyarrow");
         Ask(python, "write", $"{Rows}", $"{Features}");
-        File.WriteAllText(Lab["job.yaml"], Job);
+        Paper.Write(Lab["job.yaml"], Job);
         // Slow cards keep the run from its end until all moves are done.
         Processes.Variables["STANDIN_PRODUCT_MICROSECONDS"] = "25000";
         try

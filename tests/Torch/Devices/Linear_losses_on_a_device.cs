@@ -217,7 +217,7 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
                 Stop = stop.Token,
                 Progress = _ => stop.Cancel(),
             };
-            return Runner.Run(Experiments.Experiment.Parse(Yaml, Lab["experiment.yaml"]), options).Summary.Gradients;
+            return Runner.Run(Experiments.Experiment.Parse(Paper.Of(Yaml), Lab["experiment.yaml"]), options).Summary.Gradients;
         }
     }
 

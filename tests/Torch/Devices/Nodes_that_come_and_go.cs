@@ -120,5 +120,5 @@ public sealed class Nodes_that_come_and_go : OnTheStandIn
         }
     }
 
-    private NodeSetup Build(string yaml, string nodes) => NodeSetup.Of(Experiment.Parse(yaml, Lab["run.yaml"]), nodes, "--nodes");
+    private NodeSetup Build(string yaml, string nodes) => NodeSetup.Of(Experiment.Parse(Paper.Of(yaml), Lab["run.yaml"]), nodes, "--nodes");
 }

@@ -69,7 +69,7 @@ public sealed class Nodes_that_stay : OnTheStandIn
     {
         if (!kept.IsNone)
             kept.KeepFor(NodeList.Parse(nodes, 8, "--nodes", null));
-        NodeSetup setup = NodeSetup.Of(Experiment.Parse(yaml, Lab["run.yaml"]) with { Kept = kept }, nodes, "--nodes");
+        NodeSetup setup = NodeSetup.Of(Experiment.Parse(Paper.Of(yaml), Lab["run.yaml"]) with { Kept = kept }, nodes, "--nodes");
         double[] answers = [];
         Counters work = StandIn.Count(large: Rows / 16 * Width * sizeof(float), () => answers = AnswersOf(setup));
         setup.Release();

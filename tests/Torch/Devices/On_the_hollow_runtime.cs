@@ -93,7 +93,7 @@ public sealed class On_the_hollow_runtime : IDisposable
     {
         _variables["HOLLOW_COUNTS"] = Directory.CreateDirectory(_lab["counts"]).FullName;
         const string Problem = "problem: { data: rows.csv, loss: softmax, l2: 1, device: cuda }";
-        File.WriteAllText(_lab["run.yaml"], $"{Problem}\ngraph: complete:2\nstop: {{ time: 20 }}");
+        Paper.Write(_lab["run.yaml"], $"{Problem}\ngraph: complete:2\nstop: {{ time: 20 }}");
 
         OnHollow(0, s_gossip, "node", "run.yaml", "--nodes=0-1", $"--port={Ports.Reserve()}", "--out=out").ShouldNotContain("one stream");
 
@@ -167,7 +167,7 @@ public sealed class On_the_hollow_runtime : IDisposable
 
     private string Train(string yaml, int code = 0)
     {
-        File.WriteAllText(_lab["run.yaml"], yaml);
+        Paper.Write(_lab["run.yaml"], yaml);
         return OnHollow(code, s_gossip, "run", "run.yaml", "--out", "out");
     }
 

@@ -27,7 +27,7 @@ public sealed class Peers_of_a_pool_on_cards : OnTheStandIn
     [LongFact]
     public void Are_two_on_two_cards_whose_memory_does_not_grow_over_ten_changes()
     {
-        File.WriteAllText(Lab["job.yaml"], Job);
+        Paper.Write(Lab["job.yaml"], Job);
         // Slow cards leave the processor to the newcomers.
         Processes.Variables["STANDIN_PRODUCT_MICROSECONDS"] = "2000";
         try

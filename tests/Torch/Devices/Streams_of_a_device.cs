@@ -69,7 +69,7 @@ public sealed class Streams_of_a_device : OnTheStandIn
     {
         string yaml =
             $"problem: {{ data: rows.csv, loss: softmax, l2: 0.5, device: 'cuda:0' }}\ngraph: ring:4\nstop: {{ time: 9 }}\n{method}";
-        using Setup setup = Setup.Of(Experiment.Parse(yaml, Lab["experiment.yaml"], changes), new() { Predicts = false });
+        using Setup setup = Setup.Of(Experiment.Parse(Paper.Of(yaml), Lab["experiment.yaml"], changes), new() { Predicts = false });
         using LiveRows rows = new(new(setup.OnClocks!.Method, setup.Dimension), setup.OnClocks.Objectives[0]);
         rows.Start(Made.Point(rows.Method.Rows.Length * setup.Dimension));
         rows.AimAt(0);

@@ -52,7 +52,7 @@ public sealed class The_digits_on_two_devices : IDisposable
     {
         StandIn.SkipIfMissing();
         (string python, string digits) = (Python.With("numpy"), Repository.PathOf("examples/data/digits.csv"));
-        File.WriteAllText(
+        Paper.Write(
             _lab["run.yaml"],
             $$"""
             problem: { data: '{{digits}}', loss: softmax, l2: 0.01, scale: 16, dtype: float32, device: round-robin }

@@ -20,7 +20,7 @@ public sealed class The_doctor : IDisposable
     public void Passes_on_two_devices_with_a_file_and_writes_JSON()
     {
         StandIn.SkipIfMissing();
-        File.WriteAllText(_lab["own.yaml"], "problem: { data: rows.csv, loss: torch, model: cnn }");
+        Paper.Write(_lab["own.yaml"], "problem: { data: rows.csv, loss: torch, model: cnn }");
         (int code, string output, string error) = _processes.Gossip("doctor", "own.yaml", "--json");
         code.ShouldBe(0, output + error);
         ILookup<string, JsonNode> findings = JsonNode.Parse(output)!["findings"]!
@@ -60,7 +60,7 @@ public sealed class The_doctor : IDisposable
     {
         StandIn.SkipIfMissing();
         const string Yaml = "problem: { data: rows.csv, loss: softmax, l2: 0.1, dtype: float32 }\ngraph: ring:4";
-        Experiment experiment = Experiment.Parse(Yaml, _lab["own.yaml"]);
+        Experiment experiment = Experiment.Parse(Paper.Of(Yaml), _lab["own.yaml"]);
         Finding finding = GradientTrials.Of(experiment, "cuda:0", TestContext.Current.CancellationToken).First();
         finding.Passed.ShouldBeTrue(finding.Found);
         finding.Value!.Value.ShouldBeInRange(1e-9, 1e-5);
@@ -185,7 +185,7 @@ public sealed class The_doctor : IDisposable
     {
         StandIn.SkipIfMissing();
         string conda = Repository.PathOf("tests/Torch/obj/standin/conda");
-        File.WriteAllText(
+        Paper.Write(
             _lab["own.yaml"],
             "problem: { data: rows.csv, loss: torch, model: mlp }\ngraph: ring:4\nmethod: { name: ad-psgd, step-size: 0.1 }\nstop: { time: 3 }"
         );
@@ -221,8 +221,8 @@ public sealed class The_doctor : IDisposable
             (scripting.WaitForExit(Effort.Patience(30)) && scripting.ExitCode == 0).ShouldBeTrue();
         (_processes.Variables[StandIn.Variable], _processes.Variables["PYTHONPATH"]) = (null, PyTorch("2.10.0+cu128"));
         const string Rest = "graph: ring:4\nmethod: { name: ad-psgd, step-size: 0.1 }\nstop: { time: 2 }";
-        File.WriteAllText(_lab["slow.yaml"], $"problem: {{ data: rows.csv, loss: torch, module: slow.pt, device: auto }}\n{Rest}");
-        File.WriteAllText(_lab["own.yaml"], $"problem: {{ data: rows.csv, loss: softmax, l2: 1, device: auto }}\n{Rest}");
+        Paper.Write(_lab["slow.yaml"], $"problem: {{ data: rows.csv, loss: torch, module: slow.pt, device: auto }}\n{Rest}");
+        Paper.Write(_lab["own.yaml"], $"problem: {{ data: rows.csv, loss: softmax, l2: 1, device: auto }}\n{Rest}");
         _processes.Gossip("run", "slow.yaml").Error.ShouldContain("problem.device: auto computes on cuda:0, cuda:1");
         _processes.Counted.Values.Single().Touched.ShouldBe("0 1");
         _processes.Gossip("install", "torch", "--cuda").Error.ShouldStartWith("libtorch 2.10.0 for CUDA was installed already");

@@ -39,7 +39,7 @@ internal sealed class Lab : IDisposable
     public void Write(string file, byte[] bytes) => File.WriteAllBytes(this[file], bytes);
 
     public Summary Run(string yaml, string output = "out", params string[] changes) =>
-        Runner.Run(Experiment.Parse(yaml, this["experiment.yaml"], changes), new() { Folder = this[output] }).Summary;
+        Runner.Run(Experiment.Parse(Paper.Of(yaml), this["experiment.yaml"], changes), new() { Folder = this[output] }).Summary;
 
     /// <summary>The message of what is refused before anything is written.</summary>
     public string Refusal(string yaml)

@@ -29,7 +29,7 @@ public abstract class OnTheStandIn : IDisposable
     private protected (double[] Model, Setup Setup) Train(string yaml, string device, params string[] changes)
     {
         Experiments.Experiment experiment = Experiments.Experiment.Parse(
-            yaml,
+            Paper.Of(yaml),
             Lab["experiment.yaml"],
             [$"problem.device={device}", .. changes]
         );

@@ -1,4 +1,5 @@
 # What a fresh install runs: eight hospitals, each with patients of its own. The data are in the image.
+purpose: paper
 problem:
   loss: logistic
   l2: 0.1

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Globalization;
 using Gossip.Core;
+using Gossip.Objectives.Models;
 
 namespace Gossip.Runs.Config.Yaml;
 
@@ -26,6 +28,23 @@ internal sealed class DerivedValues
         if (double.IsFinite(value))
             _values[path] = Key.Text(value);
     }
+
+    /// <summary>Records what the preparation of a table has chosen.</summary>
+    public void Add(FeatureMap? features)
+    {
+        if (features?.ChosenL2 is { } l2)
+            Add("problem.l2", l2);
+        if (features?.Unused is [_, ..] unused)
+            _values["problem.drop"] = $"[{string.Join(", ", unused.Select(name => YamlText.Flow(name)))}]";
+    }
+
+    /// <summary>The keys of <c>problem</c> among the values, as people are told them.</summary>
+    public IEnumerable<KeyValuePair<string, string>> OfProblem =>
+        from each in _values
+        where each.Key is "problem.l2" or "problem.drop"
+        orderby each.Key descending
+        let isNumber = each.Key == "problem.l2"
+        select isNumber ? new(each.Key, FormattableString.Invariant($"{double.Parse(each.Value, CultureInfo.InvariantCulture):G3}")) : each;
 
     /// <summary>Records a number for each parameter, or the range of very many.</summary>
     public void Add(string path, IReadOnlyList<double> values)

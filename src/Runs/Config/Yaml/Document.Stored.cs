@@ -55,6 +55,10 @@ internal sealed partial class Document
     /// <summary>Whether a key has its value from the file, and not from <c>--set</c>.</summary>
     internal bool IsFromFile(string path) => (_tree.At(path) ?? WordOf(path)) is { } value && OriginOf(value) is null;
 
+    /// <summary>The word that a section such as <c>method</c> chooses, in any of its forms; null for none.</summary>
+    internal string? ChoiceAt(string path) =>
+        (_tree.At(path) ?? WordOf(path)) is YamlScalarNode word && !Section.IsNull(word) ? word.Value : null;
+
     private static string SectionOf(string path) => path[..Math.Max(0, path.LastIndexOf('.'))];
 
     private Change? OriginOf(YamlNode value) => _changed.GetValueOrDefault(value)?.Change;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Runs.Resolving;
 using Gossip.Runs.Stored;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
@@ -63,11 +64,18 @@ internal sealed partial class Document
     /// <summary>The same file with further changes, not read yet.</summary>
     internal Func<IEnumerable<Change>, Document> With { get; private set; } = null!;
 
-    /// <summary>The same file with defaults that depend on other keys, not read yet. <see cref="With"/> leaves them open again.</summary>
-    internal Document WithDefaults(IEnumerable<Change> defaults)
+    /// <summary>The defaults that depend on other keys or on the rows; null before they are resolved.</summary>
+    internal IReadOnlyList<Default>? Defaults { get; private set; }
+
+    /// <summary>What is known of the rows. All further readings of this file share it.</summary>
+    internal Survey Survey { get; set; } = new();
+
+    /// <summary>The same file with further such defaults, not read yet. <see cref="With"/> leaves them all open again.</summary>
+    internal Document WithDefaults(IEnumerable<Default> more)
     {
-        Document filled = With(defaults);
-        filled.With = With;
+        Default[] defaults = [.. Defaults ?? [], .. more];
+        Document filled = With(defaults.Select(each => Default(each.Key, each.Value)));
+        (filled.With, filled.Defaults) = (With, defaults);
         return filled;
     }
 
@@ -89,7 +97,13 @@ internal sealed partial class Document
         if (root is not YamlMappingNode tree)
             throw InputException.At($"{name}:{root.Start.Line}", Describe(root), "keys with values, such as 'graph: ring:16'");
         tree.Children.Remove(DerivedValues.Section);
-        Document document = new(name, tree) { With = more => Parse(text, name, [.. changes, .. more], inside) };
+        Document document = new(name, tree);
+        document.With = more =>
+        {
+            Document fresh = Parse(text, name, [.. changes, .. more], inside);
+            fresh.Survey = document.Survey;
+            return fresh;
+        };
         document.Stored = StoredFile.Open(tree, name);
         document.Kept = StoredFile.ValuesIn(document.Stored.Defaults);
         IEnumerable<Change> given = Plugin.Given.Select(path => new Change(PluginKey.Name, JsonSerializer.Serialize(path), "--plugin"));
@@ -102,9 +116,16 @@ internal sealed partial class Document
     /// <summary>Throws the first mistake: unknown keys before wrong values before missing keys.</summary>
     public void Check()
     {
-        foreach (Section section in _sections) section.NoteUnknownKeys();
-        foreach (string message in _unknown.Concat(_wrong).Concat(_missing)) throw new InputException(message);
+        CheckNames();
+        foreach (string message in _wrong.Concat(_missing)) throw new InputException(message);
         foreach (Section section in Enumerable.Reverse(_sections)) section.Collapse();
+    }
+
+    /// <summary>Throws the first unknown key.</summary>
+    internal void CheckNames()
+    {
+        foreach (Section section in _sections) section.NoteUnknownKeys();
+        foreach (string message in _unknown) throw new InputException(message);
     }
 
     /// <summary>The file as it was understood: every value that was read, and every default.</summary>

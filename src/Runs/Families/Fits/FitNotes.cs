@@ -61,7 +61,7 @@ internal static class FitNotes
                     : "these columns separate the classes"
                 )
                 + "; merge or drop them, or set problem.l2 above 0";
-        if (facts.StandardErrors != StandardErrors.None && !setup.Parts.Problem.Penalty.IsZero)
+        if (facts.StandardErrors != StandardErrors.None && !setup.Parts.Problem.Penalty.IsZero && !problem.ChoosesL2)
             yield return "the penalty shrinks coefficients and standard errors, so no tests or intervals are shown; problem.l2: 0 gives them";
         // The weights of counts may be frequencies, which multiply χ² without any overdispersion.
         if (IsOverdispersed(facts) && problem is not { OfRows.Labels: Labels.Counts, RowWeights: not null })
@@ -73,7 +73,7 @@ internal static class FitNotes
             yield return "the AUC is left out: the predictions lie too close together for their histogram";
         if (facts.Clusters is not null && setup.Parts.HasSites)
             yield return $"clusters stay within sites: rows of two sites with one value of {((NewtonOptions)setup.Method).Cluster} are two clusters";
-        if (facts.IsPartial && setup.Parts is { IsSplit: true, Strata: [] })
+        if (facts.IsPartial && setup.Parts is { IsSplit: true, Strata: [] } && !setup.Experiment.Source.IsDefault("graph"))
             yield return "one file has one baseline hazard, so the first node has all its rows; strata(…) in problem.formula gives several";
         if (setup.ErrorsFollowWeights && facts.StandardErrors == StandardErrors.Sandwich)
             yield return "some weights are no whole numbers, so the errors are sandwich errors, as in R's coxph; method.standard-errors chooses";

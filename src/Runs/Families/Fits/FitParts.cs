@@ -212,7 +212,7 @@ internal sealed class FitParts : IFitNodes
         [.. ((string?[])[problem.Offset, problem.RowWeights, problem.Time]).OfType<string>()];
 
     private static bool IsUnpenalised(Experiment experiment) =>
-        experiment.Problem is { L2: null or 0, Regulariser: null, Domain: null or AllSpace };
+        experiment.Problem is { HasL2: false, Regulariser: null, Domain: null or AllSpace };
 
     private int ThreadsFor(Experiment experiment, PreparedTables tables)
     {
@@ -232,7 +232,7 @@ internal sealed class FitParts : IFitNodes
             yield break;
         if (Whitenings.NoteOfNoEffect(experiment) is { } note)
             yield return note;
-        else if (Whitenings.IsAsked(experiment) && !Problem.Whitens)
+        else if (Whitenings.IsAsked(experiment) && !Problem.Whitens && !experiment.Source.IsDefault("problem.whiten"))
             yield return "problem.whiten has no effect on this sparse or wide table, whose columns lbfgs scales in any case";
     }
 

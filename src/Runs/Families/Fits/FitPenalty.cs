@@ -21,7 +21,7 @@ internal static class FitPenalty
             ElasticNet net => (net.Weight * net.L1Ratio, net.Weight * (1 - net.L1Ratio)),
             _ => (0.0, 0.0),
         };
-        (double l2, int width) = (experiment.Problem.L2 ?? 0, columns.Kept.Length);
+        (double l2, int width) = (columns.Features.ChosenL2 ?? experiment.Problem.L2 ?? 0, columns.Kept.Length);
         double[] squares = new double[outputs * width];
         for (int k = 0; k < squares.Length; k++)
             squares[k] =

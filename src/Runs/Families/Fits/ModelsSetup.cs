@@ -108,6 +108,8 @@ internal sealed class ModelsSetup : Setup
 
         public bool IsInvited => sites.IsInvited;
 
+        public int LeastRows => sites.LeastRows;
+
         public Core.FileHashes Hashes => sites.Hashes;
 
         public bool IsMasked => sites.IsMasked;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Runs.Config;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Support;
 using YamlDotNet.RepresentationModel;
@@ -51,11 +52,14 @@ internal static partial class SeveralModels
                     "a new name for a folder, of letters, digits, - and _"
                 );
             Change named = new("name", YamlText.Flow(entry.Key), path);
-            Experiment model = ExperimentReader.Read(document.With([new(Key, "null", path), named, .. ChangesOf(whole, entry)]), path);
+            Change[] common = [new(Key, "null", path), named, new(Purposes.Key, whole.Purpose, path)];
+            Experiment model = ExperimentReader.Read(document.With([.. common, .. ChangesOf(whole, entry)]), path);
             models.Add(model with { Choices = [.. model.Choices, .. Overridden(document, entries)] });
             // The resolved file names every default of problem, and a formula has its own.
             YamlMappingNode keys = new(((YamlMappingNode)entry.Value).Children);
             keys.Children["missing"] = Core.Key.Text(model.Problem.Missing);
+            if (model.Problem is { Formula: null, Purpose: not Purposes.Paper })
+                keys.Children["bias"] = Core.Key.Text(model.Problem.Bias);
             resolved.Add(entry.Key, keys);
         }
         document.Root.Fill(Key, resolved);

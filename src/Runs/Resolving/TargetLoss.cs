@@ -1,14 +1,15 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Data.Formats;
 using Gossip.Data.Preparation;
+using Gossip.Runs.Config.Yaml;
 
-namespace Gossip.Experiments.Inspection;
+namespace Gossip.Runs.Resolving;
 
 /// <summary>Two or more readings of the data, of which only the user knows the right one.</summary>
 /// <param name="Found">What the data have, in words.</param>
 /// <param name="Answers">The readings.</param>
-/// <param name="Evident">The one that clear evidence speaks for; null for none.</param>
-internal sealed record DataQuestion(string Found, DataQuestion.Answer[] Answers, DataQuestion.Answer? Evident = null)
+internal sealed record DataQuestion(string Found, DataQuestion.Answer[] Answers)
 {
     /// <summary>What to do about a reading that no key gives; null for none.</summary>
     public string? Otherwise { get; init; }
@@ -28,12 +29,12 @@ internal sealed record DataQuestion(string Found, DataQuestion.Answer[] Answers,
 /// <param name="Loss">The loss, or the likeliest one where a question is open.</param>
 /// <param name="Values">What the target has, in words.</param>
 /// <param name="Question">What only the user knows; null where the target allows one reading.</param>
-internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Question = null)
+internal sealed record TargetLoss(string Loss, string Values, DataQuestion? Question = null)
 {
     private const string OfAmounts = "least-squares";
     private const string OfClasses = "softmax";
 
-    /// <summary>Without a name that says so, only so many evenly filled numbers are evidently classes.</summary>
+    /// <summary>So few different values may be classes, however few rows they have.</summary>
     private const int FewClasses = 10;
 
     /// <summary>So many whole numbers with holes between them are amounts.</summary>
@@ -43,11 +44,20 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
     private static readonly DataQuestion.Answer s_amounts = new("amounts", $"problem.loss={OfAmounts}");
     private static readonly DataQuestion.Answer s_counts = new("counts", "problem.loss=poisson");
 
-    /// <summary>The loss of a target.</summary>
-    /// <param name="target">The column.</param>
-    /// <param name="isNamed">Whether its name is the user's. Files that keep their labels apart give it none.</param>
-    /// <param name="hasPoisson">Whether the method can take the loss of counts.</param>
-    public static FirstLoss Of(PooledColumn target, bool isNamed, bool hasPoisson)
+    /// <summary>The loss of a table's target. Sites may export their columns in any order, so their last ones may differ.</summary>
+    public static TargetLoss Of(PooledTable table, bool isNamed)
+    {
+        if (table.Targets is [var only])
+            return Of(only, isNamed: !table.HasOwnLabels);
+        if (isNamed || table.HasOwnLabels)
+            return new("multi-output-least-squares", "several numbers");
+        string[] names = [.. table.Targets.Select(column => column.Name)];
+        DataQuestion.Answer[] answers = [.. names.Select(name => new DataQuestion.Answer(name, $"problem.target={YamlText.Flow(name)}"))];
+        return new(OfAmounts, "", new($"files that suggest different targets ({WordList.Of(names)})", answers));
+    }
+
+    /// <summary>The loss of a column. Files that keep their labels apart give it no name of the user's.</summary>
+    private static TargetLoss Of(PooledColumn target, bool isNamed)
     {
         if (target.Texts.Length > 0)
             return OfTexts(target);
@@ -62,21 +72,22 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
         double span = target.Most - target.Least + 1;
         bool isCalledClasses = isNamed && NamesClasses(target.Name);
         bool areNumbered = span == counts.Count && target.Least is >= -1 and <= 1;
-        bool areCodes = areNumbered && AreFilled(counts, isCalledClasses);
-        bool mayBeCodes = areCodes || isCalledClasses || (areNumbered && counts.Count > FewClasses && target.Numbers >= 2L * counts.Count);
+        if (isCalledClasses && areNumbered && target.Numbers >= 2L * counts.Count)
+            return new(OfClasses, $"{values}, and is called so");
+        bool mayBeCodes = isCalledClasses || (areNumbered && target.Numbers >= 2L * counts.Count);
         // Amounts thin out towards their ends, where some occur only once.
         bool areScattered = counts.Count > ManyNumbers && span > 1.25 * counts.Count && counts.ContainsValue(1);
         bool areAmounts = target.Numbers < 3L * counts.Count || areScattered;
         if (areAmounts && !mayBeCodes)
             return new(OfAmounts, values);
-        DataQuestion.Answer[] answers = target.Least < 0 || !hasPoisson ? [s_classes, s_amounts] : [s_classes, s_amounts, s_counts];
-        return new(OfClasses, values, new($"{values} in the target {target.Name}", answers, areCodes ? s_classes : null));
+        DataQuestion.Answer[] answers = target.Least < 0 ? [s_classes, s_amounts] : [s_classes, s_amounts, s_counts];
+        return new(OfClasses, values, new($"{values} in the target {target.Name}", answers));
     }
 
-    private static FirstLoss OfTexts(PooledColumn target)
+    private static TargetLoss OfTexts(PooledColumn target)
     {
         string[] texts = target.Texts;
-        FirstLoss classes = new(texts.Length == 2 ? "logistic" : OfClasses, $"the classes {WordList.Of(texts, 5)}");
+        TargetLoss classes = new(texts.Length == 2 ? "logistic" : OfClasses, $"the classes {WordList.Of(texts, 5)}");
         DataQuestion.Answer asClasses = new("classes", $"problem.loss={classes.Loss}");
         if (target.HasOtherMark)
         {
@@ -86,12 +97,12 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
         }
         if (target.Numbers > 0)
         {
-            DataQuestion.Answer asCodes = new("classes", $"problem.codes={FirstExperiment.Quoted(target.Name)}");
+            DataQuestion.Answer asCodes = new("classes", $"problem.codes={YamlText.Flow(target.Name)}");
             string mixed = $"texts such as '{texts[0]}' among the numbers of the target {target.Name}";
             string mending = $"for numbers, correct or empty such cells ({target.Example})";
             return classes with { Question = new(mixed, [asCodes]) { Otherwise = mending } };
         }
-        if (texts.Length <= FewClasses || (target.Rows >= 2L * texts.Length && !HaveOneUnit(texts)))
+        if (texts.Length <= FewClasses || (target.Rows >= 2L * texts.Length && !RareTexts.HaveOneUnit(texts)))
             return classes;
         string found = $"{texts.Length} different texts such as '{texts[0]}' in the {target.Rows} rows of the target {target.Name}";
         return classes with
@@ -101,21 +112,6 @@ internal sealed record FirstLoss(string Loss, string Values, DataQuestion? Quest
                 Otherwise = "for amounts, save plain numbers",
             },
         };
-    }
-
-    /// <summary>Whether texts are numbers with the same unit, as 35 % and $1,200 are. A letter in front makes a code.</summary>
-    private static bool HaveOneUnit(string[] texts)
-    {
-        IEnumerable<string> units = texts.Select(text => string.Concat(text.Where(c => !char.IsAsciiDigit(c) && !".,+- ".Contains(c))));
-        return units.Distinct().ToArray() is [not ""] && !texts.Any(text => text is [var first, ..] && char.IsLetter(first));
-    }
-
-    /// <summary>Counts thin out towards their ends, and classes do not. Under a name such as label, classes may be more unequal.</summary>
-    private static bool AreFilled(SortedDictionary<double, long> counts, bool isCalledClasses)
-    {
-        long rarest = counts.Values.Min();
-        double rarity = rarest / counts.Values.Average();
-        return rarest > 1 && (isCalledClasses ? rarity >= 0.1 : rarity >= 0.5 && counts.Count <= FewClasses);
     }
 
     private static bool NamesClasses(string name) =>

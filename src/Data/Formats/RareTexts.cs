@@ -1,0 +1,89 @@
+using Gossip.Core;
+using Gossip.Data.Tables;
+using Gossip.Objectives;
+
+namespace Gossip.Data.Formats;
+
+/// <summary>
+/// Gives features only to the texts that repeat. The others share the level without a feature, as unknown texts of new rows do.
+/// So a column of names vanishes by itself.
+/// </summary>
+internal static class RareTexts
+{
+    /// <summary>The fewest rows of a text with a feature, in all files together.</summary>
+    private const int LeastRows = 2;
+
+    /// <summary>A column without the features of its rare texts.</summary>
+    /// <param name="column">The column with all its texts.</param>
+    /// <param name="training">The files of the training rows that are here, each with the place of the column.</param>
+    /// <param name="options">What the other nodes have told, and what may leave a site.</param>
+    public static TextColumn Pooled(TextColumn column, IEnumerable<(RawData File, int Place)> training, ColumnOptions options)
+    {
+        (Dictionary<string, long> here, long gaps) = Count(training);
+        IReadOnlyDictionary<string, long>? counts = options.All is { } all ? all.Columns.GetValueOrDefault(column.Name)?.Texts : here;
+        // A node cannot know yet which of its texts the others have too.
+        int least = options.IsPart ? options.LeastAtSite : LeastRows;
+        bool hidesGaps = gaps > 0 && gaps < options.LeastAtSite && column.KeepsGaps;
+        KeyValuePair<string, long> commonest = here.OrderBy(text => text.Key, StringComparer.Ordinal).Aggregate(default(KeyValuePair<string, long>), More);
+        return column with
+        {
+            Texts = Array.FindAll(column.Texts, text => counts?.GetValueOrDefault(text) >= least),
+            GapIsText = options.All is { } told ? column.KeepsGaps && told.HasGaps(column.Name) : column.GapIsText && !hidesGaps,
+            Hidden = [.. here.Where(text => text.Value < options.LeastAtSite).Select(text => text.Key)],
+            HidesGaps = hidesGaps,
+            StandIn = commonest.Value >= options.LeastAtSite ? commonest.Key : null,
+        };
+
+        static KeyValuePair<string, long> More(KeyValuePair<string, long> a, KeyValuePair<string, long> b) => b.Value > a.Value ? b : a;
+    }
+
+    /// <summary>Whether a column has many rows, and no text in two of them.</summary>
+    public static bool AreNames(IEnumerable<(RawData File, int Place)> training) =>
+        Count(training).Texts is { Count: > TextColumn.Few } texts && texts.Values.All(rows => rows == 1);
+
+    /// <summary>The note on a column whose many texts are amounts with a unit, so that their sizes are lost.</summary>
+    public static IEnumerable<string> NoteOnUnit(TextColumn column)
+    {
+        if (column.Texts.Length > TextColumn.Few && HaveOneUnit(column.Texts))
+            yield return $"column {column.Name} has texts such as '{column.Texts[0]}', which count as names; save amounts as plain numbers";
+    }
+
+    /// <summary>Whether texts are numbers with the same unit, as 35 % and $1,200 are. A letter in front makes a code.</summary>
+    public static bool HaveOneUnit(string[] texts)
+    {
+        IEnumerable<string> units = texts.Select(text => string.Concat(text.Where(c => !char.IsAsciiDigit(c) && !".,+- ".Contains(c))));
+        return units.Distinct().Take(2).ToArray() is [not ""] && !texts.Any(text => text is [var first, ..] && char.IsLetter(first));
+    }
+
+    /// <summary>A text file that is read again, if some of its columns have so many texts among their numbers that all are codes.</summary>
+    public static RawData WithMixedAsTexts(RawData data, ColumnOptions options, ReadOptions? reading)
+    {
+        int[] columns = options.PoolsRareTexts ? [.. data.Mixed.Keys.Except(options.Codes).Where(AreCodes)] : [];
+        return columns is [] ? data : DataFile.ReadRaw(data.Source, options with { Codes = [.. options.Codes, .. columns] }, reading);
+
+        // Stray cells are few, and a word for "unknown" among measurements is one text beside many numbers.
+        bool AreCodes(int column) =>
+            !data.HasOtherMark(column)
+            && 20L * data.CellsOf(column).Count(cell => Cells.TextOf(cell) is not null) >= Math.Max(data.Rows, 100)
+            && 4 * data.Mixed[column].Length >= data.CellsOf(column).Where(double.IsFinite).Distinct().Count();
+    }
+
+    private static (Dictionary<string, long> Texts, long Gaps) Count(IEnumerable<(RawData File, int Place)> training)
+    {
+        Dictionary<string, long> texts = [];
+        long gaps = 0;
+        foreach ((RawData file, int place) in training)
+        {
+            string[] words = file.Words.GetValueOrDefault(place) ?? [];
+            long[] rows = new long[words.Length];
+            double[] cells = file.Values;
+            for (int at = place; at < cells.Length; at += file.Width)
+                if (!double.IsNaN(cells[at]))
+                    rows[(int)cells[at]]++;
+            gaps += file.Rows - rows.Sum();
+            foreach ((string word, long count) in words.Zip(rows))
+                texts[word] = texts.GetValueOrDefault(word) + count;
+        }
+        return (texts, gaps);
+    }
+}

@@ -1,0 +1,94 @@
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Methods.Federated;
+using Gossip.Methods.Fits;
+
+namespace Gossip.Runs.Resolving;
+
+/// <summary>Chooses the method by the shape of a file, and gives it nodes where the file has none.</summary>
+internal static class MethodDefaults
+{
+    private const string Key = "method.name";
+
+    /// <summary>One table is cut into so many nodes, which cores and the machines of a pool can share.</summary>
+    private const int UsualNodes = 8;
+
+    /// <summary>From so many nodes on, a ring needs twice the exchanges of the exponential graph, and soon far more.</summary>
+    private const int LeastForExponential = 16;
+
+    public static Default Learner { get; } = new(Key, "sea-omd", "learns from each row as it comes");
+
+    /// <summary>The methods that may suit, the best one first. Each comes with the keys that it cannot do without.</summary>
+    public static IEnumerable<Default[]> Candidates(Givens given, string? loss)
+    {
+        if (given.IsStream)
+            return [[Learner]];
+        if (given.IsNetwork || (loss is not null && !Purpose.IsLinear(loss)))
+            return [[]];
+        if (given.Method is { } named)
+            return [IsServer(named) ? Clients(given, loss) : Graph(given, loss)];
+        if (!given.Has("graph") && (given.Has("clients.count") || given.Word("clients") is not null || given.Has("clients.round-times")))
+            return WithServer(given, loss);
+        Func<Default[]> fit = () => [.. Fit(given, loss), .. Graph(given, loss)];
+        Func<Default[]> dadao = () => [new(Key, "dadao", "its nodes seldom wait for each other"), .. Graph(given, loss)];
+        Func<Default[]>[] order = given.Has("graph") && !given.IsForEstimates ? [dadao, fit] : [fit, dadao];
+        return order.Select(candidate => candidate());
+    }
+
+    /// <summary>The graph of so many nodes that needs few exchanges.</summary>
+    public static string GraphOf(int nodes) =>
+        nodes < 3 ? $"complete:{nodes}"
+        : nodes < LeastForExponential ? $"ring:{nodes}"
+        : $"exponential:{nodes}";
+
+    public static bool IsServer(string method) => Catalogue.Of<ServerOptions>().Any(entry => entry.Name == method);
+
+    private static IEnumerable<Default[]> WithServer(Givens given, string? loss)
+    {
+        Default[] clients = Clients(given, loss);
+        // The rounds of an asynchronous server are single updates.
+        if (!given.Has("stop.rounds"))
+            yield return [new(Key, "async-fedavg", "waits for no client"), RunDefaults.LatestModels, .. clients];
+        yield return [new(Key, "fedavg", "other keys need rounds"), .. clients];
+    }
+
+    private static Default[] Fit(Givens given, string? loss)
+    {
+        if (given.IsOfSites && !given.IsForEstimates)
+            return [new(Key, "lbfgs", "sites send only gradients, and no Hessian")];
+        long coefficients = given.Has("problem.formula") ? 0 : given.Facts?.CoefficientsOf(loss) ?? 0;
+        if (given.IsForEstimates ? coefficients <= FitOptions.MostForNewton : FitOptions.NameFor(coefficients) == "newton")
+            return [new(Key, "newton", "the exact model of all rows, in about ten passes")];
+        Default lbfgs = new(Key, "lbfgs", $"about {coefficients} coefficients are too many for Hessians");
+        if (given.IsForEstimates || loss == "poisson")
+            return [lbfgs];
+        // A distance of t standard errors costs t²/2N of the mean loss. That is 1/8√N here, while N test rows have an error of 1/√N.
+        string tolerance = (Math.Pow(given.Facts!.Rows, 0.25) / 2).ToString("0.#", CultureInfo.InvariantCulture);
+        return [lbfgs, new("method.tolerance", tolerance, "no finer a goal than test rows could show")];
+    }
+
+    private static Default[] Graph(Givens given, string? loss)
+    {
+        if (given.Has("graph") || given.IsOfSites)
+            return [];
+        return CountedNodes(given) is { } nodes
+            ? [new("graph", GraphOf(nodes), "a node for each file or client")]
+            : [new("graph", GraphOf(NodesOfOneTable(given, loss)), "the rows are split over these nodes")];
+    }
+
+    private static Default[] Clients(Givens given, string? loss) =>
+        given.Has("graph") || given.Word("clients") is not null || given.Has("clients.count") || given.Files is null || IsCounted(given)
+            ? []
+            : [new("clients.count", $"{NodesOfOneTable(given, loss)}", "the rows are split over these clients")];
+
+    private static bool IsCounted(Givens given) => given.Files is { PerNode: true } || given.Draft.Problem.ClientColumn is not null;
+
+    private static int? CountedNodes(Givens given) =>
+        !IsCounted(given) ? null
+        : given.Files is { PerNode: true } files ? files.Files.Count
+        : given.Facts?.Clients;
+
+    /// <summary>Each node needs a row, also after some were held out or dropped. Cox's model and clusters keep many rows together.</summary>
+    private static int NodesOfOneTable(Givens given, string? loss) =>
+        loss == "cox" || given.Has("method.cluster") || given.Facts is { Rows: < 10 * UsualNodes } ? 2 : UsualNodes;
+}
