@@ -105,7 +105,7 @@ def all_tables(adult: Path | None) -> Iterator[tuple[str, Table]]:
 def passes(gossip: str, folder: str, experiment: dict[str, object], least: float, nodes: int) -> Array:
     """The passes until each goal's fraction of the first excess loss is left."""
     record = {"every": 2, "optimum": "never"}
-    Path(folder, "run.yaml").write_text(json.dumps(experiment | {"record": record, "stop": {"time": 1}}))
+    Path(folder, "run.yaml").write_text(json.dumps(experiment | {"purpose": "paper", "record": record, "stop": {"time": 1}}))
     command = [gossip, "run", f"{folder}/run.yaml", "--out"]
     with tempfile.TemporaryDirectory() as first, tempfile.TemporaryDirectory() as out:
         subprocess.run([*command, first], check=True, capture_output=True)
@@ -171,7 +171,9 @@ def cost(gossip: str, _: Path | None) -> None:
         Path(folder, "rows.svm").write_text("".join(f"{k % 2} {row} {width}:1\n" for k, row in enumerate(rows)))
         for method in (TUNED, ADAPTIVE):
             problem = {"data": "rows.svm", "loss": "logistic", "l2": 1e-4}
-            Path(folder, "run.yaml").write_text(json.dumps({"problem": problem, "graph": "complete:2", "method": method}))
+            Path(folder, "run.yaml").write_text(
+                json.dumps({"purpose": "paper", "problem": problem, "graph": "complete:2", "method": method})
+            )
             runs = []
             for time in (20, 120):
                 out = f"{folder}/{method['constants']}-{time}"

@@ -47,14 +47,17 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         write_skewed_counts(Path(folder, "counts.csv"))
         tables = (
-            ("skewed counts", Path(folder, "counts.csv"), "y"),
-            ("breast cancer", DATA / "breast_cancer.csv", "benign"),
-            ("least squares, breast cancer", DATA / "breast_cancer.csv", "worst_radius"),
-            ("digits", DATA / "digits.csv", "digit"),
+            ("skewed counts", Path(folder, "counts.csv"), "y", "logistic"),
+            ("breast cancer", DATA / "breast_cancer.csv", "benign", "logistic"),
+            ("least squares, breast cancer", DATA / "breast_cancer.csv", "worst_radius", "least-squares"),
+            ("digits", DATA / "digits.csv", "digit", "softmax"),
         )
-        for name, data, target in tables:
+        for name, data, target, loss in tables:
             file = Path(folder, f"{target}.yaml")
             new = [gossip, "new", str(data), "--target", target, "--method", "dadao", "--network", "ring:8", "--out", str(file)]
+            # All methods get the same objective and columns; l2 is 1/N for the N training rows.
+            problem = {"loss": loss, "test": 0.2, "l2": f"{1 / round(0.8 * len(pd.read_csv(data))):.6e}", "whiten": "true"}
+            new += [f"--set=problem.{key}={value}" for key, value in problem.items()]
             subprocess.run(new, check=True, capture_output=True)
             auto, tuned, constant, falling = (
                 float(np.median([excess_left(gossip, file, [*keys, f"method={method}", f"seed={k + 1}"]) for k in range(options.seeds)]))

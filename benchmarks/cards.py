@@ -28,6 +28,7 @@ WARM_GRADIENTS, BUSY_SECONDS, HUNG_SECONDS = 30, 30, 15
 # Places among the stand-in's counters.
 PRODUCTS, HUNG = 24, 25
 EXPERIMENT = {
+    "purpose": "paper",
     "problem": {"data": "rows.npy", "loss": "least-squares", "l2": 0.01, "dtype": "float32", "device": "cuda"},
     "graph": f"ring:{NODES}",
     "method": {"name": "dadao", "constants": "tuned"},

@@ -74,7 +74,7 @@ def table(name: str, adult: Path | None = None) -> Array:
 
 def run(gossip: Path, folder: Path, experiment: dict[str, Any], command: str = "run") -> Any:
     """The measurements of a run."""
-    (folder / "run.yaml").write_text(json.dumps(experiment))
+    (folder / "run.yaml").write_text(json.dumps({"purpose": "paper"} | experiment))
     ended = subprocess.run([gossip, *command.split(), "run.yaml", "--out", "out"], cwd=folder, capture_output=True, text=True, check=False)
     if ended.returncode != 0 and "diverged" not in ended.stderr:
         sys.exit(ended.stderr)

@@ -42,6 +42,7 @@ class Case:
 
 def experiment(data: Path, loss: str, method: object, **problem: object) -> dict[str, Any]:
     return {
+        "purpose": "paper",
         "problem": {"data": str(data), "loss": loss, "bias": True, "free-intercept": True, **problem},
         "method": method,
         "graph": "ring:8",

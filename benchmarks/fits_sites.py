@@ -17,6 +17,7 @@ import slow_links
 SITES = 8
 EXPERIMENT = """
 name: study
+purpose: paper
 problem: { data: tables, target: y, drop: site, loss: logistic, l2: 3.07e-5, standardise: true, bias: true, free-intercept: true }
 graph: ring:8
 method: newton

@@ -38,7 +38,7 @@ def run(*command: object) -> Cost:
 
 def train(gossip: str, **keys: object) -> tuple[Cost, int]:
     """The cost of an experiment, and its gradients."""
-    Path("run.yaml").write_text(json.dumps(keys))
+    Path("run.yaml").write_text(json.dumps({"purpose": "paper"} | keys))
     cost = run(gossip, "run", "run.yaml", "--out", "out", "--json")
     return cost, json.loads(cost.output)["gradients"]
 

@@ -18,7 +18,14 @@ import numpy as np
 
 ROUNDS = 5
 NODES = 4
-EXPERIMENT = f"problem: {{ loss: least-squares, data: tables, l2: 1 }}\ngraph: ring:{NODES}\nstop: {{ time: 100 }}\n"
+# An earlier build may not know `purpose: paper`, so its keys are written out.
+EXPERIMENT = f"""
+problem: {{ loss: least-squares, data: tables, l2: 1, bias: false, missing: refuse, dates: text }}
+clients: {{ weights: uniform }}
+graph: ring:{NODES}
+method: {{ name: dadao, constants: paper }}
+stop: {{ time: 100 }}
+"""
 
 
 def write_inputs(folder: Path) -> None:

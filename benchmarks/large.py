@@ -113,7 +113,7 @@ def run(gossip: str, part: Part, numbers: int, gradients: int) -> tuple[Counter[
         folder, n = Path(name), part.processes
         ports = free_ports(2 * n)
         graph = {} if "clients" in part.keys else {"graph": f"complete:{n}"}
-        experiment = {"problem": problem_of(part.problem, numbers, folder), **graph, **part.keys}
+        experiment = {"purpose": "paper", "problem": problem_of(part.problem, numbers, folder), **graph, **part.keys}
         if numbers == TINY:
             experiment["cluster"] = {"min-time-scale": 0.03}
         (folder / "run.yaml").write_text(json.dumps(experiment))

@@ -93,6 +93,7 @@ def excess_losses(gossip: Path, folder: Path, setting: Setting) -> Any:
     """The loss of each rule above the pooled fit's."""
     methods = rules(setting)
     experiment = {
+        "purpose": "paper",
         "plugins": [str(ROOT / "benchmarks/Slowdown.cs")] if setting.clients.get("distribution") == "slowdown" else [],
         "problem": setting.problem,
         "clients": setting.clients,

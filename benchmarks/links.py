@@ -127,11 +127,15 @@ def thin(gossip: str, runs: int) -> str:
     return f"{measured:.1f} s with measured rates, {equal:.1f} s with equal ones: {measured / equal:.2f}"
 
 
+# The objective of the recorded figures: nodes count alike, and l2 covers the intercept.
+PLAIN_QUICKSTART = ["--set", "clients.weights=uniform", "--set", "problem.free-intercept=false"]
+
+
 def constants(gossip: str, runs: int) -> str:
     units = {}
     for name in ("paper", "certified", "tuned"):
         with tempfile.TemporaryDirectory() as folder:
-            command = [gossip, "run", str(ROOT / "examples/quickstart.yaml"), "--set", "clients=null", "--set", f"method.constants={name}"]
+            command = [gossip, "run", str(ROOT / "examples/quickstart.yaml"), *PLAIN_QUICKSTART, "--set", f"method.constants={name}"]
             units[name] = summary_of(command, folder)["time"]
     return f"{units}; paper over certified: {units['paper'] / units['certified']:.2f}"
 

@@ -65,7 +65,7 @@ def cpu_seconds(pid: int) -> float:
 
 
 def measure(gossip: str, case: str, folder: Path, rows: int, runs: int) -> None:
-    common = {"graph": f"ring:{NODES}", "stop": {"time": 1e9}, "cluster": {"min-time-scale": 1000}}
+    common = {"purpose": "paper", "graph": f"ring:{NODES}", "stop": {"time": 1e9}, "cluster": {"min-time-scale": 1000}}
     (folder / "run.yaml").write_text(json.dumps(experiment_of(case, folder, rows) | common))
     log = folder / "a.log"
     shrinks, grows = [], []

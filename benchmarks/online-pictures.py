@@ -19,7 +19,7 @@ DIGITS = "problem: {{ stream: {{ file: {root}/examples/data/digits.csv, loss: so
 
 def run(folder, name, text):
     """metrics.csv of an experiment, as columns."""
-    (folder / f"{name}.yaml").write_text(text)
+    (folder / f"{name}.yaml").write_text("purpose: paper\n" + text)
     subprocess.run([*COMMAND, "run", f"{name}.yaml", "--out", name], cwd=folder, check=True, stdout=subprocess.DEVNULL)
     with open(folder / name / "metrics.csv", newline="") as file:
         rows = list(csv.DictReader(file))

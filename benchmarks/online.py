@@ -45,7 +45,7 @@ def write_inputs(rows: list[dict[str, str]], target: str, folder: Path) -> None:
             features = " ".join(feature(name, cell) for name, cell in row.items() if name != target)
             lines.write(f"{1 if row[target] == positive else -1} | {features}\n")
     problem = {"stream": {"file": "rows.csv", "loss": "logistic"}, "target": target, "bias": True, "missing": "indicator"}
-    (folder / "run.yaml").write_text(json.dumps({"problem": problem, "method": "sea-omd"}))
+    (folder / "run.yaml").write_text(json.dumps({"purpose": "paper", "problem": problem, "method": "sea-omd"}))
 
 
 def timed(command: list[str], folder: Path) -> tuple[float, str]:

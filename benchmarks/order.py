@@ -33,7 +33,14 @@ SLOW_RING = Race("ring:32", 0.004, first_is_slow)
 
 def experiment_on(graph: str, problem: dict[str, Any] = TABLE) -> dict[str, Any]:
     method = {"name": "dadao", "constants": "certified"}
-    return {"problem": problem, "graph": graph, "method": method, "stop": {"error": 1e-8, "time": 5000}, "record": {"every": 1}}
+    return {
+        "purpose": "paper",
+        "problem": problem,
+        "graph": graph,
+        "method": method,
+        "stop": {"error": 1e-8, "time": 5000},
+        "record": {"every": 1},
+    }
 
 
 def trained(gossip: str, experiment: dict[str, Any] | Path, *command: str) -> dict[str, Any]:
@@ -59,7 +66,7 @@ def units(gossip: str, runs: int) -> str:
 
 def seconds(gossip: str, runs: int) -> str:
     quickstart = ROOT / "examples/quickstart.yaml"
-    certified = ["--set", "clients=null", "--set", "method.constants=certified"]
+    certified = [*links.PLAIN_QUICKSTART, "--set", "method.constants=certified"]
     settings: dict[str, tuple[dict[str, Any] | Path, str]] = {
         "quickstart on two": (quickstart, "2"),
         "quickstart on four": (quickstart, "4"),

@@ -63,7 +63,7 @@ def start(gossip: str, folder: Path, nodes: int, shares: list[str]) -> list[Star
     """Starts a process for each share of the nodes. Without a folder for results they score nothing, which would be left to the CPU."""
     columns = {"standardise": True, "bias": True, "whiten": True}
     problem = {"data": "rows.parquet", "loss": "softmax", "l2": 1e-6, "device": "cuda", "dtype": "float32", **columns}
-    experiment = {"problem": problem, "graph": f"complete:{nodes}", "method": {"name": "dadao", "constants": "auto"}}
+    experiment = {"purpose": "paper", "problem": problem, "graph": f"complete:{nodes}", "method": {"name": "dadao", "constants": "auto"}}
     (folder / "run.yaml").write_text(json.dumps(experiment))
     ports = free_ports(2 * len(shares))
     pages = ports[len(shares) :]

@@ -174,7 +174,8 @@ class Pool(Machines):
         self.write({"loss": "process", "command": [sys.executable, "program.py"]}, method="dadao", cluster={"min-time-scale": 0.05})
 
     def write(self, problem: dict[str, object], **keys: object) -> None:
-        (self.folder / "run.yaml").write_text(json.dumps({"problem": problem, "graph": f"ring:{NODES}", "stop": {"time": 1e9}} | keys))
+        experiment = {"purpose": "paper", "problem": problem, "graph": f"ring:{NODES}", "stop": {"time": 1e9}}
+        (self.folder / "run.yaml").write_text(json.dumps(experiment | keys))
 
     def start(self, name: str, loads: str = "0 0 0", out: Path = Path("out")) -> Process:
         """`loads` has the seconds of the machine's first load, of each start of its program, and of each node."""
@@ -316,7 +317,9 @@ def bucket(options: argparse.Namespace) -> Figures:
 def fit_by(machines: int, gossip: str, table: Path, method: str, network: str) -> dict[str, float]:
     """The CPU seconds and the peak memory of some machines together, and the bytes that they have sent."""
     with Pool(gossip) as pool:
-        command = [gossip, "new", str(table), "--method", method, "--network", network, "--purpose", "predictions", "--out", "wide.yaml"]
+        command = [gossip, "new", str(table), "--method", method, "--network", network, "--set", "problem.test=0.2", "--out", "wide.yaml"]
+        if method == "dadao":
+            command += ["--set", "stop={excess-loss: 1.0e-4, at-once: true, time: 20000}"]
         subprocess.run(command, cwd=pool.folder, check=True, capture_output=True)
         command = [gossip, "node", "wide.yaml", "--nodes", "any", "--out", "out", "--name"]
         ends = [os.wait4(machine.pid, 0) for machine in [pool.run(f"m{k}", [*command, f"m{k}"]) for k in range(machines)]]

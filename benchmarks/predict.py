@@ -46,7 +46,8 @@ def main() -> None:
     frame = pandas.DataFrame(np.where(random.random(numbers.shape) < 0.05, np.nan, numbers)).add_prefix("c")
     training = frame[:TRAINING_ROWS]
     keys = {"loss": "logistic", "l2": 1 / TRAINING_ROWS, "missing": "mean", "standardise": True, "bias": True, "free-intercept": True}
-    ours = gossip.load(gossip.run({"problem": {"data": (training, labels), **keys}, "graph": "ring:4", "method": "newton"}))
+    experiment = {"purpose": "paper", "problem": {"data": (training, labels), **keys}, "graph": "ring:4", "method": "newton"}
+    ours = gossip.load(gossip.run(experiment))
     theirs = make_pipeline(SimpleImputer(), StandardScaler(), LogisticRegression(tol=1e-8)).fit(training, labels)
     models = {"Gossip": ours, "scikit-learn": theirs}
     for name, model in models.items():

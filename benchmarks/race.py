@@ -251,6 +251,7 @@ def run_gossip(name: str, folder: str, gossip: str) -> dict[str, float]:
     served = {"loss": "process", "command": [sys.executable, str(Path(__file__).resolve()), name, "--folder", folder, "--serve"]}
     read = {"loss": "softmax", "l2": 1 / PROBE_ROWS, "whiten": True} if race.is_probe else {"loss": "logistic", "l2": L2}
     experiment = {
+        "purpose": "paper",
         "problem": served if race.seconds else {"data": "rows", **read},
         "graph": race.graph,
         "method": {"name": "dadao", "constants": race.constants},

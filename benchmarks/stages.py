@@ -20,6 +20,7 @@ ROWS_OF_NODE = 20
 def cost(gossip: str, folder: str, side: int, constants: str) -> tuple[float, float]:
     """The CPU seconds and the megabytes of one run."""
     experiment = {
+        "purpose": "paper",
         "problem": {"data": "rows.npy", "loss": "least-squares", "l2": 0.1},
         "graph": f"torus:{side}x{side}",
         "method": {"name": "dadao", "constants": constants},

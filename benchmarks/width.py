@@ -27,7 +27,6 @@ from ahead import compiled_ahead
 from ports import free_ports
 
 HERE = Path(__file__).resolve().parent
-FOR_PREDICTIONS = ["--purpose", "predictions", "--set", "problem.test=null"]
 Command = list[str]
 
 
@@ -71,7 +70,6 @@ def measure(side: Side, runs: int) -> Cost:
     turns = []
     for _ in range(runs):
         shutil.rmtree("out", ignore_errors=True)
-        Path("new.yaml").unlink(missing_ok=True)
         seconds, megabytes, outputs = zip(*(run_at_once(step) for step in side.steps), strict=True)
         turns.append((sum(seconds), max(megabytes)))
     cpu, peak = (statistics.median(figures) for figures in zip(*turns, strict=True))
@@ -109,14 +107,12 @@ class Contests:
         return rows
 
     def run_of(self, result: Callable[[], object], **keys: object) -> Side:
-        Path("e.yaml").write_text(json.dumps(keys))
+        Path("e.yaml").write_text(json.dumps({"purpose": "paper"} | keys))
         return Side([[[self.gossip, "run", "e.yaml", "--out", "out"]]], lambda _: result())
 
     def first_model(self, name: str) -> Contest:
         self.write("classes", name, 500_000, 40)
-        new = [self.gossip, "new", name, *FOR_PREDICTIONS, "--out", "new.yaml"]
-        run = [self.gossip, "run", "new.yaml", "--out", "out"]
-        ours = Side([[new], [run]], lambda _: of_run("summary.json")["loss"])
+        ours = Side([[[self.gossip, "run", name, "--target", "y", "--out", "out"]]], lambda _: of_run("summary.json")["loss"])
         return Contest(ours, {"polars and scikit-learn": python_peer("fit", name)})
 
     def libsvm(self) -> Contest:
@@ -134,7 +130,7 @@ class Contests:
     def scoring(self) -> Contest:
         self.write("classes", "few.csv", 2000, 20)
         self.write("classes", "t.csv", 500_000, 20)
-        run_at_once([[self.gossip, "new", "few.csv", "--out", "e.yaml"]])
+        run_at_once([[self.gossip, "new", "few.csv", "--purpose", "estimates", "--out", "e.yaml"]])
         run_at_once([[self.gossip, "run", "e.yaml", "--out", "model"]])
         ours = Side([[[self.gossip, "score", "model", "t.csv", "--out", "ours.csv"]]])
         return Contest(ours, {"polars": Side(python_peer("score", "t.csv").steps)})
@@ -157,7 +153,7 @@ class Contests:
 
     def pool(self) -> Contest:
         self.write("classes", "t.parquet", 500_000, 40)
-        run_at_once([[self.gossip, "new", "t.parquet", "--network", "pool", *FOR_PREDICTIONS, "--out", "e.yaml"]])
+        run_at_once([[self.gossip, "new", "t.parquet", "--network", "pool", "--out", "e.yaml"]])
         members = [[self.gossip, "node", "e.yaml", "--nodes", "any", "--out", "out", "--port", str(port)] for port in free_ports(3)]
         ours = Side([members], lambda _: of_run("summary.json")["loss"])
         return Contest(ours, {"polars and scikit-learn": python_peer("fit", "t.parquet")})

@@ -24,6 +24,7 @@ internal static class Decentralised
             foreach ((string label, string name) in new[] { ("AD-PSGD", "ad-psgd"), ("A²CiD²", "a2cid2") })
             {
                 GossipSetup setup = GossipSetup.Of(Experiment.Parse(FormattableString.Invariant($$"""
+                    purpose: paper
                     problem: { loss: torch, model: cnn, data: train-images-idx3-ubyte, test: t10k-images-idx3-ubyte, scale: 255, batch: 32, split: { kind: dirichlet, alpha: 1 } }
                     graph: {{graph}}
                     edge-rates: { kind: uniform, total: {{int.Parse(graph.Split(':')[1], null) / 2}} }

@@ -40,6 +40,7 @@ internal static class Federated
     private static List<Row> Run(string data, string model, string alpha, string method, double rate, Budget budget)
     {
         string yaml = FormattableString.Invariant($$"""
+            purpose: paper
             problem: { loss: torch, model: {{model}}, data: train-images-idx3-ubyte, test: t10k-images-idx3-ubyte, scale: 255, split: { kind: dirichlet, alpha: {{alpha}} } }
             clients: { count: 20, round-times: F80 }
             method: { {{method}}, local: { steps: {{budget.Steps}}, step-size: {{rate}}, batch: {{budget.Batch}} } }

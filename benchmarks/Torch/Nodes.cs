@@ -42,7 +42,8 @@ internal static class Nodes
     }
 
     private static GossipSetup Setup(string folder, string problem) => GossipSetup.Of(Experiment.Parse(
-        $"problem: {problem}\ngraph: ring:8\nmethod: {{ name: a2cid2, step-size: 0.01 }}\nstop: {{ time: 1 }}", Path.Combine(folder, "nodes.yaml")));
+        $"purpose: paper\nproblem: {problem}\ngraph: ring:8\nmethod: {{ name: a2cid2, step-size: 0.01 }}\nstop: {{ time: 1 }}",
+        Path.Combine(folder, "nodes.yaml")));
 
     private static double Rate(IRuntime run, double time)
     {

@@ -128,7 +128,7 @@ def of_file(given: argparse.Namespace, folder: Path, model: Any, batches: int, *
     problem = {"loss": "torch", "module": "module.pt", "data": f"{given.data}/train.npz", "test": f"{given.data}/test.npz"}
     problem |= {"shape": [1, 28, 28], "scale": 255, "batch": worker.BATCH}  # type: ignore[dict-item]
     experiment = {"problem": problem, "graph": f"complete:{MACHINES}", "method": "peers", "stop": {"time": batches // MACHINES}}
-    (folder / "run.yaml").write_text(json.dumps(experiment | keys))
+    (folder / "run.yaml").write_text(json.dumps({"purpose": "paper"} | experiment | keys))
     return [given.gossip, "node", "run.yaml", "--nodes", "any", "--out", "result"]
 
 
