@@ -373,12 +373,13 @@ def differences(loss, x):
     return slopes
 
 
-def from_torch(module, loss, loader, optimizer=None, together=None, training: bool = False, test: Any = None):
+def from_torch(module, loss, loader, optimizer=None, together=None, training: Optional[bool] = None, test: Any = None):
     """Models of a PyTorch module with loss(outputs, targets). The rows that a DataLoader's sampler allows are dealt out to the nodes; a list has a loader
     for each node. A batch is a pair, or a dict that is given to the module by name. Its targets are then its "labels", and loss may be None for outputs.loss.
 
     Under lbfgs, a batch that has room for all rows of a node takes each once, so its gradient is exact.
 
+    `training` is the default for a module with BatchNorm or dropout, except in a private run and under lbfgs.
     A batch follows from seed, node and draw. With `training`, so does dropout, and BatchNorm uses the batch; its statistics are then computed from
     batches of all nodes, the same for measuring and for saving. Layers that you keep in evaluation mode stay untouched. The run's folder gets model.pt,
     the module's state_dict. The rows of the loader `test` give test_loss and test_accuracy.
@@ -394,6 +395,12 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         raise TypeError(f"test: found a {type(test).__name__}, expected a DataLoader")
     modes = _modes_of(module)
     module.to(device).eval()
+    norms = [part for part in module.modules() if isinstance(part, torch.nn.modules.batchnorm._BatchNorm)]
+    has_modes = bool(norms) or any(isinstance(part, torch.nn.modules.dropout._DropoutNd) and part.p > 0 for part in module.modules())
+    if training is None:
+        training = has_modes and not (_is_private or _wants_exact)
+        if has_modes and not training:
+            print("note: BatchNorm and dropout are in evaluation mode, as privacy and exact gradients need it", file=sys.stderr)
     if device.startswith("cuda"):
         _prepare_cuda(module, training)
     if device != "cpu":
@@ -404,10 +411,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
     sizes = [value.numel() for value in parameters.values()]
     begin = {name: value.detach().cpu().double().numpy().copy() for name, value in parameters.items()}
     is_single = all(value.dtype != torch.float64 for value in parameters.values())
-    norms = [part for part in module.modules() if isinstance(part, torch.nn.modules.batchnorm._BatchNorm)]
     checkpointed = [part for part in module.modules() if getattr(part, "gradient_checkpointing", False)]
-    if not training and (norms or any(isinstance(part, torch.nn.modules.dropout._DropoutNd) and part.p > 0 for part in module.modules())):
-        print("note: BatchNorm and dropout are in evaluation mode, which can cost much accuracy; from_torch(..., training=True) trains with them", file=sys.stderr)
 
     def on_device(batch: Any) -> Any:
         return {name: on_device(value) for name, value in batch.items()} if hasattr(batch, "items") else batch.to(device) if torch.is_tensor(batch) else batch

@@ -1,10 +1,14 @@
 # Every key of an experiment file, with its default. A key that is null here has no value unless you give one.
-# Only `problem.data` (or `problem.command`) and `graph` are required. A method with a server needs no graph, but `clients` if the data do not define them.
+# Only `problem.data` (or `problem.command`) is required.
+# The defaults are those of `purpose: paper`; docs/reference/defaults.md has those of the other purposes.
 # Unknown keys are errors. `--set key.path=value` overrides a key from the command line.
 # A section with a short form may be one word: `method: dadao` is `method: { name: dadao }`.
 # `gossip list --keys` wrote this file.
 
 name: null                  # the name of the run; default: the file's name without .yaml. Output goes to runs/<name>
+purpose: predictions        # chooses the defaults (docs/reference/defaults.md): for a model of new rows, for R's estimates, or for the objective
+                            #   exactly as written. Formulas, cox and newton without a penalty imply estimates; synthetic problems and programs imply
+                            #   paper: predictions | estimates | paper
 seed: 1                     # the seed of random graphs, splits, minibatches and clocks
 folder: .                   # the base of relative paths in this file, itself relative to this file
 plugins: null               # files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights
@@ -163,7 +167,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
   local-steps: null         # d-sgd: the gradient steps of a node in each round; default 1
   chi1: null                # dadao: replaces 1/λ₂ of the rates
   falling-mu: null          # dadao: true: begin with a large mu that falls in stages, so that early results are good too; default false
-  constants: null           # dadao: paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a
+  constants: auto           # dadao: paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a
                             #   third of the steps, with a predicted rate | adaptive: measures mu and L as it runs, usually fastest, without a proof;
                             #   default where one is unknown | auto: adaptive where the other keys allow it, or else the fixed ones that train best
   sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement) | poisson (each
@@ -245,8 +249,8 @@ problem:                    # the objective and its data
   drop: null                # columns to ignore, chosen in the same way
   categories: auto          # text columns: each text becomes a feature, 0 or 1, unless there are too many (auto) or more than a number; none ignores
                             #   these columns
-  dates: text               # date columns: text | days (numbers of days since 1970-01-01)
-  missing: refuse           # missing values (an empty field, NA, ?, NaN, null): refuse | drop (these rows) | mean | median | indicator (the mean, and
+  dates: days               # date columns: text | days (numbers of days since 1970-01-01)
+  missing: mean             # missing values (an empty field, NA, ?, NaN, null): refuse | drop (these rows) | mean | median | indicator (the mean, and
                             #   a feature that marks them)
   header: null              # whether the first line of a text file has the column names; default: detected
   decimal: auto             # the decimal mark of a text file: auto (detected) | point | comma
@@ -259,8 +263,8 @@ problem:                    # the objective and its data
   test: null                # test rows, held out from training: a file, or a fraction of the rows, such as 0.2. The run records their loss and
                             #   accuracy
   scale: 1                  # divide all features by this first, such as 255 for pixels
-  standardise: false        # scale features to mean 0 and standard deviation 1, over all nodes
-  bias: false               # append a feature that is always 1; the layers of a network have their own
+  standardise: true         # scale features to mean 0 and standard deviation 1, over all nodes
+  bias: true                # append a feature that is always 1; the layers of a network have their own
   batch: full               # rows per stochastic gradient, or full for exact gradients
   stream:                   # for online learners: the losses, one per round (docs/how-to/online.md)
     file: null              # a data file, read in order; target, scale, standardise and bias above apply
@@ -355,9 +359,9 @@ problem:                    # the objective and its data
                             #   not name have the factor 0 (required)
     quadrics: null          # quadrics: a table without a header, with a row per equation: Q row by row or its diagonal, then a, then b (required)
     simplex: null           # simplex: the sum of all coordinates; default 1
-  free-intercept: null      # true leaves the intercept out of l2, as scikit-learn and glmnet do, and centres a numeric target, so that its zero does
+  free-intercept: true      # true leaves the intercept out of l2, as scikit-learn and glmnet do, and centres a numeric target, so that its zero does
                             #   not matter
-  whiten: null              # true runs dadao, async-fedavg or lbfgs on decorrelated columns, often many times faster; the model stays the same
+  whiten: true              # true runs dadao, async-fedavg or lbfgs on decorrelated columns, often many times faster; the model stays the same
   decorrelate: null         # (whiten) false lets whiten only scale and centre the columns, which keeps the steps on a sparse table cheap
   offset: null              # for newton and lbfgs: a column that is added to each prediction with the coefficient 1, such as the logarithm of an
                             #   exposure
@@ -441,7 +445,7 @@ clients:                    # the clients of a server; weights also applies to t
   distribution: null        # the distribution around those means; default fixed: exponential | fixed | log-normal
   sigma: null               # log-normal: the standard deviation of ln(time); default 0.5
   lost-updates: null        # the probability that an update is lost and its client starts again; default 0
-  weights: uniform          # the weight of a client's objective, or of a node's on a graph: uniform | samples (by rows) | a list that sums to 1
+  weights: samples          # the weight of a client's objective, or of a node's on a graph: uniform | samples (by rows) | a list that sums to 1
   reweighting:              # a rule that changes the weights, which are samples or a list (docs/methods/papers.md)
     kind: null              # temperature
     tau: null               # temperature: the temperature: 1 keeps the weights, and a large one makes them equal; default 2
@@ -550,15 +554,15 @@ replay-events:              # replay the events of a file instead of random ones
 
 stop:                       # a run ends when it reaches the first of these limits. Any measure can be one, such as accuracy: 0.9 or gradients: 10000.
                             #   If only error or time is given, the other does not apply. A replay without both ends with its last event
-  error: 1E-08              # mean squared distance to the optimum, relative to the start
-  time: 2000                # units of time; 1 is one expected gradient per node
+  error: null               # mean squared distance to the optimum, relative to the start
+  time: null                # units of time; 1 is one expected gradient per node
   rounds: null              # rounds of a server or of online learners; default for learners: 2000 with synthetic streams, else until the stream ends
   gradients: null           # gradients to reach
   exchanges: null           # exchanges to reach
   updates: null             # updates to reach
   bytes: null               # bytes to reach
   suboptimality: null       # suboptimality to reach
-  excess-loss: null         # relative excess loss to reach
+  excess-loss: 1E-09        # relative excess loss to reach
   consensus: null           # consensus distance to reach
   test-loss: null           # test loss to reach
   test-accuracy: null       # test accuracy to reach
@@ -582,7 +586,7 @@ stop:                       # a run ends when it reaches the first of these limi
   r2: null                  # R² to reach
   sharpness: null           # sharpness λ₁ to reach
   stability-edge: null      # edge 2/η to reach
-  at-once: false            # a simulation ends with the stage that reaches excess-loss, and not at the next measurement
+  at-once: true             # a simulation ends with the stage that reaches excess-loss, and not at the next measurement
 
 record:                     # the output in addition to the summary
   every: 1                  # time between rows of metrics.csv; stop.error is checked at these times. The default grows where measuring would be

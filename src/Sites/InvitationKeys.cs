@@ -26,7 +26,8 @@ internal static class InvitationKeys
 {
     /// <summary>Each line has a section, and some of its keys. A line that begins with a colon has keys of the file itself.</summary>
     private const string Settings = """
-        : name seed format method problem models local clients actors messages exchange privacy cluster nodes links stop record checkpoint
+        : name purpose seed format method problem models local clients actors messages exchange privacy cluster nodes links stop record
+        : checkpoint
         method: name step-size decay warm-up memory kappa outer curvature optimism averaging map diameter gradient-bound smoothness
         method: strong-convexity exp-concavity beta ridge mixing schedule deviation multi-consensus as-published aggregation-weights
         method: server-step-size server aggregator local upper-step-size period warm-start validation shared particles alpha lambda dt

@@ -99,7 +99,9 @@ internal static class Invitations
             ? $"{name}"
             : throw InputException.At($"{place}: name", $"'{name}'", "a valid folder name, without slashes");
 
-    /// <summary>The keys that no site may choose by its own rows: the loss of the sender's table, and that sparse files keep their scale.</summary>
+    /// <summary>
+    /// The keys that no site may choose by its own rows: the loss of the sender's table, and that sparse files keep their scale.
+    /// </summary>
     private static IEnumerable<Change> FromOwnRows(Document file, string path)
     {
         Givens given = new(file, path, Purpose.Of(file));
@@ -121,7 +123,7 @@ internal static class Invitations
         Givens given = new(file, path, Purpose.Of(file));
         if (given.Has("graph") || given.Has("clients.count"))
             throw InputException.At(Place, "a file that has its nodes", "no --sites, or no graph and no clients.count");
-        if (given.Method is { } named && MethodDefaults.IsServer(named))
+        if (MethodDefaults.Is<Methods.Federated.ServerOptions>(given.Method))
             return [new("clients.count", $"{sites}", Place)];
         Change graph = new("graph", $"complete:{sites}", Place);
         bool isFit = given is { Method: null, IsStream: false, IsNetwork: false, IsPrivate: false, IsForEstimates: false };

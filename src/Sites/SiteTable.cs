@@ -139,7 +139,9 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
                 .Where(term => !read.Tables[0].Columns.Contains(term.Name));
     }
 
-    /// <summary>The columns of which some level would leave the site, with all their texts. Only the rare ones show that others are ids.</summary>
+    /// <summary>
+    /// The columns of which some level would leave the site, with all their texts. Only the rare ones show that others are ids.
+    /// </summary>
     private static IEnumerable<ColumnTally> WithRareTexts(ProblemOptions options, string data, TableSet read, ReadOptions? reading)
     {
         if (!options.Table.PoolsRareTexts)

@@ -49,7 +49,11 @@ public sealed class Absences_in_a_simulation
             let end = each.Start + each.Accident.Seconds
             select FormattableString.Invariant($"{each.Accident.Victim},{each.Start / UnitSeconds},{end / UnitSeconds}");
         lab.Write("trace.csv", string.Join('\n', ["node,start,end", "0,0,0", .. rows]));
-        Experiment experiment = Experiment.Parse(Paper.Of(s_keys + "nodes: { downtime: { file: trace.csv } }"), lab["run.yaml"], [$"seed={seed}"]);
+        Experiment experiment = Experiment.Parse(
+            Paper.Of(s_keys + "nodes: { downtime: { file: trace.csv } }"),
+            lab["run.yaml"],
+            [$"seed={seed}"]
+        );
         return UnitSeconds * Trainer.Run(experiment, stop: TestContext.Current.CancellationToken).Summary.SimulatedTime!.Value;
     }
 

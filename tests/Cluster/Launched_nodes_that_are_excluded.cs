@@ -32,7 +32,9 @@ public sealed class Launched_nodes_that_are_excluded
             Seen = sight => order ??= sight.Point?.Time > 0 ? sight.Tell!(OperatorCommand.Exclude([3]), CancellationToken.None) : null,
         };
 
-        Summary run = Runner.Run(Experiment.Parse(Paper.Of(yaml), lab["run.yaml"]), new() { Folder = lab["out"], Cluster = launch }).Summary;
+        Summary run = Runner
+            .Run(Experiment.Parse(Paper.Of(yaml), lab["run.yaml"]), new() { Folder = lab["out"], Cluster = launch })
+            .Summary;
 
         run.StopReason.ShouldBe(StopReason.Goal);
     }

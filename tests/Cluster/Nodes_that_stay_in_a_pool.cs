@@ -76,8 +76,10 @@ public sealed class Nodes_that_stay_in_a_pool
             world.WorkSeconds = _ => 0.02;
             DrawnRows rows = new(world.RandomFor("rows"), sites: 4, decades: 1);
             Experiment experiment = Experiment.Parse(
-                Paper.Of("{ problem: { data: given, loss: least-squares, l2: 0.1, standardise: true, bias: true, whiten: true }, graph: ring:4, "
-                    + "method: { name: dadao, constants: adaptive }, stop: { time: 50 } }"),
+                Paper.Of(
+                    "{ problem: { data: given, loss: least-squares, l2: 0.1, standardise: true, bias: true, whiten: true }, graph: ring:4, "
+                        + "method: { name: dadao, constants: adaptive }, stop: { time: 50 } }"
+                ),
                 "given.yaml"
             );
             List<int> asked = [];
@@ -115,8 +117,10 @@ public sealed class Nodes_that_stay_in_a_pool
         {
             new DrawnRows(world.RandomFor("rows"), sites: 3, decades: 1).Write(Path.Combine(world.Folder, "rows"));
             Experiment experiment = Experiment.Parse(
-                Paper.Of("{ problem: { stream: { file: rows, loss: least-squares, order: random }, target: y, standardise: true, bias: true }, "
-                    + "graph: ring:3, method: { name: sea-omd, schedule: asynchronous }, stop: { rounds: 20 } }"),
+                Paper.Of(
+                    "{ problem: { stream: { file: rows, loss: least-squares, order: random }, target: y, standardise: true, bias: true }, "
+                        + "graph: ring:3, method: { name: sea-omd, schedule: asynchronous }, stop: { rounds: 20 } }"
+                ),
                 Path.Combine(world.Folder, "learn.yaml")
             );
             GossipNodeOptions options = new() { AnyNodes = true, Folder = Path.Combine(world.Folder, "shared") };

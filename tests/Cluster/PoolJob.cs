@@ -139,7 +139,7 @@ internal sealed class PoolJob
     public double FractionLeft(double[] model)
     {
         if (_penalty.Of != Changes)
-            _penalty = (Changes, Experiment.Parse(_text, _path, Changes).Problem.L2 ?? 0);
+            _penalty = (Changes, Experiment.Parse(_text, _path, Changes).Problem.L2 ?? TableJob.L2Of(_rows));
         double l2 = _penalty.L2;
         return _rows.FractionLeft(model, _rows.Sites, [.. _rows.Deviations().Select(deviation => l2 * deviation * deviation)]);
     }
@@ -148,7 +148,7 @@ internal sealed class PoolJob
     public double FractionLeft(Process process) => FractionLeft(process.Coefficients);
 
     private string TextOf(string data, string network, string method) =>
-        new FirstExperiment(data, "y", network, 20_000) { Method = method, Changes = ["problem.test=null"] }.Text(_path, new());
+        new FirstExperiment(data, "y", network, 20_000) { Method = method, Purpose = "predictions" }.Text(_path, new());
 
     private void Start(int host, string[] changes, Func<GossipNodeOptions, GossipNodeOptions> change, bool hasName)
     {

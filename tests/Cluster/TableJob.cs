@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Gossip.Cluster.Tests.Simulated;
+using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Inspection;
 
@@ -40,7 +41,8 @@ internal sealed class TableJob(World world, DrawnRows rows, Process[] all, Exper
         FirstExperiment first = new("rows", "y", $"{random.GetItems(["ring", "complete", "path"], 1)[0]}:{sites}", 20_000)
         {
             Method = "dadao",
-            Changes = ["problem.test=null"],
+            Purpose = "predictions",
+            Changes = [$"problem.l2={Key.Text(L2Of(rows))}"],
         };
         string pace = FormattableString.Invariant($"cluster: {{ min-time-scale: 0.08, wait-for-return: {waitForReturn} }}");
         File.WriteAllText(path, $"{first.Text(path, new())}\n{pace}");
@@ -67,6 +69,9 @@ internal sealed class TableJob(World world, DrawnRows rows, Process[] all, Exper
             );
     }
 
+    /// <summary>One over the number of all rows.</summary>
+    public static double L2Of(DrawnRows rows) => 1.0 / rows.Sites.Sum(site => rows.Of(site).Length);
+
     /// <summary>Lets time pass, with the <see cref="Turns"/>, until something holds.</summary>
     public async Task Until(Func<bool> holds)
     {
@@ -86,7 +91,7 @@ internal sealed class TableJob(World world, DrawnRows rows, Process[] all, Exper
 
         string[] names = [.. ((Summary["fit"] ?? Summary)["lacks_data_of"]?.AsArray() ?? []).Select(name => (string)name!)];
         int[] lacking = [.. rows.Sites.Where(site => names.Any(name => name == $"node {site}" || name == $"site-{site}"))];
-        double l2 = 1.0 / rows.Sites.Sum(site => rows.Of(site).Length);
+        double l2 = L2Of(rows);
         double[] penalties = [.. rows.Deviations().Select(deviation => l2 * deviation * deviation)];
         if (!experiment.Profile.IsFit)
             ((string)Summary["outcome"]!).ShouldContain(experiment.IsAdaptive ? "reached stop.excess-loss" : "reached stop.gradient-norm");

@@ -19,6 +19,7 @@ public sealed class Without_the_papers
 
     [Fact]
     public void A_key_without_choices_names_the_plug_in() =>
-        Should.Throw<InputException>(() => Experiment.Parse(Paper.Of("problem: { data: a.csv }\nclients: { count: 2 }\nmethod: { name: fedavg, protocol: diff2 }"), "a.yaml", Array.Empty<string>()))
+        Should.Throw<InputException>(() => Experiment.Parse(Paper.Of(
+            "problem: { data: a.csv }\nclients: { count: 2 }\nmethod: { name: fedavg, protocol: diff2 }"), "a.yaml", Array.Empty<string>()))
             .Message.ShouldMatch("method.protocol.*Gossip.Papers");
 }

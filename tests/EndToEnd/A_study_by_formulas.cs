@@ -292,7 +292,7 @@ public sealed partial class A_study_by_formulas : IDisposable
     [Fact]
     public void Is_what_gossip_new_writes_for_newton()
     {
-        Well("new", "tables", "--target", "died", "--network", "complete:3", "--out", "new.yaml");
+        Well("new", "tables", "--target", "died", "--purpose", "estimates", "--out", "new.yaml");
 
         Well("run", "new.yaml", "--set", "problem.drop=[months, visits]", "--out", "out");
 

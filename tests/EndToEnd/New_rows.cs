@@ -33,8 +33,8 @@ public sealed class New_rows : IDisposable
         foreach (string kind in seed == 1 ? [s_kinds[k % s_kinds.Length]] : s_kinds)
         {
             string run = $"{kind}_{method}";
-            Well($"new {kind}.csv --method {method} --out {run}.yaml");
-            Well($"run {run}.yaml --out {run}{(method == "sea-omd" ? "" : " --set problem.test=null --set problem.l2=0.0025")}");
+            Well($"new {kind}.csv --method {method} --purpose predictions --out {run}.yaml");
+            Well($"run {run}.yaml --out {run}{(method == "sea-omd" ? "" : " --set problem.l2=0.0025")}");
             Well($"score {run} {kind}-new.csv --out {run}.csv --keep id");
             runs.Add(run);
         }
@@ -43,27 +43,25 @@ public sealed class New_rows : IDisposable
         {
             string data = $"problem: {{ data: {kind}-remarks.csv, target: y, l2: 0.1, standardise: true }}";
             _shell.Write("bare.yaml", $"{data}\ngraph: path:2\nmethod: newton");
-            CountCuredRuns("run bare.yaml --out bare --set problem.loss=least-squares").ShouldBeGreaterThan(3);
+            CountCuredRuns("run bare.yaml --out bare --set problem.loss=least-squares --set purpose=paper").ShouldBeGreaterThan(3);
         }
 
         RunPython(library, [script, "check", library, .. runs]);
     }
 
     [Theory]
-    [InlineData(100, 20, "", true), InlineData(100, 21, "", false), InlineData(15, 0, "", true), InlineData(14, 0, "", false)]
-    [InlineData(100, 21, "--purpose estimates", true), InlineData(100, 0, "--purpose predictions", false)]
-    [InlineData(100, 5, "--purpose estimates --method dadao", true), InlineData(100, 5, "--purpose predictions --method newton", false)]
-    public void Get_estimates_or_predictions_as_the_user_or_else_the_rows_say(int rows, int gaps, string options, bool isForEstimates)
+    [InlineData(100, 20, "", false), InlineData(15, 0, "", false), InlineData(100, 21, "--purpose estimates", true)]
+    [InlineData(100, 5, "--method newton", true), InlineData(100, 5, "--purpose predictions --method newton", false)]
+    [InlineData(100, 5, "--purpose estimates --method dadao", true)]
+    public void Get_predictions_unless_the_user_asks_for_estimates(int rows, int gaps, string options, bool isForEstimates)
     {
         WriteTable("t.csv", "a,b,y", rows, row => $"{Number()},{(row < gaps ? "" : Number())},{Number()}");
 
-        string notes = Well($"new t.csv --network path:2 {options}").Error;
+        string text = Well($"new t.csv --network path:2 {options}").Out;
 
-        notes.ShouldContain($"the file is for {(isForEstimates ? "estimates" : "predictions")}");
-        notes.Contains($"{gaps} of {rows} rows: b ({gaps})").ShouldBe(gaps > 0);
-        string[] keys = ["\n  l2: 0 ", "\n  # test: 0.2"];
-        keys.ShouldAllBe(key => _shell.Read("t.yaml").Contains(key) == isForEstimates);
-        _shell.Read("t.yaml").Contains("missing: mean").ShouldBe(!isForEstimates);
+        text.ShouldContain($"purpose: {(isForEstimates ? "estimates" : "predictions")}");
+        text.ShouldContain($"problem.missing: {(isForEstimates ? "drop" : "mean")}");
+        Regex.IsMatch(text, @"problem\.l2: (?!0 )").ShouldBe(!isForEstimates, text);
     }
 
     [Theory]
@@ -207,7 +205,7 @@ public sealed class New_rows : IDisposable
     [InlineData("train validation test", "data: data/train.csv", "test: data/test.csv")]
     [InlineData("train test-0 test-1", "data: data/train.csv", "test: \"data/*test*\"")]
     [InlineData("s0 s1 s2 test", "test: data/test.csv", "ring:3"), InlineData("s0 s1 test-site", "data: data", "ring:3")]
-    [InlineData("part-0", "data: data/part-0.csv", "ring:8")]
+    [InlineData("part-0", "data: data/part-0.csv", "complete:2")]
     [InlineData("part-0-empty part-1 part-2", "data: data", "complete:2")]
     public void Come_from_folders_with_a_test_file_one_part_or_empty_parts(string files, string data, string line)
     {
@@ -222,13 +220,13 @@ public sealed class New_rows : IDisposable
     }
 
     [Theory]
-    [InlineData("number", 1, true), InlineData("patient_id", 9, true), InlineData("PassengerId", 9, true)]
+    [InlineData("number", 1, false), InlineData("patient_id", 9, true), InlineData("PassengerId", 9, true)]
     [InlineData("day", 1, false), InlineData("time_s", 1, false), InlineData("paid", 9, false)]
     public void Are_not_told_by_an_id_with_holes(string name, int step, bool isDropped)
     {
         WriteTable("t.csv", $"{name},a,y", 60, row => $"{step * row + row / 7},{Number()},{Number()}");
 
-        Well("new t.csv").Error.Contains($"the column {name} is dropped").ShouldBe(isDropped);
+        Well("new t.csv").Out.Contains($"problem.drop: [{name}]").ShouldBe(isDropped);
     }
 
     [Theory]

@@ -47,10 +47,10 @@ public sealed partial class The_tutorial : IDisposable
 
     /// <summary>The hospitals of each example would get the same model if they pooled their rows.</summary>
     [Theory]
-    [InlineData("examples/quickstart.yaml")]
-    [InlineData("examples/cluster.yaml")]
-    [InlineData("deploy/helm/gossip/files/experiment.yaml")]
-    public void Reaches_the_fit_of_NumPy(string file)
+    [InlineData("examples/quickstart.yaml", 1)]
+    [InlineData("examples/cluster.yaml", 0)]
+    [InlineData("deploy/helm/gossip/files/experiment.yaml", 0)]
+    public void Reaches_the_fit_of_NumPy(string file, int freeIntercepts)
     {
         const string Distance = """
             import sys, numpy
@@ -59,6 +59,7 @@ public sealed partial class The_tutorial : IDisposable
             a, y, l2 = table[:, :-1], 2 * table[:, -1] - 1, float(sys.argv[3])
             a = numpy.c_[(a - a.mean(0)) / a.std(0), numpy.ones(len(y))][:, : nodes.shape[1]]
             w = numpy.zeros(a.shape[1])
+            l2 = l2 * (numpy.arange(len(w)) < len(w) - int(sys.argv[4]))
             for _ in range(30):
                 p = 1 / (1 + numpy.exp(y * (a @ w)))
                 w -= numpy.linalg.solve(a.T * p * (1 - p) @ a / len(y) + l2 * numpy.eye(len(w)), l2 * w - a.T @ (y * p) / len(y))
@@ -70,7 +71,7 @@ public sealed partial class The_tutorial : IDisposable
         string l2 = Regex.Match(File.ReadAllText(Repository.PathOf(file)), @"l2: (\S+)").Groups[1].Value;
 
         using Process numpy = Process.Start(
-            new ProcessStartInfo(Python.With("numpy"), ["-c", Distance, table, _shell["out/state.csv"], l2])
+            new ProcessStartInfo(Python.With("numpy"), ["-c", Distance, table, _shell["out/state.csv"], l2, $"{freeIntercepts}"])
             {
                 RedirectStandardOutput = true,
             }

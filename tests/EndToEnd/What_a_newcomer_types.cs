@@ -109,7 +109,7 @@ public sealed class What_a_newcomer_types : IDisposable
             cells = gossip.sweep({"experiment": experiment, "sweep": {"graph": graphs}, "pair": {"graph": graphs[0]}})
             assert list(cells.results["graph"]) == ["my ring", "my star"]
             run = gossip.run({**experiment, "graph": graphs[0]})
-            assert (run.nodes, run.dimension) == (4, 3) and len(repr(run)) < 1500
+            assert (run.nodes, run.dimension) == (4, 4) and len(repr(run)) < 1500
             """;
         _shell.Write("notebook.py", Script);
         string line =

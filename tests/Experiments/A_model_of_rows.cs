@@ -45,7 +45,8 @@ public sealed class A_model_of_rows : IDisposable
     private (Summary Summary, string Notes) Run(string problem, string how)
     {
         List<string> notes = [];
-        Summary summary = Runner.Run(Experiment.Parse(Paper.Of($"problem: {problem}\n{how}\nstop: {{ error: 1e-8, time: 2000 }}"), _temp["run.yaml"]), new() { Predicts = false, Folder = _temp["out"], Notice = notes.Add }).Summary;
+        Summary summary = Runner.Run(Experiment.Parse(Paper.Of($"problem: {problem}\n{how}\nstop: {{ error: 1e-8, time: 2000 }}"),
+            _temp["run.yaml"]), new() { Predicts = false, Folder = _temp["out"], Notice = notes.Add }).Summary;
         string score = summary.R2 is null ? "accuracy" : "R²";
         File.ReadAllText(Path.Combine(_temp["out"], RunFolder.Report)).ShouldContain($"<dt>training {score}</dt>");
         return (summary, string.Join('\n', notes));

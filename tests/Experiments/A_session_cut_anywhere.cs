@@ -44,7 +44,8 @@ public sealed class A_session_cut_anywhere
     {
         using TempFolder temp = new();
         File.WriteAllText(temp["rows.csv"], "x,y\n1,2\n2,3\n3,5\n4,8\n5,9\n6,14\n");
-        GossipSetup setup = GossipSetup.Of(Experiment.Parse(Paper.Of($"problem: {{ loss: least-squares, data: rows.csv, l2: 0.1 }}\ngraph: ring:3\nstop: {{ time: 5 }}\nrecord: {{ optimum: {optimum} }}"), temp["run.yaml"]));
+        GossipSetup setup = GossipSetup.Of(Experiment.Parse(Paper.Of($"problem: {{ loss: least-squares, data: rows.csv, l2: 0.1 }}\n"
+            + $"graph: ring:3\nstop: {{ time: 5 }}\nrecord: {{ optimum: {optimum} }}"), temp["run.yaml"]));
         RunFolder folder = new(temp.Path);
         using Session before = new(setup), after = new(setup);
         CancellationToken stop = TestContext.Current.CancellationToken;

@@ -25,7 +25,8 @@ public sealed class Advice_in_refusals
         message.ShouldStartWith($"--set method.{key}: found '{value}', expected ");
         foreach (string word in Regex.Match(message, "expected ([a-z-]+(?: or [a-z-]+)*):").Groups[1].Value.Split(" or ")) Read(word);
 
-        Experiment Read(string word) => Experiment.Parse(Paper.Of($"problem: {{ stream: {{ kind: iid }} }}\nmethod: {method}"), "advice.yaml", [$"method.{key}={word}"]);
+        Experiment Read(string word) => Experiment.Parse(Paper.Of($"problem: {{ stream: {{ kind: iid }} }}\nmethod: {method}"),
+            "advice.yaml", [$"method.{key}={word}"]);
     }
 
     /// <summary>Every learner with every key that needs another one.</summary>
@@ -38,7 +39,8 @@ public sealed class Advice_in_refusals
                     Refusal(learner, $"method.{key}=0.5", $"method.{asked.Groups[1]}={asked.Groups[2]}").ShouldBeNull();
 
         static string? Refusal(Entry learner, params string[] changes) =>
-            Record.Exception(() => Experiment.Parse(Paper.Of($"problem: {{ stream: {{ kind: iid }} }}\nmethod: {learner.Name}"), "advice.yaml", changes))?.Message;
+            Record.Exception(() => Experiment.Parse(Paper.Of($"problem: {{ stream: {{ kind: iid }} }}\nmethod: {learner.Name}"),
+                "advice.yaml", changes))?.Message;
     }
 
     public static TheoryData<string, string> Methods => [.. Catalogue.Of<MethodOptions>().SelectMany(method => (string[])(method.Type.IsSubclassOf(typeof(GossipOptions)) ? ["least-squares", "logistic", "quadratic"] : ["least-squares"]), (method, loss) => (method.Name, loss))];
@@ -78,7 +80,8 @@ public sealed class Advice_in_refusals
         {
             try
             {
-                using Setup setup = Setup.Of(Experiment.Parse(Paper.Of(""), temp["run.yaml"], [$"method={method}", .. needed, .. usual, .. changes]), new() { Predicts = false });
+                using Setup setup = Setup.Of(Experiment.Parse(Paper.Of(""), temp["run.yaml"],
+                    [$"method={method}", .. needed, .. usual, .. changes]), new() { Predicts = false });
                 using Session session = new(setup);
                 session.Run(TestContext.Current.CancellationToken);
                 return null;
@@ -101,7 +104,8 @@ public sealed class Advice_in_refusals
         Should.Throw<InputException>(() => Ready("method=msda")).Message.ShouldContain($"for this loss use {first}{string.Concat(needed.Select(change => $" with a {change.Split('=')[0]}"))}");
         Ready([$"method={first}", .. needed]);
 
-        void Ready(params string[] changes) => Setup.Of(Experiment.Parse(Paper.Of($"problem: {{ data: rows.csv, {problem} }}\ngraph: path:2"), temp["run.yaml"], changes), new() { Predicts = false }).Dispose();
+        void Ready(params string[] changes) => Setup.Of(Experiment.Parse(Paper.Of(
+            $"problem: {{ data: rows.csv, {problem} }}\ngraph: path:2"), temp["run.yaml"], changes), new() { Predicts = false }).Dispose();
     }
 
     /// <summary>Who comes from PyTorch or scikit-learn is told what a thing is called here, and that this is a key or a word.</summary>
@@ -125,5 +129,6 @@ public sealed class Advice_in_refusals
     [InlineData("problem: { loss: binary_cross_entropy }", "logistic")]
     [InlineData("method: sgd", "ad-psgd")]
     public void Know_what_other_programs_call_it(string line, string meant) =>
-        Should.Throw<InputException>(() => Experiment.Parse(Paper.Of(line), "names.yaml")).Message.ShouldEndWith($" (did you mean '{meant}'?)");
+        Should.Throw<InputException>(() => Experiment.Parse(Paper.Of(line), "names.yaml"))
+            .Message.ShouldEndWith($" (did you mean '{meant}'?)");
 }

@@ -21,7 +21,8 @@ public sealed class An_interrupted_run : IDisposable
     public void Is_replayed_to_the_same_bits_and_tells_one_story(string yaml, string tile)
     {
         using CancellationTokenSource interruption = new();
-        Summary summary = Runner.Run(Experiment.Parse(Paper.Of(yaml), _temp["run.yaml"]), new() { Folder = _temp["out"], Stop = interruption.Token, Progress = _ => interruption.Cancel() }).Summary;
+        Summary summary = Runner.Run(Experiment.Parse(Paper.Of(yaml), _temp["run.yaml"]),
+            new() { Folder = _temp["out"], Stop = interruption.Token, Progress = _ => interruption.Cancel() }).Summary;
         summary.StopReason.ShouldBe(StopReason.Interrupted);
         Replay.Of(_temp["out"], stop: TestContext.Current.CancellationToken).FirstDifference.ShouldBeNull();
 

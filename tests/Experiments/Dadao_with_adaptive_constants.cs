@@ -249,7 +249,7 @@ public sealed class Dadao_with_adaptive_constants : IDisposable
     [InlineData("method.constants=certified", false)]
     public void Are_written_into_a_first_experiment_wherever_they_apply(string change, bool apply)
     {
-        FirstExperiment first = new(s_data, "benign", "ring:4") { Method = "dadao", Changes = [change] };
+        FirstExperiment first = new(s_data, "benign", "ring:4") { Method = "dadao", Changes = [change, "problem.l2=0.01"] };
 
         Experiment experiment = Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"]);
 

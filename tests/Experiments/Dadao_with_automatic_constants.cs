@@ -18,7 +18,15 @@ public sealed class Dadao_with_automatic_constants : IDisposable
         Random random = new(1);
         IEnumerable<string> rows = Enumerable.Range(0, 400).Select(_ => string.Join(',', Row().Select(number => Key.Text(number))));
         _bench.Write("rows.csv", string.Join('\n', rows.Prepend("a,b,c,d,e,f,y")));
-        _file = new FirstExperiment("rows.csv", "y", "ring:4", 400) { Method = "dadao" }.Text(_bench["new.yaml"], new());
+        string[] keys =
+        [
+            "problem.loss=logistic",
+            "problem.test=0.2",
+            "problem.l2=0.003125",
+            "problem.standardise=true",
+            "method.constants=auto",
+        ];
+        _file = new FirstExperiment("rows.csv", "y", "ring:4", 400) { Method = "dadao", Changes = keys }.Text(_bench["new.yaml"], new());
 
         double[] Row()
         {

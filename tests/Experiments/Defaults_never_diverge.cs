@@ -97,7 +97,9 @@ public sealed class Defaults_never_diverge
     {
         using TempFolder temp = new();
         string problem = seed == 0 ? $"loss: least-squares, l2: 0.1, data: '{Repository.PathOf("examples/data/diabetes.csv")}', standardise: true, bias: true" : Problem(new(seed), temp, 4, needsMu: true);
-        using Setup setup = Setup.Of(Experiment.Parse(Paper.Of($"problem: {{ {problem} }}\n{method}\nstop: {{ time: {(seed == 0 ? 2 * time : time)} }}"), temp["run.yaml"]), new() { Predicts = false });
+        using Setup setup =
+            Setup.Of(Experiment.Parse(Paper.Of($"problem: {{ {problem} }}\n{method}\nstop: {{ time: {(seed == 0 ? 2 * time : time)} }}"),
+            temp["run.yaml"]), new() { Predicts = false });
         using Session run = new(setup);
         return run.Run(TestContext.Current.CancellationToken);
     }, Effort.Of(4, 60)).ShouldBeEmpty();
@@ -111,7 +113,8 @@ public sealed class Defaults_never_diverge
         using TempFolder temp = new();
         double[] a = [.. Enumerable.Range(0, 400).Select(r => r == 7 ? 14.0 : 1)];
         File.WriteAllText(temp["rows.csv"], "a,y\n" + string.Concat(a.Select(value => FormattableString.Invariant($"{value},0\n"))));
-        FederatedSetup setup = FederatedSetup.Of(Experiment.Parse(Paper.Of("problem: { data: rows.csv, loss: least-squares }\nclients: 1\nmethod: { name: fedavg, local: { correction: fedspeed, batch: 1 } }"), temp["run.yaml"]));
+        FederatedSetup setup = FederatedSetup.Of(Experiment.Parse(Paper.Of("problem: { data: rows.csv, loss: least-squares }\nclients: 1\n"
+            + "method: { name: fedavg, local: { correction: fedspeed, batch: 1 } }"), temp["run.yaml"]));
         double scale = setup.Problem.L / a.Average(value => value * value), most = 2 * a.Average(Steep) / a.Average(value => Steep(value) * Steep(value));
         setup.Federation.Method.Local.Rate.ShouldBeInRange(most / 4, most);
 
@@ -156,7 +159,8 @@ public sealed class Defaults_never_diverge
         using Session run = new(setup);
         return run.Run(TestContext.Current.CancellationToken);
 
-        GossipSetup Read(params string[] changes) => GossipSetup.Of(Experiment.Parse(Paper.Of(text), temp["run.yaml"], changes), new() { Predicts = false });
+        GossipSetup Read(params string[] changes) =>
+            GossipSetup.Of(Experiment.Parse(Paper.Of(text), temp["run.yaml"], changes), new() { Predicts = false });
     }
 
     private static StopReason WithServer(string method, int seed)

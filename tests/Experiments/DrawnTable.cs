@@ -75,11 +75,13 @@ internal sealed class DrawnTable
         double Score(LinearOutput term, Row row) => term.Intercept + places.Zip(term.Coefficients, (k, c) => c * row.Features[k]).Sum();
     }
 
-    /// <summary>The scores of the pooled fit with the penalty 1/N on standardised features, and free intercepts.</summary>
+    /// <summary>
+    /// The scores of the pooled fit with the penalty 1/N on standardised numbers and plain indicators, and free intercepts.
+    /// </summary>
     public Vector<double>[] PooledScores(Row[] rows)
     {
         Matrix<double> a = Matrix<double>.Build.DenseOfRowArrays(rows.Select(row => row.Features));
-        foreach ((int k, Vector<double> column) in a.Clone().EnumerateColumnsIndexed())
+        foreach ((int k, Vector<double> column) in a.Clone().EnumerateColumnsIndexed().Where(each => !s_features[each.Item1].Contains('=')))
             a.SetColumn(k, (column - column.Average()).Normalize(2) * Math.Sqrt(rows.Length));
         a = a.InsertColumn(a.ColumnCount, Vector<double>.Build.Dense(rows.Length, 1));
         Matrix<double> penalty = Matrix<double>.Build.DenseDiagonal(a.ColumnCount, a.ColumnCount, k => k < s_features.Length ? 1 : 0);

@@ -70,6 +70,7 @@ public sealed class Every_choice : IDisposable
             : path == "nodes.gradient-times" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: extra"
             : hasServer ? "problem: { loss: quadratic, data: q.csv }\nmethod: fedavg" : "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3";
         IEnumerable<string> needed = choice.Keys.Where(key => key.IsNeeded).Select(key => $"{group.Keys}.{key.Name}={(key.Type == typeof(IReadOnlyList<double>) ? "[0.25, 0.75]" : "2")}");
-        return Experiment.Parse(Paper.Of(text), _temp["run.yaml"], [$"{group.Word}={(typeof(Measure).IsAssignableFrom(choice.Type) ? $"[{name}]" : name)}", .. needed, .. changes]);
+        return Experiment.Parse(Paper.Of(text), _temp["run.yaml"],
+            [$"{group.Word}={(typeof(Measure).IsAssignableFrom(choice.Type) ? $"[{name}]" : name)}", .. needed, .. changes]);
     }
 }

@@ -20,13 +20,14 @@ public sealed class Every_key_counts : IDisposable
     private static readonly string[] s_ofSomeTables =
     [
         "problem.missing", "problem.categories", "problem.dates", "problem.not-missing", "problem.encoding", "problem.reference",
-        "privacy.levels-from-rows",
+        "privacy.levels-from-rows", "purpose",
     ];
 
     /// <summary>A value of each key that is not its default; two where the first is that of some kind of run.</summary>
     private static readonly Dictionary<string, string> s_values = new()
     {
         ["seed"] = "7",
+        ["purpose"] = "predictions",
         ["problem.sheet"] = "2", ["problem.encoding"] = "windows-1250", ["problem.not-missing"] = "[None]", ["graph.sheet"] = "2", ["graph.encoding"] = "windows-1250",
         ["graph.ends"] = "[a, b]",
         ["graph.columns"] = "[rtt]",

@@ -30,7 +30,9 @@ public sealed class Every_phase_hears_a_stop : IDisposable
     [Fact]
     public void So_does_a_sweep()
     {
-        Sweep sweep = Sweep.Parse(Paper.Of("experiment: { problem: { loss: least-squares, data: rows.csv, l2: 1 }, graph: ring:3, stop: { time: 3 } }\nsweep: { problem.l2: [1, 2] }"), _temp["sweep.yaml"]);
+        Sweep sweep = Sweep.Parse(
+            Paper.Of("experiment: { problem: { loss: least-squares, data: rows.csv, l2: 1 }, graph: ring:3, stop: { time: 3 } }\n"
+            + "sweep: { problem.l2: [1, 2] }"), _temp["sweep.yaml"]);
         using CancellationTokenSource stop = new();
         Should.Throw<OperationCanceledException>(() => SweepRunner.Run(sweep, new() { Folder = _temp["out"], Threads = 1, Progress = _ => stop.Cancel(), Stop = stop.Token }));
         SweepRunner.Run(sweep, new() { Folder = _temp["out"], Resume = true }).Failed.ShouldBeEmpty();

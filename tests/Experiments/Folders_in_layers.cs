@@ -154,7 +154,9 @@ public partial class Folders_in_layers
         from project in (string[])["Runs", "Hosting", "Experiments"]
         let folders = FoldersOfTypes(project)
         from type in find(Assembly.Load($"Gossip.{project}")).Distinct()
-        where folders.GetValueOrDefault($"{type.Namespace}.{NameOf(type)}")?.Split('/')[0] is not (null or "Support" or "Families")
+        where
+            folders.GetValueOrDefault($"{type.Namespace}.{NameOf(type)}")?.Split('/')[0]
+                is not (null or "Support" or "Resolving" or "Families")
         select NameOf(type);
 
     private static IEnumerable<(string User, string Used)> Pairs() =>

@@ -26,13 +26,15 @@ public class Hostile_experiments
 
     [Fact]
     public void Aliases_of_a_sensible_size_are_values() =>
-        Experiment.Parse(Paper.Of("graph: ring:4\nproblem:\n  loss: least-squares\n  data: a.csv\n  l2: &both 0.5\n  mu: *both\n"), "run.yaml").Problem.Mu.ShouldBe(0.5);
+        Experiment.Parse(Paper.Of("graph: ring:4\nproblem:\n  loss: least-squares\n  data: a.csv\n  l2: &both 0.5\n  mu: *both\n"),
+            "run.yaml").Problem.Mu.ShouldBe(0.5);
 
     [Fact]
     public void A_sweep_whose_values_multiply()
     {
         string axes = string.Join(", ", Enumerable.Range(0, 12).Select(k => $"key{k}: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]"));
-        Should.Throw<InputException>(() => Sweep.Parse(Paper.Of($"experiment: run.yaml\nsweep: {{ {axes} }}\n"), "sweep.yaml")).Message.ShouldBe("sweep.yaml: found 1000000000000 cells, expected at most 20000");
+        Should.Throw<InputException>(() => Sweep.Parse(Paper.Of($"experiment: run.yaml\nsweep: {{ {axes} }}\n"), "sweep.yaml"))
+            .Message.ShouldBe("sweep.yaml: found 1000000000000 cells, expected at most 20000");
     }
 
     [Fact]

@@ -129,7 +129,7 @@ public sealed class Live_learners : IDisposable
 
     private Summary Run(string yaml, string[] lines, string folder = "out", bool resume = false)
     {
-        Write("run.yaml", [yaml]);
+        Write("run.yaml", [Paper.Of(yaml)]);
         using TextLines source = new("lines", new StringReader(string.Join('\n', lines)));
         return Runner
             .Run(

@@ -63,7 +63,8 @@ public sealed class Losses_of_a_program : IDisposable
     {
         using CancellationTokenSource stop = new();
         List<string> notes = [], phases = [];
-        Experiment experiment = Experiment.Parse(Paper.Of(_experiment), _temp["run.yaml"], ["record.comparators=2", "stop.rounds=4", change]);
+        Experiment experiment =
+            Experiment.Parse(Paper.Of(_experiment), _temp["run.yaml"], ["record.comparators=2", "stop.rounds=4", change]);
         RunOptions options = new() { Folder = _temp["cut"], Notice = notes.Add, Stop = stop.Token, Planning = phase =>
         {
             phases.Add(phase);
@@ -135,5 +136,6 @@ public sealed class Losses_of_a_program : IDisposable
     private (Summary Served, Summary BuiltIn) Both(string comparators) =>
         (Run("served", comparators, "stop.rounds=12"), Run("built-in", "problem={ stream: { file: rows.csv, loss: least-squares } }", comparators, "stop.rounds=12"));
 
-    private Summary Run(string folder, params string[] changes) => Runner.Run(Experiment.Parse(Paper.Of(_experiment), _temp["run.yaml"], changes), new() { Folder = _temp[folder] }).Summary;
+    private Summary Run(string folder, params string[] changes) =>
+        Runner.Run(Experiment.Parse(Paper.Of(_experiment), _temp["run.yaml"], changes), new() { Folder = _temp[folder] }).Summary;
 }

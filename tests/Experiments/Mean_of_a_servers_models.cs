@@ -12,7 +12,9 @@ public sealed class Mean_of_a_servers_models
     [InlineData("time: 30")]
     public void Is_of_the_last_third(string stop)
     {
-        Experiment experiment = Experiment.Parse(Paper.Of($"problem: {{ data: {Repository.Data("targets", "rows.csv")}, loss: least-squares }}\nmethod: fedavg\nclients: {{ count: 4 }}\nstop: {{ {stop} }}"), "run.yaml");
+        Experiment experiment =
+            Experiment.Parse(Paper.Of($"problem: {{ data: {Repository.Data("targets", "rows.csv")}, loss: least-squares }}\n"
+            + $"method: fedavg\nclients: {{ count: 4 }}\nstop: {{ {stop} }}"), "run.yaml");
         using Setup setup = Setup.Of(experiment);
         using Session session = new(setup);
         CancellationToken ended = TestContext.Current.CancellationToken;

@@ -104,7 +104,8 @@ public sealed class Measures_that_end_a_run : IDisposable
     [Fact]
     public void Are_what_a_sweep_counts_towards()
     {
-        Sweep sweep = Sweep.Parse(Paper.Of("experiment: run.yaml\nsweep: { method: [dgd, dadao] }\nmeasure: accuracy-least"), Written("stop: { accuracy-least: 0.7 }"));
+        Sweep sweep = Sweep.Parse(Paper.Of("experiment: run.yaml\nsweep: { method: [dgd, dadao] }\nmeasure: accuracy-least"),
+            Written("stop: { accuracy-least: 0.7 }"));
         SweepRunner.Run(sweep, new() { Folder = _temp["sweep"] });
         string[][] table = [.. File.ReadLines(_temp["sweep/results.csv"]).Select(line => line.Split(','))];
         int target = Array.IndexOf(table[0], "target"), time = Array.IndexOf(table[0], "time_to_target");
@@ -114,7 +115,8 @@ public sealed class Measures_that_end_a_run : IDisposable
     [Fact]
     public void May_stand_beside_another_that_a_sweep_compares_by()
     {
-        Sweep sweep = Sweep.Parse(Paper.Of("experiment: run.yaml\nsweep: { method: [dgd, dadao] }\nmeasure: consensus"), Written("stop: { time: 5 }\nrecord: { measures: [loss] }"));
+        Sweep sweep = Sweep.Parse(Paper.Of("experiment: run.yaml\nsweep: { method: [dgd, dadao] }\nmeasure: consensus"),
+            Written("stop: { time: 5 }\nrecord: { measures: [loss] }"));
         SweepRunner.Run(sweep, new() { Folder = _temp["sweep"] });
         string[][] table = [.. File.ReadLines(_temp["sweep/results.csv"]).Select(line => line.Split(','))];
         int status = Array.IndexOf(table[0], "status");
@@ -123,7 +125,8 @@ public sealed class Measures_that_end_a_run : IDisposable
 
     public void Dispose() => _temp.Dispose();
 
-    private RunResult Run(string keys) => Runner.Run(Experiment.Parse(Paper.Of(Text(keys)), _temp["run.yaml"]), new() { Predicts = false, Folder = _temp["out"] });
+    private RunResult Run(string keys) =>
+        Runner.Run(Experiment.Parse(Paper.Of(Text(keys)), _temp["run.yaml"]), new() { Predicts = false, Folder = _temp["out"] });
 
     private string Written(string keys)
     {

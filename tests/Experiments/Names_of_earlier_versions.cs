@@ -92,5 +92,6 @@ public sealed class Names_of_earlier_versions : IDisposable
 
     private Experiment Read(string yaml, params string[] changes) => Experiment.Parse($"problem: {{ loss: quadratic, data: q.csv }}\n{yaml}", _temp["run.yaml"], changes);
 
-    private Summary Run(string yaml, string name) => Runner.Run(Experiment.Parse(Paper.Of(yaml), _temp["run.yaml"]), new() { Folder = _temp[name], Predicts = false }).Summary;
+    private Summary Run(string yaml, string name) =>
+        Runner.Run(Experiment.Parse(Paper.Of(yaml), _temp["run.yaml"]), new() { Folder = _temp[name], Predicts = false }).Summary;
 }

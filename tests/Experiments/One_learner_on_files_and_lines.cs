@@ -397,7 +397,7 @@ public sealed class One_learner_on_files_and_lines : IDisposable
         int[] known = WriteWords("rows.svm");
         int[] later = WriteWords("later.svm");
 
-        Summary run = RunFirst("rows.svm", "");
+        Summary run = RunFirst("rows.svm", "", classes > 2 ? ["problem.loss=softmax"] : []);
 
         double[] shares = [.. Enumerable.Range(0, classes).Select(label => (double)known.Count(label) / known.Length)];
         run.Loss!.Value.ShouldBeLessThan(1.02 * known.Average(label => -Math.Log(shares[label])));

@@ -304,7 +304,12 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: diff2 }")]
     [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: adadagrad }")]
     [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, local: { steps: 2 }, protocol: { kind: curriculum, b: 0.999 } }")]
-    [InlineData("method={ name: dgd, step-size: 0.02 }", "privacy={ noise: 0.01, clip: 100, generator: seed }")]
+    [InlineData(
+        "method={ name: dgd, step-size: 0.02 }",
+        "privacy={ noise: 0.01, clip: 100, generator: seed }",
+        "problem.loss=logistic",
+        "problem.standardise=true"
+    )]
     public void Whose_intercepts_no_penalty_shrinks(params string[] changes)
     {
         DrawnTable table = Draw(1, classes: 2);
@@ -326,7 +331,18 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         Draw(1, classes: 0);
 
-        TrainingResult result = Train(New("dadao", "purpose=paper", "problem.loss=least-squares", "problem.l2=0.01", "method=null", method, $"stop={{ time: {time} }}"));
+        TrainingResult result = Train(
+            New(
+                "dadao",
+                "purpose=paper",
+                "graph=ring:4",
+                "problem.loss=least-squares",
+                "problem.l2=0.01",
+                "method=null",
+                method,
+                $"stop={{ time: {time} }}"
+            )
+        );
 
         result.Warnings.Count(note => note.Contains("constants: auto } often needs")).ShouldBe(notes);
     }
@@ -379,7 +395,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
         {
             Method = method,
             Purpose = method is null ? "estimates" : "predictions",
-            Changes = learns || method is null ? _answers : [.. _answers, "problem.test=0.2"],
+            Changes = learns || method is null ? _answers : [.. method == "peers" ? [] : _answers, "problem.test=0.2"],
         };
         return Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"], changes);
     }

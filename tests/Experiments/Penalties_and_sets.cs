@@ -102,7 +102,8 @@ public sealed class Penalties_and_sets : IDisposable
     [Fact]
     public void Along_a_path_are_not_hidden_by_a_large_intercept()
     {
-        SweepRunner.Run(Sweep.Parse(Paper.Of($"experiment: {Parabolas}\nsweep: {{ problem.regulariser.l1: [0, 99] }}"), _bench["path.yaml"], [Line, "stop.error=1e-6"]), new() { Folder = _bench["out"] });
+        SweepRunner.Run(Sweep.Parse(Paper.Of($"experiment: {Parabolas}\nsweep: {{ problem.regulariser.l1: [0, 99] }}"), _bench["path.yaml"],
+            [Line, "stop.error=1e-6"]), new() { Folder = _bench["out"] });
         _bench.Column("coefficients.csv", "coefficient")[0].ShouldBe(2, 0.02);
     }
 
@@ -137,7 +138,8 @@ public sealed class Penalties_and_sets : IDisposable
 
         double[] Times(params string[] changes)
         {
-            SweepRunner.Run(Sweep.Parse(Paper.Of($"experiment: {Parabolas}\nsweep: {{ problem.regulariser.l1: [2, 3.5, 1.99999] }}"), _bench["path.yaml"], ["method=dadao", .. changes]), new() { Folder = _bench["out"], Fresh = true });
+            SweepRunner.Run(Sweep.Parse(Paper.Of($"experiment: {Parabolas}\nsweep: {{ problem.regulariser.l1: [2, 3.5, 1.99999] }}"),
+                _bench["path.yaml"], ["method=dadao", .. changes]), new() { Folder = _bench["out"], Fresh = true });
             return _bench.Column("results.csv", "time");
         }
     }

@@ -34,12 +34,16 @@ public sealed class Refusals_of_odd_values : IDisposable
 
     [Fact]
     public void Rows_of_nothing_but_zeros_teach_no_learner() =>
-        Should.Throw<InputException>(() => Runner.Run(Experiment.Parse(Paper.Of("problem: { stream: { file: same.csv, loss: softmax }, standardise: true }\nmethod: { name: sea-ensemble, domain: ball }"), _temp["run.yaml"]), new() { Folder = _temp["out"] }))
+        Should.Throw<InputException>(() => Runner.Run(Experiment.Parse(Paper.Of(
+            "problem: { stream: { file: same.csv, loss: softmax }, standardise: true }\nmethod: { name: sea-ensemble, domain: ball }"),
+            _temp["run.yaml"]), new() { Folder = _temp["out"] }))
             .Message.ShouldContain("only features that are 0");
 
     [Fact]
     public void A_domain_of_one_point_leaves_a_learner_no_choice() =>
-        Should.Throw<InputException>(() => OnlineSetup.Of(Experiment.Parse(Paper.Of("problem: { stream: { file: same.csv, loss: least-squares } }\nmethod: { name: ader, domain: simplex, gradient-bound: 3 }"), _temp["run.yaml"])))
+        Should.Throw<InputException>(() => OnlineSetup.Of(Experiment.Parse(Paper.Of(
+            "problem: { stream: { file: same.csv, loss: least-squares } }\nmethod: { name: ader, domain: simplex, gradient-bound: 3 }"),
+            _temp["run.yaml"])))
             .Message.ShouldContain("method.domain: found 'simplex' of 1 coordinate, which is a single point");
 
     [Theory]
@@ -47,7 +51,9 @@ public sealed class Refusals_of_odd_values : IDisposable
     [InlineData("{ file: same.csv, loss: least-squares, batch: [2147483647] }", "the rows of all rounds: found 5 times 2,147,483,647 numbers")]
     [InlineData("{ dimension: 2147483647 }", "the losses of a round: found 1 times 2,147,483,647 numbers")]
     public void Streams_of_more_than_there_is_room_for_are_refused(string stream, string expected) =>
-        Should.Throw<InputException>(() => OnlineSetup.Of(Experiment.Parse(Paper.Of($"problem: {{ stream: {stream} }}\nmethod: sea-omd\nstop: {{ rounds: 5 }}"), _temp["run.yaml"]))).Message.ShouldContain(expected);
+        Should.Throw<InputException>(() => OnlineSetup.Of(
+            Experiment.Parse(Paper.Of($"problem: {{ stream: {stream} }}\nmethod: sea-omd\nstop: {{ rounds: 5 }}"), _temp["run.yaml"])))
+            .Message.ShouldContain(expected);
 
     [Theory]
     [InlineData(1)]
@@ -66,5 +72,6 @@ public sealed class Refusals_of_odd_values : IDisposable
     public void Dispose() => _temp.Dispose();
 
     private Experiment Parse(string change) =>
-        Experiment.Parse("problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nstop: { time: 5 }", _temp["run.yaml"], [change]);
+        Experiment.Parse(Paper.Of("problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nstop: { time: 5 }"), _temp["run.yaml"],
+            [change]);
 }

@@ -72,7 +72,8 @@ public sealed class Rounds_of_a_program : IDisposable
             """;
         File.WriteAllText(_temp["model.py"], Model.Replace("    def save(", Together, StringComparison.Ordinal));
         ConcurrentBag<string> log = [];
-        Summary run = Runner.Run(Experiment.Parse(Paper.Of(_experiment), _temp["run.yaml"], [$"runtime={runtime}", $"problem.devices={devices}"]), new() { Folder = _temp["out"], Cluster = new() { Command = [], Told = log.Add } }).Summary;
+        Summary run = Runner.Run(Experiment.Parse(Paper.Of(_experiment), _temp["run.yaml"], [$"runtime={runtime}",
+            $"problem.devices={devices}"]), new() { Folder = _temp["out"], Cluster = new() { Command = [], Told = log.Add } }).Summary;
         run.Rounds.ShouldBe(3);
         log.Distinct().Order().ShouldBe(expected);
         double left = Math.Pow(0.9, 15);
@@ -93,5 +94,6 @@ public sealed class Rounds_of_a_program : IDisposable
         Should.Throw<InputException>(() => Run()).Message.ShouldContain("expected another optimizer, or problem.loss: process and a model with a method train(x, draw, steps)");
     }
 
-    private Summary Run(params string[] changes) => Runner.Run(Experiment.Parse(Paper.Of(_experiment), _temp["run.yaml"], changes), new() { Folder = _temp["out"] }).Summary;
+    private Summary Run(params string[] changes) =>
+        Runner.Run(Experiment.Parse(Paper.Of(_experiment), _temp["run.yaml"], changes), new() { Folder = _temp["out"] }).Summary;
 }

@@ -22,7 +22,9 @@ public sealed class Rows_of_named_nodes : IDisposable
     {
         File.WriteAllText(_temp["net.csv"], links);
         File.WriteAllText(_temp["rows.csv"], "city,a,y\nParis,1,2\nLondon,2,1\nRome,3,5\nRome,4,3\n");
-        Experiment experiment = Experiment.Parse(Paper.Of("problem: { data: rows.csv, loss: least-squares, client-column: city }\ngraph: net.csv\nstop: { time: 1 }\n"), _temp["run.yaml"]);
+        Experiment experiment = Experiment.Parse(
+            Paper.Of("problem: { data: rows.csv, loss: least-squares, client-column: city }\ngraph: net.csv\nstop: { time: 1 }\n"),
+            _temp["run.yaml"]);
         return [.. Problems.Options(experiment, 3).ReadTables().Nodes.Select(table => table.Owner)];
     }
 }

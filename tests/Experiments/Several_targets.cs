@@ -44,5 +44,6 @@ public sealed class Several_targets : IDisposable
             row[5].ShouldBe(Math.Pow(row[1] - row[3], 2) + Math.Pow(row[2] - row[4], 2), 1e-12 * (1 + row[5]));
     }
 
-    private Summary Run(string text) => Runner.Run(Experiment.Parse(Paper.Of(text), _temp["run.yaml"]), new() { Predicts = false, Folder = _temp["out"] }).Summary;
+    private Summary Run(string text) =>
+        Runner.Run(Experiment.Parse(Paper.Of(text), _temp["run.yaml"]), new() { Predicts = false, Folder = _temp["out"] }).Summary;
 }

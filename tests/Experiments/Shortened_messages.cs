@@ -38,9 +38,11 @@ public sealed class Shortened_messages : IDisposable
     [InlineData(OnAGraph, "messages=dither", "messages: found 'dither', expected float32, or runtime.time: virtual")]
     [InlineData(AtAServer, "messages=float32", "messages does not apply: in real time, fedavg sends full vectors")]
     public void In_real_time_only_nodes_on_a_graph_send_floats(string text, string messages, string expected) =>
-        Should.Throw<InputException>(() => NodeSetup.Of(Experiment.Parse(Paper.Of(text), _temp["run.yaml"], ["runtime=cluster", messages]), "0", "--nodes")).Message.ShouldContain(expected);
+        Should.Throw<InputException>(() => NodeSetup.Of(Experiment.Parse(Paper.Of(text), _temp["run.yaml"], ["runtime=cluster", messages]),
+            "0", "--nodes")).Message.ShouldContain(expected);
 
     public void Dispose() => _temp.Dispose();
 
-    private Summary Run(string text, params string[] changes) => Runner.Run(Experiment.Parse(Paper.Of(text), _temp["run.yaml"], changes), new() { Predicts = false, Folder = _temp[$"out{_runs++}"] }).Summary;
+    private Summary Run(string text, params string[] changes) => Runner.Run(Experiment.Parse(Paper.Of(text), _temp["run.yaml"], changes),
+        new() { Predicts = false, Folder = _temp[$"out{_runs++}"] }).Summary;
 }

@@ -42,7 +42,9 @@ public sealed class Sites_give_one_file : IDisposable
             if (loss is null)
             {
                 string question = folders.Select(Question).Distinct().ShouldHaveSingleItem();
-                question.ShouldContain("for classes: --set problem.loss=softmax; for amounts: --set problem.loss=least-squares; for counts: ");
+                question.ShouldContain(
+                    "for classes: --set problem.loss=softmax; for amounts: --set problem.loss=least-squares; for counts: "
+                );
             }
             string[] keys = ["problem.drop=note", .. loss is null ? ["problem.loss=softmax"] : (string[])[]];
             string file = folders.Select(folder => New(folder, keys)).Distinct().ShouldHaveSingleItem();
@@ -94,7 +96,7 @@ public sealed class Sites_give_one_file : IDisposable
     {
         _bench.Write(
             "t/sites",
-            "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k % 7}.5,{(k % 4 == 3 ? "5more" : k % 4)}\n"))
+            "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k % 7}.5,{(k is 3 or 7 ? "5more" : k % 3)}\n"))
         );
 
         Question("t").ShouldMatch("line 5: found '5more'.*for classes: --set problem.codes=y");
@@ -213,8 +215,7 @@ public sealed class Sites_give_one_file : IDisposable
         return [Key.Text(dice.Normal()), $"{1000 + row}", $"g{row % 17}", dose, row == 200 ? "unknown" : Key.Text(dice.Normal()), y];
     }
 
-    private static FirstExperiment First(string data, params string[] changes) =>
-        new(data, null, Time: 100) { Changes = changes };
+    private static FirstExperiment First(string data, params string[] changes) => new(data, null, Time: 100) { Changes = changes };
 
     /// <summary>Cuts the rows into a small site and three others, and gives each a drawn name and its own order of columns.</summary>
     private string WriteSites(Dice dice, string[][] rows)

@@ -99,7 +99,11 @@ public sealed class The_network_of_a_first_file : IDisposable
 
     [Theory]
     [InlineData("problem.l2=0.1", "async-fedavg"), InlineData("clients.count=3", "async-fedavg"), InlineData("stop.time=9", "async-fedavg")]
-    [InlineData("method.local.steps=2", "async-fedavg"), InlineData("exchange.secure=true", "fedavg"), InlineData("stop.rounds=9", "fedavg")]
+    [
+        InlineData("method.local.steps=2", "async-fedavg"),
+        InlineData("exchange.secure=true", "fedavg"),
+        InlineData("stop.rounds=9", "fedavg")
+    ]
     public void Has_a_server_with_rounds_only_for_keys_that_may_count_on_them(string change, string method)
     {
         WriteSorted("rows.csv", rows: 200, columns: 2);
@@ -113,8 +117,7 @@ public sealed class The_network_of_a_first_file : IDisposable
 
         LossOn("server:8").ShouldBe(LossOn(""), tolerance: 1e-5);
 
-        double LossOn(string network) =>
-            Run(Write(new("rows.csv", "benign", network, 1000)).File).Loss!.Value;
+        double LossOn(string network) => Run(Write(new("rows.csv", "benign", network, 1000)).File).Loss!.Value;
     }
 
     [Theory]
@@ -149,7 +152,11 @@ public sealed class The_network_of_a_first_file : IDisposable
     public void Trains_a_neural_network_where_the_loss_asks_for_one(string network, string? method)
     {
         File.Copy(Repository.PathOf("examples/data/digits.csv"), _bench["rows.csv"]);
-        FirstExperiment first = new("rows.csv", "digit", network, 30) { Method = method, Changes = ["problem.loss=torch", "problem.test=0.2"] };
+        FirstExperiment first = new("rows.csv", "digit", network, 30)
+        {
+            Method = method,
+            Changes = ["problem.loss=torch", "problem.test=0.2"],
+        };
 
         Run(Write(first).File).TestAccuracy!.Value.ShouldBeGreaterThan(0.9);
     }

@@ -41,7 +41,7 @@ public sealed class The_shortest_file : IDisposable
     [InlineData("dadao", "predictions", "exchange.bits=8")]
     [InlineData("async-fedavg", "predictions", "clients=4")]
     [InlineData("fedavg", "predictions", "clients=4", "stop.rounds=9")]
-    [InlineData("fedavg", "predictions", "clients=4", "method.aggregator=median")]
+    [InlineData("fedavg", "predictions", "clients=4", "method.aggregator={ kind: median, liars: 1 }")]
     [InlineData("sea-omd", "predictions", "problem={ stream: { file: rows.csv }, target: y }")]
     [InlineData("sea-omd", "paper", "problem={ stream: { kind: iid } }")]
     public void Gets_the_method_and_the_purpose_that_its_shape_asks_for(string method, string purpose, params string[] changes)
@@ -67,13 +67,14 @@ public sealed class The_shortest_file : IDisposable
     }
 
     /// <summary>The evidence is the likelihood of y ~ N(intercept, σ²(I + 2XXᵀ/λ)), whose maximum a grid finds.</summary>
-    [Theory, InlineData(0.1), InlineData(0.4)]
+    [Theory, InlineData(0.2), InlineData(0.5)]
     public void Takes_the_penalty_of_the_greatest_evidence_on_a_short_table(double signal)
     {
         const int Rows = 80;
         Dice dice = new(1);
         Matrix<double> x = Standardised(Matrix<double>.Build.Dense(Rows, 40, (_, _) => dice.Normal()));
-        Vector<double> y = x * Vector<double>.Build.Dense(40, _ => signal * dice.Normal()) + Vector<double>.Build.Dense(Rows, _ => dice.Normal());
+        Vector<double> y =
+            x * Vector<double>.Build.Dense(40, _ => signal * dice.Normal()) + Vector<double>.Build.Dense(Rows, _ => dice.Normal());
         _bench.Write("rows.csv", x.InsertColumn(40, y).ToRowArrays());
         y -= y.Average();
 
@@ -105,7 +106,9 @@ public sealed class The_shortest_file : IDisposable
     public void Keeps_a_column_of_many_texts_and_one_of_different_whole_numbers()
     {
         Dice dice = new(1);
-        IEnumerable<string> rows = Enumerable.Range(0, 3000).Select(k => $"s{k % 600},{k},{k % 600 % 7 + 0.002 * k + 0.1 * dice.Normal()}\n");
+        IEnumerable<string> rows = Enumerable
+            .Range(0, 3000)
+            .Select(k => $"s{k % 600},{k},{k % 600 % 7 + 0.002 * k + 0.1 * dice.Normal()}\n");
         _bench.Write("rows.csv", "shop,dose,y\n" + string.Concat(rows));
 
         Summary summary = Train("problem.test=0.1").Summary;
@@ -115,36 +118,82 @@ public sealed class The_shortest_file : IDisposable
     }
 
     [Fact]
+    public void Lets_a_learner_find_the_slope_of_a_column_with_a_wild_cell()
+    {
+        Dice dice = new(1);
+        IEnumerable<double> numbers = Enumerable.Range(0, 3000).Select(_ => dice.Normal());
+        WriteRows(numbers.Select((a, k) => (k == 1500 ? 5e19 : a, 2 * a + 0.3 * dice.Normal())));
+
+        TrainedModel model = Train("problem={ stream: { file: rows.csv }, target: y }").Model!;
+
+        model.Terms[0].Coefficients[0].ShouldBe(2, 0.1);
+        model.Terms[0].Intercept.ShouldBe(0, 0.1);
+    }
+
+    [Theory, InlineData(0.3), InlineData(500)]
+    public void Lets_a_server_reach_the_fit_of_counts(double usual)
+    {
+        Dice dice = new(1);
+        IEnumerable<double> numbers = Enumerable.Range(0, 600).Select(_ => dice.Normal());
+        WriteRows(numbers.Select(a => (a, Math.Round(usual * Math.Exp(a / 2 + dice.Normal() / 2)))));
+
+        LinearOutput found = Train("problem.loss=poisson", "clients=4").Model!.Terms[0];
+
+        LinearOutput fit = Train("problem.loss=poisson").Model!.Terms[0];
+        found.Coefficients[0].ShouldBe(fit.Coefficients[0], 1e-3);
+        found.Intercept.ShouldBe(fit.Intercept, 1e-3);
+    }
+
+    [Theory, InlineData("dadao"), InlineData("ad-psgd")]
+    public void Has_gradients_that_take_time_where_it_describes_machines(string method)
+    {
+        WriteSales(200);
+
+        Read($"method={method}", "nodes.speed={ 0: 0.2 }").Nodes.TimedGradients.ShouldBe(true);
+        Read($"method={method}", "links.latency=2").Nodes.TimedGradients.ShouldBe(true);
+        Read($"method={method}").Nodes.TimedGradients.ShouldBeNull();
+    }
+
+    [Fact]
     public void Fails_where_its_method_misses_its_own_goal_but_not_at_a_given_time()
     {
         WriteSales(100);
-        string[] unreachable = ["graph=ring:4", "stop.excess-loss=1e-300", "record={ every: 5000, optimum: never }"];
+        string[] unreachable = ["method={ name: lbfgs, tolerance: 1e-300 }"];
 
         Should.Throw<RunFailedException>(() => Train(unreachable));
 
-        Train([.. unreachable, "stop.time=50"]).Summary.StopReason.ShouldBe(StopReason.Time);
+        Train([.. unreachable, "stop.time=2"]).Summary.StopReason.ShouldBe(StopReason.Time);
     }
 
     private static Matrix<double> Standardised(Matrix<double> x) =>
         Matrix<double>.Build.DenseOfColumnVectors(
-            x.EnumerateColumns().Select(column => column - column.Average()).Select(column => column * Math.Sqrt(column.Count) / column.L2Norm())
+            x.EnumerateColumns()
+                .Select(column => column - column.Average())
+                .Select(column => column * Math.Sqrt(column.Count) / column.L2Norm())
         );
 
-    /// <summary>The standardised price and day, an indicator for each shop with two rows or more, and the intercept.</summary>
+    /// <summary>The standardised price and day, an indicator for each shop, and the intercept.</summary>
     private static Matrix<double> Design(Sale[] sales)
     {
         double mean = sales.Average(sale => sale.Price)!.Value;
-        string[] shops = [.. sales.CountBy(sale => sale.Shop).Where(shop => shop.Value > 1).Select(shop => shop.Key)];
-        Matrix<double> numbers = Matrix<double>.Build.Dense(sales.Length, 2, (r, k) => k == 0 ? sales[r].Price ?? mean : sales[r].Day.DayNumber);
+        string[] shops = [.. sales.Select(sale => sale.Shop).Distinct()];
+        Matrix<double> numbers = Matrix<double>.Build.Dense(sales.Length, 2, (r, k) =>
+            k == 0 ? sales[r].Price ?? mean : sales[r].Day.DayNumber
+        );
         return Standardised(numbers)
-            .Append(Matrix<double>.Build.Dense(sales.Length, shops.Length + 1, (r, k) => k == shops.Length || sales[r].Shop == shops[k] ? 1 : 0));
+            .Append(
+                Matrix<double>.Build.Dense(sales.Length, shops.Length + 1, (r, k) => k == shops.Length || sales[r].Shop == shops[k] ? 1 : 0)
+            );
     }
 
     private static Vector<double> Targets(Sale[] sales) => Vector<double>.Build.DenseOfEnumerable(sales.Select(sale => sale.Y));
 
     /// <summary>The minimiser of |Ax − y|² + strength·|x|²/2, in which the last coefficient is free.</summary>
     private static Vector<double> Ridge(Matrix<double> a, Vector<double> y, double strength) =>
-        (a.Transpose() * a + Matrix<double>.Build.DenseDiagonal(a.ColumnCount, a.ColumnCount, k => k + 1 < a.ColumnCount ? strength / 2 : 0)).Solve(a.Transpose() * y);
+        (
+            a.Transpose() * a
+            + Matrix<double>.Build.DenseDiagonal(a.ColumnCount, a.ColumnCount, k => k + 1 < a.ColumnCount ? strength / 2 : 0)
+        ).Solve(a.Transpose() * y);
 
     private Vector<double> Predict(TrainedModel model)
     {
@@ -153,16 +202,24 @@ public sealed class The_shortest_file : IDisposable
         return Vector<double>.Build.Dense(rows.Rows, r => term.Intercept + term.Coefficients.Select((c, k) => c * rows.At(r, k)).Sum());
     }
 
+    private void WriteRows(IEnumerable<(double A, double Y)> rows) =>
+        _bench.Write("rows.csv", "a,y\n" + string.Concat(rows.Select(row => FormattableString.Invariant($"{row.A},{row.Y}\n"))));
+
     private Experiment Read(params string[] changes) => Experiment.Parse(Text, _bench["run.yaml"], changes);
 
     private TrainingResult Train(params string[] changes) => Trainer.Run(Read(changes), stop: TestContext.Current.CancellationToken);
 
-    /// <summary>Writes rows with an id, a name, months, gaps and rare shops, as one file and as three of unequal sizes and slopes.</summary>
+    /// <summary>
+    /// Writes rows with an id, a name, months, gaps and rare shops, as one file and as three of unequal sizes and slopes.
+    /// </summary>
     private Sale[] WriteSales(int count)
     {
         Dice dice = new(count);
         Sale[] sales = [.. Enumerable.Range(0, count).Select(Draw)];
-        string[] lines = [.. sales.Select((sale, k) => FormattableString.Invariant($"{k},buyer {k},{sale.Day:O},{sale.Shop},{sale.Price},{sale.Y}\n"))];
+        string[] lines =
+        [
+            .. sales.Select((sale, k) => FormattableString.Invariant($"{k},buyer {k},{sale.Day:O},{sale.Shop},{sale.Price},{sale.Y}\n")),
+        ];
         (string File, Range Rows)[] files = [("rows", ..), ("sites/a", ..20), ("sites/b", 20..60), ("sites/c", 60..)];
         foreach ((string file, Range rows) in files)
             _bench.Write($"{file}.csv", "order_id,buyer,month,shop,price,y\n" + string.Concat(lines[rows]));
@@ -171,7 +228,10 @@ public sealed class The_shortest_file : IDisposable
         Sale Draw(int k)
         {
             double price = 50 + 10 * dice.Normal();
-            string shop = k % 97 == 5 ? $"stall {k}" : k is 7 or 70 ? "kiosk" : $"shop {k % 5}";
+            string shop =
+                k % 97 == 5 ? $"stall {k}"
+                : k is 7 or 70 ? "kiosk"
+                : $"shop {k % 5}";
             double y = 1000 + (k < 20 ? 0.3 : 0.1) * (price - 50) + k % 5 + 0.1 * (k % 24) + dice.Normal();
             return new(new DateOnly(2020, 1, 1).AddMonths(k % 24), shop, k % 13 == 0 ? null : price, y);
         }

@@ -28,6 +28,7 @@ public sealed class The_trainer : IDisposable
         Experiment experiment = Experiment.From(
             new
             {
+                purpose = "paper",
                 problem,
                 graph = "ring:4",
                 method = new { name = "extra", stepSize = 0.1 },

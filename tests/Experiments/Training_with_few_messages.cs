@@ -208,7 +208,8 @@ public sealed class Training_with_few_messages : IDisposable
 
     public void Dispose() => _temp.Dispose();
 
-    private static Experiment Read(params string[] changes) => Experiment.Parse(Paper.Of("record: { state: true, every: 100 }"), Repository.Data("training", "run.yaml"), changes);
+    private static Experiment Read(params string[] changes) =>
+        Experiment.Parse(Paper.Of("record: { state: true, every: 100 }"), Repository.Data("training", "run.yaml"), changes);
 
     private Summary Run(params string[] changes) => Runner.Run(Read(changes), new() { Folder = _temp["out"], Predicts = false }).Summary;
 

@@ -59,7 +59,7 @@ public sealed class Whitening_of_sparse_and_wide_tables : IDisposable
     }
 
     /// <summary>Each row has 20 of 320 words, so only a tall table has far more entries than its matrix.</summary>
-    [Theory, InlineData(2000, false), InlineData(40_000, null)]
+    [Theory, InlineData(2000, false), InlineData(40_000, true)]
     public void Is_whole_in_the_file_of_gossip_new_only_where_the_matrix_is_cheap(int count, bool? decorrelates)
     {
         Random random = new(1);

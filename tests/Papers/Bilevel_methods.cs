@@ -60,7 +60,8 @@ public sealed class Bilevel_methods : IDisposable
     [Fact]
     public void A_sweep_has_the_weight_and_does_not_take_a_loss_for_an_error()
     {
-        Sweep sweep = Sweep.Parse(Paper.Of($"experiment:\n  problem: {{ data: {Repository.Data("linear_n16_s0")}, l2: 0.1 }}\n  graph: ring:16\n  stop: {{ time: 4 }}\nsweep: {{ method: [extra, bo-rep] }}"), _bench["sweep.yaml"]);
+        Sweep sweep = Sweep.Parse(Paper.Of($"experiment:\n  problem: {{ data: {Repository.Data("linear_n16_s0")}, l2: 0.1 }}\n"
+            + $"  graph: ring:16\n  stop: {{ time: 4 }}\nsweep: {{ method: [extra, bo-rep] }}"), _bench["sweep.yaml"]);
         SweepRunner.Run(sweep, new() { Folder = _bench["out"] }).Outcome.ShouldContain("measure: loss");
         Reference.Rows(_bench["out"], "results.csv").Last()["learned_l2"].ShouldBe("0.1");
         File.ReadAllText(_bench["out/report.html"]).ShouldContain("its loss: ");

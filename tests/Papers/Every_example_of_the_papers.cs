@@ -23,10 +23,12 @@ public sealed class Every_example_of_the_papers : IDisposable
         if (text.Contains("python3", StringComparison.Ordinal)) text = text.Replace("python3", Python.With("numpy"), StringComparison.Ordinal);
         if (!text.Contains("\nexperiment:", StringComparison.Ordinal))
         {
-            Runner.Run(Experiment.Parse(Paper.Of(text), path, Effort.Of<string[]>(["stop.time=3"], [])), new() { Folder = _temp["out"] }).Summary.StopReason.ShouldNotBe(StopReason.Diverged);
+            Runner.Run(Experiment.Parse(Paper.Of(text), path, Effort.Of<string[]>(["stop.time=3"], [])), new() { Folder = _temp["out"] })
+                .Summary.StopReason.ShouldNotBe(StopReason.Diverged);
             return;
         }
-        SweepSummary summary = SweepRunner.Run(Sweep.Parse(Paper.Of(text), path, Effort.Of<string[]>(["experiment.stop.time=3", "seeds=1"], [])), new() { Folder = _temp["out"], Threads = 1 });
+        SweepSummary summary = SweepRunner.Run(Sweep.Parse(Paper.Of(text), path,
+            Effort.Of<string[]>(["experiment.stop.time=3", "seeds=1"], [])), new() { Folder = _temp["out"], Threads = 1 });
         summary.Failed.ShouldBeEmpty();
         summary.Done.ShouldBe(summary.Cells);
         File.ReadAllText(_temp["out/results.csv"]).ShouldNotContain("diverged");

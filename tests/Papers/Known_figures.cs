@@ -112,10 +112,12 @@ public sealed partial class Known_figures : IDisposable
 
     private static string Text(string name) => File.ReadAllText(Example($"{name}.yaml")).Replace("python3", Python.With("numpy"), StringComparison.Ordinal);
 
-    private void Run(string name) => Runner.Run(Experiment.Parse(Paper.Of(Text(name)), Example($"{name}.yaml"), Array.Empty<string>()), new() { Folder = _temp["out"], Predicts = false });
+    private void Run(string name) => Runner.Run(Experiment.Parse(Paper.Of(Text(name)), Example($"{name}.yaml"), Array.Empty<string>()),
+        new() { Folder = _temp["out"], Predicts = false });
 
     private void SweepOf(string name, Func<string, bool> isKept, params string[] changes) =>
-        SweepRunner.Run(Sweep.Parse(Paper.Of(string.Join('\n', Text(name).Split('\n').Where(isKept))), Example($"{name}.yaml"), changes), new() { Folder = _temp["out"] }).Failed.ShouldBeEmpty();
+        SweepRunner.Run(Sweep.Parse(Paper.Of(string.Join('\n', Text(name).Split('\n').Where(isKept))), Example($"{name}.yaml"), changes),
+            new() { Folder = _temp["out"] }).Failed.ShouldBeEmpty();
 
     private double[] Column(string name) => [.. Reference.Rows(_temp["out"], "metrics.csv").Select(row => row[name] is "" ? double.NaN : Reference.Number(row[name]))];
 

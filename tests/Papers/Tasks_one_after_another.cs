@@ -39,7 +39,8 @@ public sealed class Tasks_one_after_another : IDisposable
         _bench.Run();
         Directory.Move(_bench["out"], _bench["first, done"]);
         string[] second = ["problem.data=1.csv", "problem.after='first, done'"];
-        Sweep sweep = Sweep.Parse(Paper.Of($"experiment:\n  {Task.Replace("\n", "\n  ", StringComparison.Ordinal)}\nseeds: 1"), _bench["sweep.yaml"], [.. second.Select(change => $"experiment.{change}"), "experiment.stop.time=1"]);
+        Sweep sweep = Sweep.Parse(Paper.Of($"experiment:\n  {Task.Replace("\n", "\n  ", StringComparison.Ordinal)}\nseeds: 1"),
+            _bench["sweep.yaml"], [.. second.Select(change => $"experiment.{change}"), "experiment.stop.time=1"]);
         File.WriteAllText(_bench["first, done/experiment.yaml"], Task.Replace("0.csv", "../0.csv", StringComparison.Ordinal));
         SweepRunner.Run(sweep, new() { Folder = _bench["sweep"] }).Done.ShouldBe(1);
         Fingerprint before = Now();

@@ -8,20 +8,24 @@ namespace Gossip.Tests;
 /// </summary>
 internal static partial class Paper
 {
-    /// <summary>The text of an experiment or a sweep with that purpose, unless it has one. Other texts stay as they are.</summary>
+    /// <summary>The text of an experiment or a sweep with that purpose, unless it has one.</summary>
     public static string Of(string text)
     {
-        if (!text.Contains("problem") || text.Contains("purpose:") || text.Contains("purpose\":"))
+        if (text.Contains("purpose:") || text.Contains("purpose\":"))
             return text;
         if (Sweep().Match(text) is { Success: true } sweep)
-            return text.Insert(sweep.Index + sweep.Length, sweep.Groups["indent"] is { Success: true } indent ? $"purpose: paper\n{indent}" : " purpose: paper,");
+            return text.Insert(
+                sweep.Index + sweep.Length,
+                sweep.Groups["indent"] is { Success: true } indent ? $"purpose: paper\n{indent}" : " purpose: paper,"
+            );
         if (text.TrimStart().StartsWith('{'))
             return text.Insert(text.IndexOf('{') + 1, " purpose: paper,");
-        return Problem().IsMatch(text) ? $"{text.TrimEnd('\n')}\npurpose: paper\n" : text;
+        return Regex.IsMatch(text, "^(experiment|sweep):", RegexOptions.Multiline) ? text : $"{text.TrimEnd('\n')}\npurpose: paper\n";
     }
 
-    /// <summary>The same for the text of a file, if that is YAML.</summary>
-    public static string Of(string file, string text) => file.EndsWith(".yaml", StringComparison.Ordinal) ? Of(text) : text;
+    /// <summary>The same for the text of a file, if that is YAML with a problem.</summary>
+    public static string Of(string file, string text) =>
+        file.EndsWith(".yaml", StringComparison.Ordinal) && Problem().IsMatch(text) ? Of(text) : text;
 
     /// <summary>Writes such a file.</summary>
     public static void Write(string path, string text) => File.WriteAllText(path, Of(path, text));
@@ -29,6 +33,6 @@ internal static partial class Paper
     [GeneratedRegex(@"^(\{ *)?experiment: *(\{|\n(?<indent> +))", RegexOptions.Multiline)]
     private static partial Regex Sweep();
 
-    [GeneratedRegex("^problem:", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^(problem:|(\{.*|experiment:(.|\n)*)problem:)", RegexOptions.Multiline)]
     private static partial Regex Problem();
 }

@@ -73,7 +73,13 @@ internal static class InviteCommand
         if (parsed.GetValue(s_members) is not null && parsed.GetValue(s_authority) is not null)
             throw InputException.At(s_members.Name, $"{s_authority.Name} too", "one of the two");
         IEnumerable<Change> changes = (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption);
-        (Invitation invitation, Experiment experiment) = Invitations.Make(file, changes, seeds, parsed.GetValue(s_authority), Options.Whole(parsed, s_sites));
+        (Invitation invitation, Experiment experiment) = Invitations.Make(
+            file,
+            changes,
+            seeds,
+            parsed.GetValue(s_authority),
+            Options.Whole(parsed, s_sites)
+        );
         if (parsed.GetValue(s_members) is { } members)
             invitation = invitation.For(InvitedMembers.Read(members, experiment));
         string path = parsed.GetValue(s_out) ?? $"{experiment.Name}.gossip";

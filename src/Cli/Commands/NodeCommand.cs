@@ -14,7 +14,8 @@ namespace Gossip.Cli.Commands;
 /// <summary><c>gossip node</c>.</summary>
 internal static class NodeCommand
 {
-    private static readonly Argument<string> File = new("FILE") { Description = "The experiment file or table, the same for all processes." };
+    private static readonly Argument<string> File =
+        new("FILE") { Description = "The experiment file or table, the same for all processes." };
 
     private static readonly Option<string> Out = new("--out") { Description = "Obey stop, and write the model, the summary and the report to this folder. Default: run until stopped.", HelpName = "DIR" };
 

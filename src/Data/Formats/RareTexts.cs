@@ -5,14 +5,11 @@ using Gossip.Objectives;
 namespace Gossip.Data.Formats;
 
 /// <summary>
-/// Gives features only to the texts that repeat. The others share the level without a feature, as unknown texts of new rows do.
-/// So a column of names vanishes by itself.
+/// Gives a feature to each text of a column that has few, and else only to those that repeat. The others share the level without a
+/// feature, as unknown texts of new rows do. So a column of names vanishes by itself.
 /// </summary>
 internal static class RareTexts
 {
-    /// <summary>The fewest rows of a text with a feature, in all files together.</summary>
-    private const int LeastRows = 2;
-
     /// <summary>A column without the features of its rare texts.</summary>
     /// <param name="column">The column with all its texts.</param>
     /// <param name="training">The files of the training rows that are here, each with the place of the column.</param>
@@ -22,9 +19,10 @@ internal static class RareTexts
         (Dictionary<string, long> here, long gaps) = Count(training);
         IReadOnlyDictionary<string, long>? counts = options.All is { } all ? all.Columns.GetValueOrDefault(column.Name)?.Texts : here;
         // A node cannot know yet which of its texts the others have too.
-        int least = options.IsPart ? options.LeastAtSite : LeastRows;
+        int least = options.IsPart ? options.LeastAtSite : LeastRowsAmong([.. counts?.Values ?? []]);
         bool hidesGaps = gaps > 0 && gaps < options.LeastAtSite && column.KeepsGaps;
-        KeyValuePair<string, long> commonest = here.OrderBy(text => text.Key, StringComparer.Ordinal).Aggregate(default(KeyValuePair<string, long>), More);
+        KeyValuePair<string, long> commonest = here.OrderBy(text => text.Key, StringComparer.Ordinal)
+            .Aggregate(default(KeyValuePair<string, long>), More);
         return column with
         {
             Texts = Array.FindAll(column.Texts, text => counts?.GetValueOrDefault(text) >= least),
@@ -67,6 +65,12 @@ internal static class RareTexts
             && 20L * data.CellsOf(column).Count(cell => Cells.TextOf(cell) is not null) >= Math.Max(data.Rows, 100)
             && 4 * data.Mixed[column].Length >= data.CellsOf(column).Where(double.IsFinite).Distinct().Count();
     }
+
+    /// <summary>
+    /// The fewest rows of a text with a feature. Among few texts, of which most rows have a repeated one, the others return too.
+    /// </summary>
+    private static int LeastRowsAmong(long[] counts) =>
+        counts.Length <= ColumnOptions.MostTexts && 2L * counts.Count(rows => rows == 1) <= counts.Sum() ? 1 : 2;
 
     private static (Dictionary<string, long> Texts, long Gaps) Count(IEnumerable<(RawData File, int Place)> training)
     {

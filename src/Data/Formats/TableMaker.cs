@@ -135,14 +135,15 @@ internal sealed class TableMaker
         if (texts is not { IsFlag: false, IsLeft: false } || _options.Levels is not null)
             return texts;
         (RawData, int)[] training = [.. files.Zip(places).Take(_training)];
-        if (_options.PoolsRareTexts && !texts.HasOtherMark)
+        bool hasNumbers = texts.HasOtherMark || texts.HasLists;
+        if (_options.PoolsRareTexts && !hasNumbers)
         {
             notes.AddRange(RareTexts.NoteOnUnit(texts));
             return RareTexts.Pooled(texts, training, _options);
         }
         if (_options.IsPart)
             return texts;
-        if (_options is { DropsIds: true, TextLimit: null, All: null } && !texts.HasOtherMark && RareTexts.AreNames(training))
+        if (_options is { DropsIds: true, TextLimit: null, All: null } && !hasNumbers && RareTexts.AreNames(training))
             return texts with { IsLeft = true };
         bool isInFormula = _options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
         bool isNeeded = isInFormula || _features.Length == 1;

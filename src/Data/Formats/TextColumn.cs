@@ -85,6 +85,9 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
         };
     }
 
+    /// <summary>Whether the texts are lists of numbers, as a CSV file of embeddings has them.</summary>
+    public bool HasLists => Texts is [['[' or '(', .., ']' or ')'] first, ..] && first.Any(char.IsAsciiDigit);
+
     /// <summary>Refuses a column with so many texts that they tell rows apart and not kinds of rows. One that <paramref name="isNeeded"/> cannot be dropped.</summary>
     public void Check(string source, long rows, int? limit, bool isNeeded)
     {
@@ -93,7 +96,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
         string cure =
             HasOtherMark ? "but these are numbers with another decimal mark: save the file with one mark, or correct problem.decimal"
             : DateTexts.IsDate(Texts[0]) ? "problem.dates: days makes numbers of dates"
-            : Texts[0] is ['[' or '(', .., ']' or ')'] ? ListColumn.Cure
+            : HasLists ? ListColumn.Cure
             : $"problem.categories: {Texts.Length} makes a feature of each text";
         string found = $"{Texts.Length} different texts in column {Name}";
         throw InputException.At(source, found, $"numbers, or fewer texts; {drop}{cure}").In(Name);

@@ -49,7 +49,7 @@ internal sealed class PooledColumn
     /// <summary>Its numbers, file after file.</summary>
     public IEnumerable<double> Values => Texts is [] ? _parts.SelectMany(part => part.Cells()).Where(double.IsFinite) : [];
 
-    /// <summary>About how many features it becomes. At most so many of its texts can repeat.</summary>
+    /// <summary>About how many features it becomes. Of many texts, only those that repeat count.</summary>
     public long Width => Texts is [] ? 1 : Math.Min(Texts.Length, Rows - Gaps - Texts.Length);
 
     /// <summary>The value of a constant column, for messages; null for other columns.</summary>

@@ -57,7 +57,9 @@ public sealed record ColumnOptions
     /// <summary>Words such as None that are categories in text columns, and no missing values.</summary>
     public ColumnNames? NotMissing { get; init; }
 
-    /// <summary>Whether Gossip leaves out the columns that say nothing of other rows, and tells such routine choices without a note.</summary>
+    /// <summary>
+    /// Whether Gossip leaves out the columns that say nothing of other rows, and tells such routine choices without a note.
+    /// </summary>
     internal bool ChoosesColumns { get; init; }
 
     /// <summary>Whether the features are for predictions of new rows. Indicators then stay 0 and 1, and gaps need no note.</summary>

@@ -52,6 +52,8 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
 
     private MethodOptions? Asked => Find(Method);
 
+    private bool Learns => MethodDefaults.Is<LearnerOptions>(Asked?.Name);
+
     /// <summary>The method of a name, with its defaults; null for no name.</summary>
     public static MethodOptions? Find(string? name)
     {
@@ -67,7 +69,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
     public string Text(string path, ReadOptions reading) => Write(path, new(reading)).Text;
 
     /// <summary>The text of the file, its experiment, and what the user should know, a sentence each.</summary>
-    /// <exception cref="InputException">The data or the keys are wrong. If the data allow two readings, the survey has the question.</exception>
+    /// <exception cref="InputException">The data or the keys are wrong. If the data are ambiguous, the survey has the question.</exception>
     public (string Text, Experiment Experiment, string[] Notes) Write(string path, Survey survey)
     {
         Draft draft = new(path, survey, [.. Changes.Select(Change.OfOption).Select(InSectionOfLoss)]);
@@ -82,7 +84,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             throw experiment.Refusal("privacy", "none, or an experiment for 'gossip run': here the rows choose the loss and the columns");
         if (IsForPool)
             SupportTable.Require(experiment, RunsOn.Pool);
-        if (Asked is LearnerOptions || !(IsRunAtOnce || experiment.Problem.Network is not null))
+        if (Learns || !(IsRunAtOnce || experiment.Problem.Network is not null))
             experiment = Tried(draft, experiment, notes);
         string command = IsForPool ? FirstPool.Command(path) : $"gossip run {path}";
         string text = $"# Run it with: {command.ReplaceLineEndings(" ")}\n{draft.Text}{FirstText.OfDefaults(experiment)}";
@@ -93,7 +95,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
     private Experiment Tried(Draft draft, Experiment written, List<string> notes)
     {
         // Only a run that has no time needs its optimum to be checked.
-        bool needsOptimum = written.Stop.Time is null || written.Method is FitOptions or LearnerOptions;
+        bool needsOptimum = written.Stop.Time is null || IsFit(written) || Learns;
         Experiment quick = needsOptimum ? written : written with { Record = written.Record with { Optimum = RecordSettings.Never } };
         using Setup setup = Setup.Of(quick, new() { Predicts = false });
         notes.AddRange(IsRunAtOnce ? [] : setup.Warnings);
@@ -103,8 +105,10 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
         return draft.Read();
     }
 
+    private static bool IsFit(Experiment experiment) => MethodDefaults.Is<FitOptions>(experiment.Method.Name);
+
     private Change InSectionOfLoss(Change change) =>
-        change.Path == "problem.loss" && Asked is LearnerOptions ? change with { Path = "problem.stream.loss" } : change;
+        change.Path == "problem.loss" && Learns ? change with { Path = "problem.stream.loss" } : change;
 
     /// <summary>Adds the data, their target, and the test files that stand beside them.</summary>
     private DataSource AddData(Draft draft, List<string> notes)
@@ -112,7 +116,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
         Change[] ofRows = [.. draft.Given.Where(change => change.IsWithin("problem") && !change.IsWithin("problem.stream"))];
         Experiment keys = ExperimentReader.Bind(Document.Parse("", draft.Path, [new("problem.data", "x", Place), .. ofRows]), draft.Path);
         (DataSource source, string data, string? test) = TestFiles.Find(Data, keys, draft.Gives("problem.test"));
-        draft.Add(Asked is LearnerOptions ? "problem.stream.file" : "problem.data", YamlText.Flow(data));
+        draft.Add(Learns ? "problem.stream.file" : "problem.data", YamlText.Flow(data));
         if (Target is not null)
             draft.Add("problem.target", YamlText.Flow(Target));
         if (test is not null && LacksTarget(source, keys.FindData(test), keys.Problem.Table) is { } target)
@@ -121,7 +125,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
                 throw InputException.At(test, $"no column {target}", "rows without a target outside the folder of the sites");
             notes.Add($"{test} has no target, and is left out; gossip score predicts its rows");
         }
-        else if (test is not null && Asked is not LearnerOptions)
+        else if (test is not null && !Learns)
             draft.Add("problem.test", YamlText.Flow(test));
         return source;
     }
@@ -145,15 +149,13 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
         if (Asked is PeerMethod)
             draft.Add("problem.loss", ProblemOptions.Network);
         bool hasServer = Network.StartsWith(Server, StringComparison.Ordinal);
-        if (hasServer && Asked is not (null or ServerOptions))
+        if (hasServer && Asked is not null && !MethodDefaults.Is<ServerOptions>(Asked.Name))
             throw InputException.At("--network", $"'{Network}'", $"a graph such as ring:8: {Asked.Name} has no server");
-        if (!hasServer && Network is not ("" or FirstPool.Network) && Asked is ServerOptions { Trigger: BufferTrigger })
-            throw InputException.At("--network", $"'{Network}'", $"{Server}8: {Asked.Name} needs one server");
         if (hasServer && (Network != Server || !source.PerNode))
             draft.Add("clients.count", Network[Server.Length..]);
         else if (Network is not ("" or Server or FirstPool.Network))
             draft.Add("graph", YamlText.Flow(Network));
-        else if (Asked is LearnerOptions && (source.PerNode || IsForPool))
+        else if (Learns && (source.PerNode || IsForPool))
             draft.Add("graph", MethodDefaults.GraphOf(source.PerNode ? source.Files.Count : FirstPool.FewestNodes));
         // These methods have keys without a default.
         if (Asked is FedBuff)
@@ -171,7 +173,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
     private IEnumerable<string> AddPool(Draft draft, DataSource source)
     {
         // Synchronous rounds cannot move.
-        if (Asked is LearnerOptions)
+        if (Learns)
             draft.Add("method.schedule", "asynchronous");
         // Fits need float64, in which most GPUs are at least 32 times slower.
         if (Asked is null && draft.Read().Problem is { Network: null, Type: null, Device: not (null or "cpu") })
@@ -183,8 +185,10 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
         // Peers are not dealt, so further nodes would gain nothing.
         if (plain.Method is PeerMethod || ((string[])["graph", "clients.count", "problem.client-column"]).Any(draft.Gives))
             return [];
-        FirstPool pool = source.PerNode ? FirstPool.OfFiles(source.Files.Count) : FirstPool.Of(draft.Facts!, plain, plain.Method is FitOptions);
-        (string key, string nodes) = plain.Method is ServerOptions ? ("clients.count", $"{pool.Nodes}") : ("graph", MethodDefaults.GraphOf(pool.Nodes));
+        FirstPool pool = source.PerNode ? FirstPool.OfFiles(source.Files.Count) : FirstPool.Of(draft.Facts!, plain, IsFit(plain));
+        (string key, string nodes) = MethodDefaults.Is<ServerOptions>(plain.Method.Name)
+            ? ("clients.count", $"{pool.Nodes}")
+            : ("graph", MethodDefaults.GraphOf(pool.Nodes));
         draft.Add(key, nodes);
         return [pool.Note];
     }
@@ -193,7 +197,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
     private void AddLayout(Draft draft, DataSource source)
     {
         Experiment plain = draft.Read();
-        if (plain.Method is LearnerOptions)
+        if (plain.Problem.Stream is not null)
         {
             bool isSparse = draft.Facts is { } facts && SparseRows.Suit(facts.Rows, (int)facts.Width, facts.Entries);
             foreach ((string key, string value) in FirstLearner.Keys(plain, draft.Facts, isSparse))
@@ -203,8 +207,12 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
         if (FileKind.OfName(source.Files[0]) == FileKind.Zipped && draft.Facts is { HasTestArrays: true })
             draft.Add("problem.test", YamlText.Flow(plain.Problem.Data));
         if (plain.Problem is { Network: { Module: null }, Classes: null } && draft.Facts is { Loss.Loss: "least-squares" } amounts)
-            throw InputException.At(Data, $"{amounts.Loss.Values} in the target", "classes for a first network; or a problem.module of yours");
-        if (plain is { Method: not FitOptions, Problem: { Network: null, Type: null, Device: not (null or "cpu") } })
+            throw InputException.At(
+                Data,
+                $"{amounts.Loss.Values} in the target",
+                "classes for a first network; or a problem.module of yours"
+            );
+        if (!IsFit(plain) && plain.Problem is { Network: null, Type: null, Device: not (null or "cpu") })
             draft.Add("problem.dtype", "float32");
         if (Time is not { } limit)
             return;

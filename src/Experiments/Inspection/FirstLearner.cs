@@ -25,7 +25,10 @@ internal static class FirstLearner
         {
             long passes = (LeastRounds + facts.Rows - 1) / facts.Rows;
             // Without a ball or a penalty, only an early stop keeps a learner from overfitting. A single one then tries its passes.
-            yield return (Passes, $"{(isSea ? Math.Min(passes, Math.Max(isAlone ? PassesOfWideTables : 1, facts.Rows / facts.Width)) : passes)}");
+            yield return (
+                Passes,
+                $"{(isSea ? Math.Min(passes, Math.Max(isAlone ? PassesOfWideTables : 1, facts.Rows / facts.Width)) : passes)}"
+            );
         }
         // The mean of recent gradients has less noise.
         if (isSea && !isAlone)

@@ -43,7 +43,7 @@ internal static class Problems
     /// <summary>Of a step size that nothing tells.</summary>
     public static InputException NoStepSize(Experiment experiment, string key)
     {
-        string expected = experiment.Problem.Network is null
+        string expected = !Running.Tuning.IsNeeded(experiment)
             ? "a step size: the smoothness of this loss is unknown"
             : $"a step size: 'gossip run' searches one, and leaves an {RunFolder.Experiment} that works here";
         return InputException.At(experiment.Place("method", key), "nothing", expected);

@@ -9,7 +9,9 @@ using Gossip.Objectives.Problems;
 
 namespace Gossip.Runs.Building;
 
-/// <summary>The l2 of a model for predictions, where the user gives none. It follows from the rows alone, and not from the method.</summary>
+/// <summary>
+/// The l2 of a model for predictions, where the user gives none. It follows from the rows alone, and not from the method.
+/// </summary>
 internal static class UsualPenalty
 {
     /// <summary>With more rows for each coefficient, the penalty hardly matters.</summary>
@@ -18,7 +20,9 @@ internal static class UsualPenalty
     /// <summary>The evidence factorises a matrix of this order in each of its rounds.</summary>
     private const int MostCoefficients = 1000;
 
-    /// <summary>The l2 of some tables, whose rows have so much weight together. Its penalty weighs as much as one row, or as the evidence says.</summary>
+    /// <summary>
+    /// The l2 of some tables, whose rows have so much weight together. Its penalty weighs as much as one row, or as the evidence says.
+    /// </summary>
     public static double Of(ProblemOptions options, PreparedTables tables, double weight)
     {
         RowsLoss loss = options.LossOfRow!;
@@ -52,6 +56,8 @@ internal static class UsualPenalty
         Likelihood rows = new(family, shape, new(Design.Of(all, [.. Enumerable.Range(0, shape.Width)]), all.Targets), test: null);
         bool sparesIntercept = options is { Bias: true, FreeIntercept: true };
         double[] shrunk = [.. Enumerable.Range(1, shape.Dimension).Select(k => sparesIntercept && k % shape.Width == 0 ? 0.0 : 1.0)];
-        return new Evidence(family, shrunk, request => rows.Answer(request)).Strength();
+        double strength = new Evidence(family, shrunk, request => rows.Answer(request)).Strength();
+        // Where several classes are easy to tell apart, the evidence asks for a penalty that makes the model too unsure.
+        return shape.Outputs > 1 ? Math.Min(1, strength) : strength;
     }
 }

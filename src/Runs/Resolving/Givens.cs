@@ -65,6 +65,10 @@ internal sealed class Givens(Document file, string path, Default purpose)
     /// <summary>Whether a key has a value. A section of one word has only the key that this word stands for.</summary>
     public bool Has(string key) => Word(key) is not null || (file.Given.At(key) is { } node && !Config.Yaml.Section.IsBlank(node));
 
+    public bool IsList(string key) => file.Root.IsList(key);
+
+    public string PlaceOf(string key) => file.PlaceOf(key);
+
     public string? Word(string key) => file.ChoiceAt(key);
 
     /// <summary>Those of some defaults whose keys are open.</summary>

@@ -22,16 +22,24 @@ internal static class MethodDefaults
     public static IEnumerable<Default[]> Candidates(Givens given, string? loss)
     {
         if (given.IsStream)
-            return [[Learner]];
+            return
+            [
+                [Learner],
+            ];
         if (given.IsNetwork || (loss is not null && !Purpose.IsLinear(loss)))
-            return [[]];
+            return
+            [
+                [],
+            ];
         if (given.Method is { } named)
-            return [IsServer(named) ? Clients(given, loss) : Graph(given, loss)];
+            return [Is<ServerOptions>(named) ? Clients(given, loss) : Graph(given, loss)];
         if (!given.Has("graph") && (given.Has("clients.count") || given.Word("clients") is not null || given.Has("clients.round-times")))
             return WithServer(given, loss);
         Func<Default[]> fit = () => [.. Fit(given, loss), .. Graph(given, loss)];
         Func<Default[]> dadao = () => [new(Key, "dadao", "its nodes seldom wait for each other"), .. Graph(given, loss)];
-        Func<Default[]>[] order = given.Has("graph") && !given.IsForEstimates ? [dadao, fit] : [fit, dadao];
+        // With a regulariser, DADAO has fixed constants, and these need an l2.
+        bool lacksMu = given.Has("problem.regulariser") && !given.Has("problem.l2");
+        Func<Default[]>[] order = given.Has("graph") && !given.IsForEstimates && !lacksMu ? [dadao, fit] : [fit, dadao];
         return order.Select(candidate => candidate());
     }
 
@@ -41,7 +49,9 @@ internal static class MethodDefaults
         : nodes < LeastForExponential ? $"ring:{nodes}"
         : $"exponential:{nodes}";
 
-    public static bool IsServer(string method) => Catalogue.Of<ServerOptions>().Any(entry => entry.Name == method);
+    /// <summary>Whether a name is that of a method of some family.</summary>
+    public static bool Is<TFamily>(string? method)
+        where TFamily : class => Catalogue.Of<TFamily>().Any(entry => entry.Name == method);
 
     private static IEnumerable<Default[]> WithServer(Givens given, string? loss)
     {
@@ -69,11 +79,12 @@ internal static class MethodDefaults
 
     private static Default[] Graph(Givens given, string? loss)
     {
-        if (given.Has("graph") || given.IsOfSites)
+        if (given.Has("graph.spec") || given.Has("graph.schedule") || given.IsOfSites || given.IsList("graph"))
             return [];
+        string key = given.Has("graph") ? "graph.spec" : "graph";
         return CountedNodes(given) is { } nodes
-            ? [new("graph", GraphOf(nodes), "a node for each file or client")]
-            : [new("graph", GraphOf(NodesOfOneTable(given, loss)), "the rows are split over these nodes")];
+            ? [new(key, GraphOf(nodes), "a node for each file or client")]
+            : [new(key, GraphOf(NodesOfOneTable(given, loss)), "the rows are split over these nodes")];
     }
 
     private static Default[] Clients(Givens given, string? loss) =>
@@ -88,7 +99,9 @@ internal static class MethodDefaults
         : given.Files is { PerNode: true } files ? files.Files.Count
         : given.Facts?.Clients;
 
-    /// <summary>Each node needs a row, also after some were held out or dropped. Cox's model and clusters keep many rows together.</summary>
+    /// <summary>
+    /// Each node needs a row, also after some were held out or dropped. Cox's model and clusters keep many rows together.
+    /// </summary>
     private static int NodesOfOneTable(Givens given, string? loss) =>
         loss == "cox" || given.Has("method.cluster") || given.Facts is { Rows: < 10 * UsualNodes } ? 2 : UsualNodes;
 }

@@ -4,7 +4,9 @@ using MathNet.Numerics.Statistics;
 
 namespace Gossip.Runs.Resolving;
 
-/// <summary>The defaults of the section <c>problem</c>, for predictions and for estimates. The set-up chooses l2, and leaves ids out.</summary>
+/// <summary>
+/// The defaults of the section <c>problem</c>, for predictions and for estimates. The set-up chooses l2, and leaves ids out.
+/// </summary>
 internal static class ProblemDefaults
 {
     private const string Dates = "problem.dates";
@@ -33,6 +35,8 @@ internal static class ProblemDefaults
             return [];
         if (ByKeys(given) is var (implied, cause))
             return [new(key, implied, $"follows from {cause}")];
+        if (given.IsPrivate)
+            throw InputException.At(given.PlaceOf(key), "nothing", "a loss, such as logistic: the rows of a private run choose nothing");
         if (given.Facts is { HasDaysAsTarget: true })
             given.OfColumns = Array.FindAll(given.OfColumns, each => each.Key != Dates);
         if (given.Facts is not { } facts)
@@ -65,7 +69,7 @@ internal static class ProblemDefaults
         bool passesOrigin = loss != "cox" && given.Word("problem.bias") == "false";
         if (loss != "cox" && !passesOrigin && !given.Has("problem.perturbation"))
             yield return new("problem.free-intercept", "true", "leaves it out of l2, so that the target's zero does not matter");
-        if (!passesOrigin && !given.IsPrivate && !given.Has("problem.scale") && !given.IsSparse)
+        if (!passesOrigin && !given.IsPrivate && !given.Has("problem.scale") && !given.IsSparse && !MeasuresItself(given))
             yield return new("problem.standardise", "true", "gives each column of numbers the mean 0 and the deviation 1");
         if (loss == "huber" && !given.Has($"{given.Section}.delta") && given.Facts is { Targets: [_, ..] targets })
             yield return new($"{given.Section}.delta", Rounded(SpreadOf(targets)), "the median distance of the targets from their median");
@@ -73,6 +77,11 @@ internal static class ProblemDefaults
 
     /// <summary>A size with four digits.</summary>
     public static string Rounded(double size) => size.ToString("0.0##e+0", CultureInfo.InvariantCulture);
+
+    /// <summary>A single learner measures numbers as they come, and cuts wild ones. These would ruin a mean over all rows.</summary>
+    private static bool MeasuresItself(Givens given) =>
+        given is { IsStream: true, Method: null or "sea-omd" }
+        && !((string[])["graph", "method.domain", "method.map", "method.step-size", "problem.stream.feature-rotation"]).Any(given.Has);
 
     private static (string Loss, string Cause)? ByKeys(Givens given) =>
         given.Word("problem.formula")?.TrimStart() switch

@@ -5,6 +5,7 @@ using Gossip.Objectives.Losses;
 using Gossip.Objectives.Problems;
 using Gossip.Runs.Config;
 using Gossip.Runs.Config.Yaml;
+using Gossip.Runs.Stored;
 
 namespace Gossip.Runs.Resolving;
 
@@ -18,11 +19,13 @@ internal static class Purpose
         : KeyOfEstimates(file) is { } key ? new(Purposes.Key, Purposes.Estimates, $"{key} asks for R's model, with tests and intervals")
         : new(Purposes.Key, Purposes.Predictions, "a model for new rows; estimates gives R's coefficients and tests");
 
-    /// <summary>The change that gives a file the purpose of its stored run; null where it has that anyway. Earlier releases had only one.</summary>
+    /// <summary>The change that gives a file the purpose of its stored run; null where it has that anyway.</summary>
     public static Change? OfStoredRun(Document file)
     {
-        string? stored = file.Stored.Edition is null ? file.Kept.GetValueOrDefault(Purposes.Key) : Purposes.Paper;
-        return stored is null || file.Has(Purposes.Key) || stored == Of(file).Value ? null : new(Purposes.Key, stored, Document.StoredPlace);
+        string? stored = StoredDefaults.PurposeOf(file);
+        return stored is null || file.Has(Purposes.Key) || stored == Of(file).Value
+            ? null
+            : new(Purposes.Key, stored, Document.StoredPlace);
     }
 
     /// <summary>Whether a loss is one of rows and linear predictions.</summary>
@@ -50,7 +53,8 @@ internal static class Purpose
 
     private static string? KeyOfEstimates(Document file)
     {
-        bool hasL2 = file.ChoiceAt("problem.l2") is { } l2 && !(double.TryParse(l2, CultureInfo.InvariantCulture, out double weight) && weight == 0);
+        bool hasL2 =
+            file.ChoiceAt("problem.l2") is { } l2 && !(double.TryParse(l2, CultureInfo.InvariantCulture, out double weight) && weight == 0);
         bool isPlainNewton = file.ChoiceAt("method.name") is { } name && MethodNames.Usual(name) == "newton" && !hasL2;
         return file.ChoiceAt("problem.formula") is not null ? "a formula"
             : file.Has("models") ? "models"

@@ -22,9 +22,9 @@ internal static class Resolver
     {
         Default purpose = Purpose.Of(file);
         Givens given = new(file, path, purpose);
-        if (purpose.Value == Purposes.Paper || file.Root.IsList("method"))
+        if (purpose.Value == Purposes.Paper || given.IsList("method"))
         {
-            bool isStream = given.IsStream && !file.Root.IsList("method");
+            bool isStream = given.IsStream && !given.IsList("method");
             Default[] learner = isStream ? given.Open([MethodDefaults.Learner]) : [];
             return read(learner is [] && given.Has(Purposes.Key) ? file : given.With(learner));
         }

@@ -57,7 +57,7 @@ internal static class RunDefaults
     private static IEnumerable<Default> OfServer(Givens given, Experiment draft)
     {
         // A private run may tell no counts of rows.
-        if (!given.IsPrivate)
+        if (!given.IsPrivate && draft.Profile.Aggregator is not { TakesWeights: false })
             yield return s_weights;
         if (draft.Method is not AsyncFedAvg || given.IsNetwork)
             yield break;
@@ -71,6 +71,8 @@ internal static class RunDefaults
     {
         if (!given.IsPrivate && !given.Has("problem.perturbation") && !draft.Profile.Is(Methods.Traits.Averages))
             yield return s_weights;
+        if ((given.Has("nodes.speed") || given.Has("links")) && !given.Has("links.timing") && !draft.Profile.IsInRounds)
+            yield return new("nodes.timed-gradients", "true", "gradients take time, as they do in rounds");
         if (draft.Method is not Dadao dadao)
             yield break;
         bool isFalling = dadao.FallingMu == true;
@@ -85,7 +87,11 @@ internal static class RunDefaults
         if (given.Has("stop"))
             yield break;
         // The rounding floor of float32 is higher.
-        yield return new("stop.excess-loss", draft.Problem.IsSingle ? "1.0e-6" : "1.0e-9", "the share of the first excess loss that is left");
+        yield return new(
+            "stop.excess-loss",
+            draft.Problem.IsSingle ? "1.0e-6" : "1.0e-9",
+            "the share of the first excess loss that is left"
+        );
         yield return new("stop.at-once", "true", Why: null);
         if (AdaptiveRules.WouldHeedSeparation(draft))
             yield return new("start.far-levels", "true", "in case a level separates the classes");
@@ -128,7 +134,11 @@ internal static class RunDefaults
             yield break;
         int nodes = Families.InCluster.NodeCount.Of(draft) ?? given.Files!.Files.Count;
         bool isCheap = FullWhitening.IsCheap(facts.Rows, facts.Width, facts.Entries, nodes);
-        yield return new("problem.decorrelate", Core.Key.Text(isCheap), "true takes costlier steps, and far fewer if columns are correlated");
+        yield return new(
+            "problem.decorrelate",
+            Core.Key.Text(isCheap),
+            "true takes costlier steps, and far fewer if columns are correlated"
+        );
     }
 
     /// <summary>

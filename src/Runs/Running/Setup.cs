@@ -142,7 +142,9 @@ internal abstract class Setup : IDisposable
         ReadCache? surveyed = options?.Parsed is null ? experiment.Source?.Survey.TakeParsed() : null;
         options = surveyed is null ? options : (options ?? new()) with { Parsed = surveyed };
         experiment = AutoDevice.Before(experiment, options);
-        Setup setup = experiment.Problem.Network is null ? AsGiven(AutoDevice.ForProcesses(experiment), options) : Tuning.Of(experiment, options ?? new(), AsGiven);
+        Setup setup = Tuning.IsNeeded(experiment)
+            ? Tuning.Of(experiment, options ?? new(), AsGiven)
+            : AsGiven(AutoDevice.ForProcesses(experiment), options);
         setup.Experiment = AutoDevice.After(setup.Experiment);
         surveyed?.Clear();
         experiment.Source?.Derived.Add(setup.Features);

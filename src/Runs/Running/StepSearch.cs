@@ -32,7 +32,7 @@ internal sealed class StepSearch
         Problem all = setup.Data!;
         int[] heard = [.. Enumerable.Range(0, all.Nodes).Except(unheard ?? [])];
         _problem = heard.Length == 0 || heard.Length == all.Nodes ? all : new([.. heard.Select(node => all.Objectives[node])]);
-        _sample = NetworkModels.Pool(_problem, Rows);
+        _sample = setup.Experiment.Problem.Network is null ? null : NetworkModels.Pool(_problem, Rows);
         Start = new double[Padding.Of(_problem.Dimension)];
         using Runnable begun = setup.Begin();
         begun.Model.CopyTo(Start, 0);
@@ -102,5 +102,5 @@ internal sealed class StepSearch
         return halvings is > 0 and < 100 ? Math.ScaleB(0.1, -(int)halvings) : 0.1;
     }
 
-    private double LossOf(double[] x) => _sample?.Value(x) ?? _problem.Value(x);
+    private double LossOf(double[] x) => _sample?.Value(x) ?? _problem.Value([.. x, .. new double[Start.Length - x.Length]]);
 }

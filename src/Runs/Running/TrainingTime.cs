@@ -37,7 +37,7 @@ internal static class TrainingTime
     /// <param name="make">Sets an experiment up.</param>
     public static Experiment Chosen(Experiment experiment, Problem? read, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
-        bool isOpen = experiment.Problem.Purpose == Purposes.Predictions && experiment.Source.IsDefault(TimeKey);
+        bool isOpen = experiment.Problem is { Purpose: Purposes.Predictions, Network: not null } && experiment.Source.IsDefault(TimeKey);
         // A launcher opens no GPU.
         if (!isOpen || (experiment.Trials is not null && DeviceChoice.Of(experiment) != DeviceChoice.Cpu))
             return experiment;

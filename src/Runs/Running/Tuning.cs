@@ -13,6 +13,11 @@ namespace Gossip.Runs.Running;
 /// <summary>Fills in what a network's experiment leaves open and only its data can tell: the number of nodes, the scale of features, and the step size.</summary>
 internal static class Tuning
 {
+    /// <summary>Whether it has a network, or a server with Poisson's loss, whose curvature has no bound either.</summary>
+    public static bool IsNeeded(Experiment experiment) =>
+        experiment.Problem.Network is not null
+        || experiment is { Problem.OfRows: Objectives.Losses.Poisson, Profile.Local.Rate: null, Privacy: null };
+
     /// <summary>The setup that <paramref name="make"/> makes of the completed experiment.</summary>
     public static Setup Of(Experiment experiment, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
@@ -88,7 +93,9 @@ internal static class Tuning
     };
 
     /// <summary>A module of the user's may expect features as they are.</summary>
-    private static bool IsUnscaled(Experiment experiment) => experiment.Problem.Network!.Model is not null && !((string[])["scale", "standardise", "means", "deviations"]).Any(key => experiment.Source.IsGiven($"problem.{key}"));
+    private static bool IsUnscaled(Experiment experiment) =>
+        experiment.Problem.Network?.Model is not null
+        && !((string[])["scale", "standardise", "means", "deviations"]).Any(key => experiment.Source.IsGiven($"problem.{key}"));
 
     private static IReadOnlyList<Table> Tables(Experiment experiment, SetupOptions options)
     {

@@ -1,4 +1,5 @@
 using Gossip.Experiments;
+using Gossip.Runs.Config;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Support;
 
@@ -70,6 +71,12 @@ internal static class StoredDefaults
             .Where(each => each.Key != "clients.weights" || experiment is not { Profile.IsFit: true, Problem.Program: null })
             .Concat(StoredEncodings.Of(experiment))
             .ToDictionary(each => each.Key, each => each.Key == "privacy.generator" && experiment.Runtime.IsReal ? "system" : each.Value);
+
+    /// <summary>
+    /// The purpose that is stored for a document; null for none. It decides all other defaults, so it is known before them.
+    /// </summary>
+    public static string? PurposeOf(Document document) =>
+        document.Kept.GetValueOrDefault(Purposes.Key) ?? (document.Stored.Edition is null ? null : Purposes.Paper);
 
     /// <summary>All stored defaults of a document, with these if an earlier release has stored it.</summary>
     public static Dictionary<string, string> Of(Document document, Experiment experiment)

@@ -44,7 +44,7 @@ internal sealed class NetworkDefaults(Document file)
     private IEnumerable<(string Key, object Value)> OfNamed(string? method)
     {
         if (method is null || Purpose.Of(file).Value == Purposes.Paper) yield break;
-        bool hasServer = MethodDefaults.IsServer(MethodNames.Usual(method));
+        bool hasServer = MethodDefaults.Is<Methods.Federated.ServerOptions>(MethodNames.Usual(method));
         if (!hasServer) yield return ("graph", "complete:8");
         if (!Has("problem.batch")) yield return (hasServer ? "method.local.batch" : "problem.batch", Batch);
     }

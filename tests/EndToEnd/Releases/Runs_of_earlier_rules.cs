@@ -50,8 +50,9 @@ public sealed class Runs_of_earlier_rules : IDisposable
         Number("time-stamp/out/summary.json", "r2").ShouldBeLessThan(0.1);
 
         Directory.Delete(_shell["time-stamp/out"], recursive: true);
-        Said(_shell.Gossip(job)).ShouldMatch("the column 'dose' holds the run back.*problem.whiten: true");
-        Said(_shell.Gossip([.. job, "--set", "problem.whiten=true"])).ShouldContain("reached stop.excess-loss");
+        Said(_shell.Gossip([.. job, "--set", "purpose=paper"])).ShouldMatch("the column 'dose' holds the run back.*problem.whiten: true");
+        Directory.Delete(_shell["time-stamp/out"], recursive: true);
+        Said(_shell.Gossip(job)).ShouldContain("reached stop.excess-loss");
         Number("time-stamp/out/summary.json", "r2").ShouldBeGreaterThan(0.99);
     }
 
@@ -159,7 +160,7 @@ public sealed class Runs_of_earlier_rules : IDisposable
     {
         _shell.Read("clinics/sites.yaml").ShouldContain("loss: least-squares");
 
-        Succeeds("new", "clinics/sites", "--out", "clinics/again.yaml").ShouldContain("gets the loss logistic");
+        Succeeds("new", "clinics/sites", "--out", "clinics/again.yaml").ShouldContain("loss: logistic");
         Succeeds("run", "clinics/again.yaml", "--out", "out");
 
         JsonNode.Parse(_shell.Read("out/model.json"))!["loss"]!.ToString().ShouldBe("logistic");
@@ -252,7 +253,7 @@ public sealed class Runs_of_earlier_rules : IDisposable
         File.Delete(_shell["codes/absences/cells/000003.json"]);
 
         Succeeds("sweep", "codes/sweep.yaml", "--out", "codes/absences").ShouldContain("all cells run again");
-        Succeeds("sweep", "codes/sweep.yaml", "--out", "fresh", "--fresh");
+        Succeeds("sweep", "codes/sweep.yaml", "--out", "fresh", "--fresh", "--set", "purpose=paper");
 
         Times("codes/absences").ShouldBe(Times("fresh"));
 

@@ -49,16 +49,16 @@ public abstract class StoredRelease : IDisposable
     }
 
     /// <summary>The numbers of a user's own file may change with a rule or a default.</summary>
-    protected void OwnFileShouldGiveAModel(string run)
+    protected void OwnFileShouldGiveAModel(string run, params string[] options)
     {
-        Succeeds("run", $"files/{run}.yaml", "--out", "again");
+        Succeeds(["run", $"files/{run}.yaml", "--out", "again", .. options]);
         Copy.Read("again/model.json").ShouldNotBeEmpty();
     }
 
-    /// <summary>A file of <c>gossip new</c> may take another way, but must end near its stored model.</summary>
+    /// <summary>With its upgrade step, a file of <c>gossip new</c> may take another way, but must end near its stored model.</summary>
     protected void OwnFileShouldGiveTheStoredModel(string run)
     {
-        OwnFileShouldGiveAModel(run);
+        OwnFileShouldGiveAModel(run, "--set", "purpose=paper");
         StoredNumbers.FileShouldStay(Copy[$"stored/{run}/model.json"], Copy["again/model.json"], 1e-2, 1e-5);
     }
 

@@ -95,7 +95,8 @@ def agree(seed):
         X, new = frame[:ROWS], frame[ROWS:]
         os.mkdir(kind)
         os.chdir(kind)
-        model = gossip.fit(X, y[:ROWS])
+        keys = {"problem.loss": "softmax"} if kind == "whole" else {}
+        model = gossip.fit(X, y[:ROWS], keys)
         assert os.listdir() == [], kind
         found = model.predict(new)
         assert model.score(new, y[ROWS:]) > (0.98 if labels is None else 0.75), (kind, model.score(new, y[ROWS:]))
@@ -104,8 +105,7 @@ def agree(seed):
         # In a file, only a category says that NA is a label.
         X.assign(y=y[:ROWS].astype("category") if kind == "texts" else y[:ROWS]).to_parquet("rows.parquet")
         new.to_parquet("new.parquet")
-        command("new", "rows.parquet", "--purpose=predictions", "--set=problem.test=null")
-        command("run", "rows.yaml", "--out=run")
+        command("run", "rows.parquet", "--out=run", *(f"--set={key}={value}" for key, value in keys.items()))
         command("score", "run", "new.parquet", "--out=scores.csv")
         written = pd.read_csv("scores.csv", dtype=str, keep_default_na=False)
         if labels is None:
@@ -238,7 +238,8 @@ def mistakes():
     frame = pd.DataFrame({"id": range(200), "a": random.normal(size=200), "shop": pd.Categorical(random.integers(0, 3, 200))})
     y = 2 * frame.a + np.array([0, 9, -6])[frame.shop]
     model, said = warned(gossip.fit, frame, y.where(frame.id > 0))
-    assert "the column id is dropped" in said and "1 of 200 rows are not used" in said and "/" not in said, said
+    assert "1 of 200 rows are not used" in said and "/" not in said, said
+    assert np.allclose(model.predict(frame.drop(columns="id")), model.predict(frame))
     assert model.score(frame, y) > 0.999
     tagged = frame.assign(tags=[[f"t{k}"] * (k % 3) for k in range(200)])
     assert np.allclose(gossip.fit(tagged, y, {"problem.drop": ["tags"]}).predict(tagged), y, atol=0.1)

@@ -33,7 +33,7 @@ def network():
 
 
 # In training mode, an answer still depends only on x and the draw. The saved file loads strictly, and has the measured loss.
-model = gossip.from_torch(network(), loss, data.DataLoader(rows, 10), training=True)(0)
+model = gossip.from_torch(network(), loss, data.DataLoader(rows, 10))(0)
 x = {name: value.astype("float32") for name, value in model.start().items()}
 first, _, again = (model.gradient(x, draw)["0.weight"].copy() for draw in (1, 2, 1))
 assert (first == again).all()

@@ -3,7 +3,7 @@
 Usage: new_rows.py draw SEED | check pandas|sklearn RUN...
 
 A run's name is KIND_METHOD, and RUN.csv has its predictions. The reference is scikit-learn's pipeline of an imputer, indicators, a scaler
-and a linear model with C = 1. Beside pandas, numpy computes the same pipeline.
+of the numbers, and a linear model with C = 1. Beside pandas, numpy computes the same pipeline.
 """
 
 import csv
@@ -62,18 +62,20 @@ def features(table: dict[str, list[Any]], training: dict[str, list[Any]]) -> Any
 
 
 def by_sklearn(x: Any, y: Any, new: Any) -> Any:
-    from sklearn import impute, linear_model, pipeline, preprocessing
+    from sklearn import compose, impute, linear_model, pipeline, preprocessing
 
     is_number = y.dtype.kind == "f"
     last = linear_model.Ridge(0.5) if is_number else linear_model.LogisticRegression(tol=1e-10, max_iter=1000)
-    model = pipeline.make_pipeline(impute.SimpleImputer(), preprocessing.StandardScaler(), last).fit(x, y)
+    scaler = compose.make_column_transformer((preprocessing.StandardScaler(), slice(len(NUMBERS))), remainder="passthrough")
+    model = pipeline.make_pipeline(impute.SimpleImputer(), scaler, last).fit(x, y)
     return model.predict(new) if is_number else model.predict_proba(new)
 
 
 def by_numpy(x: Any, y: Any, new: Any) -> Any:
     means = np.nanmean(x, 0)
     x, new = (np.nan_to_num(rows - means) for rows in (x, new))
-    x, new = (np.column_stack([rows / x.std(0), np.ones(len(rows))]) for rows in (x, new))
+    scales = np.where(np.arange(len(means)) < len(NUMBERS), x.std(0), 1)
+    x, new = (np.column_stack([rows / scales, np.ones(len(rows))]) for rows in (x, new))
     penalty = np.diag([1.0] * len(means) + [0.0])
     if y.dtype.kind == "f":
         return new @ np.linalg.solve(x.T @ x + penalty / 2, x.T @ y)

@@ -8,7 +8,7 @@ internal sealed class Draft(Dice dice)
     public Dice Dice { get; } = dice;
 
     /// <summary>The experiment file; JSON is YAML.</summary>
-    public JsonObject Text { get; } = new() { ["seed"] = dice.Between(0, 999) };
+    public JsonObject Text { get; } = new() { ["purpose"] = "paper", ["seed"] = dice.Between(0, 999) };
 
     public Dictionary<string, string> Files { get; } = [];
 

@@ -28,13 +28,13 @@ internal sealed class Commands : IDisposable
 
     public static RunsOn[] Places => [RunsOn.OneProcess, RunsOn.VirtualCluster, RunsOn.RealCluster, RunsOn.Sites, RunsOn.Pool];
 
-    public static string TextOf(Example example) => $"{{ {Plain[example.Family]} }}";
+    public static string TextOf(Example example) => $"{{ purpose: paper, {Plain[example.Family]} }}";
 
     /// <summary>The message of <c>gossip run</c>, <c>gossip cluster</c> or <c>gossip invite</c>, whichever serves the place; null if it accepts.</summary>
     public string? Refusal(Example example, RunsOn place) =>
         Refusal(() =>
         {
-            Paper.Write(_temp["run.yaml"], TextOf(example));
+            File.WriteAllText(_temp["run.yaml"], TextOf(example));
             if (place == RunsOn.Pool)
                 new GossipNode(Read(example, place), new() { AnyNodes = true }).Dispose();
             if (place == RunsOn.Sites)
@@ -60,7 +60,7 @@ internal sealed class Commands : IDisposable
         });
 
     public Experiment Read(Example example, RunsOn place) =>
-        Experiment.Parse(Paper.Of(TextOf(example)), _temp["run.yaml"], ChangesOf(example, place));
+        Experiment.Parse(TextOf(example), _temp["run.yaml"], ChangesOf(example, place));
 
     /// <summary>What a rule says of an example, whatever other rules say.</summary>
     public Objection? Ask(Rule rule, Example example, RunsOn place) => rule.Ask(Bound(example, place));

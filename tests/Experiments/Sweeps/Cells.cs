@@ -25,7 +25,8 @@ public sealed class Cells : IDisposable
         string text = SomeSweep.Experiment;
         foreach ((int row, string[] sets) in new (int, string[])[] { (1, ["seed=2"]), (6, ["graph=star:16", "method={name: adom-plus, multi-consensus: true}"]) })
         {
-            RunResult alone = Runner.Run(Experiment.Parse(Paper.Of(text), "alone.yaml", sets), new() { Predicts = false, Folder = _folder[$"alone-{row}"] });
+            RunResult alone = Runner.Run(Experiment.Parse(Paper.Of(text), "alone.yaml", sets),
+                new() { Predicts = false, Folder = _folder[$"alone-{row}"] });
             (rows[row]["digest"], rows[row]["stop_reason"]).ShouldBe((alone.Summary.Digest, "error"));
             Measures.Row first = alone.Points.First(p => p["relative_squared_distance"] <= 1e-2);
             rows[row]["exchanges_to_target"].ShouldBe($"{first.Count("exchanges")}");

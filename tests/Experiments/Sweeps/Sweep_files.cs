@@ -68,7 +68,8 @@ public sealed class Sweep_files : IDisposable
     public void Take_an_experiment_of_its_own_file_with_the_paths_of_that()
     {
         Directory.CreateDirectory(_folder["inner"]);
-        Paper.Write(_folder["inner/base.yaml"], $"folder: {Path.GetDirectoryName(Repository.Data("linear_n16_s0"))}\nproblem: {{ data: linear_n16_s0 }}\ngraph: ring:16\n");
+        Paper.Write(_folder["inner/base.yaml"],
+            $"folder: {Path.GetDirectoryName(Repository.Data("linear_n16_s0"))}\nproblem: {{ data: linear_n16_s0 }}\ngraph: ring:16\n");
         Paper.Write(_folder["sweep.yaml"], "experiment: inner/base.yaml\nsweep: { method: [dadao, extra] }\nseeds: 2\n");
         Sweep sweep = Sweep.Read(_folder["sweep.yaml"], ["stop.error=0.5"]);
         (sweep.Name, sweep.Cells).ShouldBe(("sweep", 4));

@@ -95,7 +95,11 @@ public sealed class Networks_on_a_device : OnTheStandIn
     [InlineData("actors")]
     public void Copy_nothing_for_the_end_of_a_slice_unless_somebody_looks(string runtime)
     {
-        Experiment experiment = Experiment.Parse(Paper.Of(OnGraph), Lab["experiment.yaml"], ["problem.device=cuda:0", $"runtime={runtime}"]);
+        Experiment experiment = Experiment.Parse(
+            Paper.Of(OnGraph),
+            Lab["experiment.yaml"],
+            ["problem.device=cuda:0", $"runtime={runtime}"]
+        );
         using Setup setup = Setup.Of(experiment, new() { Predicts = false });
         // The first run also uploads the rows.
         (string digest, long often) = Sliced(80, isSeen: true);
@@ -179,7 +183,9 @@ public sealed class Networks_on_a_device : OnTheStandIn
     [InlineData(AsPeers, "actors")]
     public void Tell_of_a_full_device_in_one_line(string yaml, string runtime)
     {
-        using Setup setup = Setup.Of(Experiment.Parse(Paper.Of(yaml), Lab["experiment.yaml"], ["problem.device=cuda:0", $"runtime={runtime}"]));
+        using Setup setup = Setup.Of(
+            Experiment.Parse(Paper.Of(yaml), Lab["experiment.yaml"], ["problem.device=cuda:0", $"runtime={runtime}"])
+        );
         using Runnable run = setup.Begin();
         StandIn.Counters.Capacity = 0;
         Should

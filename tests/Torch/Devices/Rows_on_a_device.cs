@@ -195,14 +195,16 @@ public sealed class Rows_on_a_device : OnTheStandIn
     {
         const int Width = 8;
         Experiment experiment = Experiment.Parse(
-            Paper.Of("""
-            problem: { loss: torch, data: given, module: given, returns: loss, batch: full, scale: 1 }
-            graph: complete:2
-            method: { name: ad-psgd, step-size: 0.1 }
-            edge-rates: { local-steps: 8 }
-            stop: { gradients: 600 }
-            record: { every: 100 }
-            """),
+            Paper.Of(
+                """
+                problem: { loss: torch, data: given, module: given, returns: loss, batch: full, scale: 1 }
+                graph: complete:2
+                method: { name: ad-psgd, step-size: 0.1 }
+                edge-rates: { local-steps: 8 }
+                stop: { gradients: 600 }
+                record: { every: 100 }
+                """
+            ),
             Lab["experiment.yaml"]
         );
         double[][][] features = [.. ((ulong[])[1, 2]).Select(seed => Made.Point(40 * Width, 1, seed).Chunk(Width).ToArray())];
@@ -288,7 +290,8 @@ public sealed class Rows_on_a_device : OnTheStandIn
         });
 
     private GossipSetup SetupOf(string yaml, params string[] changes) =>
-        (GossipSetup)Setup.Of(Experiment.Parse(Paper.Of(yaml), Lab["experiment.yaml"], ["stop.time=30", .. changes]), new() { Predicts = false });
+        (GossipSetup)
+            Setup.Of(Experiment.Parse(Paper.Of(yaml), Lab["experiment.yaml"], ["stop.time=30", .. changes]), new() { Predicts = false });
 
     private LiveRehearsal Rehearse(string yaml, params string[] changes)
     {

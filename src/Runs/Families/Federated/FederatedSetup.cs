@@ -333,7 +333,7 @@ internal sealed class FederatedSetup : Setup
     {
         foreach (string note in Whitenings.Notes(Experiment)) yield return note;
         foreach (string note in _isWhole && KnowsOptimum ? Problems.OptimumNotes(Problem) : []) yield return note;
-        if (_isWhole && Experiment.Stop.Error is not null && !KnowsOptimum)
+        if (_isWhole && Experiment.Stop.Error is not null && !KnowsOptimum && Experiment.Source.Root.Has("stop"))
             yield return "the optimum is not computed (record.optimum): stop.error has no effect";
         if (Federation.Method.Local is { Steps: 1, KeepsState: false, Optimizer: { IsNormalised: true } optimizer })
             yield return $"{Catalogue.NameOf(optimizer)} restarts in every local round, and its first step uses only gradient signs; set {(Federation.Method.KeepsLatestModels ? "" : "local.state: keep, or ")}more local.steps";
