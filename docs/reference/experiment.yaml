@@ -1,6 +1,6 @@
 # Every key of an experiment file, with its default. A key that is null here has no value unless you give one.
 # Only `problem.data` (or `problem.command`) is required.
-# The defaults are those of `purpose: paper`; docs/reference/defaults.md has those of the other purposes.
+# The values are those of a table on a graph. Comments give the defaults of `purpose: paper`; see docs/reference/defaults.md.
 # Unknown keys are errors. `--set key.path=value` overrides a key from the command line.
 # A section with a short form may be one word: `method: dadao` is `method: { name: dadao }`.
 # `gossip list --keys` wrote this file.

@@ -91,8 +91,9 @@ public sealed class A_pool_of_peers : IDisposable
     public A_pool_of_peers()
     {
         Directory.CreateSymbolicLink(Directory.CreateDirectory(_lab["examples"]).FullName + "/data", Repository.PathOf("examples/data"));
+        Directory.CreateDirectory(_lab["examples/pool"]);
         foreach (string file in Directory.GetFiles(Repository.PathOf("examples/pool")).Where(file => !file.EndsWith(".pt")))
-            _lab.Write($"examples/pool/{Path.GetFileName(file)}", File.ReadAllText(file));
+            File.Copy(file, _lab[$"examples/pool/{Path.GetFileName(file)}"]);
     }
 
     public void Dispose()

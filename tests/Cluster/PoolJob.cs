@@ -148,7 +148,12 @@ internal sealed class PoolJob
     public double FractionLeft(Process process) => FractionLeft(process.Coefficients);
 
     private string TextOf(string data, string network, string method) =>
-        new FirstExperiment(data, "y", network, 20_000) { Method = method, Purpose = "predictions" }.Text(_path, new());
+        new FirstExperiment(data, "y", network, 20_000)
+        {
+            Method = method,
+            Purpose = "predictions",
+            Changes = method == "async-fedavg" ? ["clients.round-times=F50"] : [],
+        }.Text(_path, new());
 
     private void Start(int host, string[] changes, Func<GossipNodeOptions, GossipNodeOptions> change, bool hasName)
     {

@@ -119,7 +119,8 @@ public sealed class Gossip_and_Python : IDisposable
             frame = pandas.DataFrame({"label": [1.0, 2, 3, 4], "kind": ["p", "q", "q", "p"]})
             price = pandas.Series([3.0, 4, 6, 9], name="price")
             graph = networkx.Graph([("north", "south", {"cost": 3})])
-            run = gossip.run({"problem": {"loss": "least-squares", "data": (frame, price)}, "method": "fedavg", "clients": 1, "stop": {"error": 1e-14, "rounds": 9000}})
+            keys = {"purpose": "paper", "method": "fedavg", "clients": 1, "stop": {"error": 1e-14, "rounds": 9000}}
+            run = gossip.run({"problem": {"loss": "least-squares", "data": (frame, price)}, **keys})
             found = run.model["outputs"][0]["coefficients"]
             assert run.model["targets"] == ["price"] and list(found) == ["label", "kind=p", "kind=q"], run.model
             assert np.allclose(list(found.values()), [2, 1, 0], atol=1e-4), found
@@ -266,7 +267,8 @@ public sealed class Gossip_and_Python : IDisposable
         const string Script = """
             import gossip, numpy as np
             rows = np.random.default_rng(1).normal(size=(200, 3))
-            run = gossip.run({"problem": {"loss": "least-squares", "data": (rows, rows @ [1, 2, 3])}, "graph": np.ones((4, 4)), "stop": {"error": 1e-20}})
+            keys = {"purpose": "paper", "graph": np.ones((4, 4)), "stop": {"error": 1e-20}}
+            run = gossip.run({"problem": {"loss": "least-squares", "data": (rows, rows @ [1, 2, 3])}, **keys})
             assert run.nodes == 4 and run.edges == 6 and run.metrics["relative_squared_distance"][-1] <= 1e-20, run
             assert np.allclose(list(run.model.outputs[0].coefficients.values()), [1, 2, 3], atol=1e-8), run.model
             try:

@@ -54,6 +54,28 @@ public sealed class The_guards_of_a_site : IDisposable
         ShouldRefuse("ids in column 'x': most of its 20 levels");
     }
 
+    [Theory, InlineData(1), InlineData(2), InlineData(3)]
+    public void Pass_for_predictions_with_levels_that_are_rare_in_a_class_or_nearly_the_same(int seed)
+    {
+        Random random = new(seed);
+        Invite("purpose=predictions", "method=lbfgs");
+        File.WriteAllLines(_shell["own.csv"], ["age,work,job,y", .. Enumerable.Range(0, 600).Select(Draw)]);
+
+        string told = DryRun().Out;
+
+        told.ShouldContain("idle");
+        told.ShouldNotContain("jobless");
+        told.ShouldNotContain("sailor");
+
+        string Draw(int row) =>
+            $"{random.Next(20, 70)},"
+            + (row < 40 ? "idle," : row < 60 ? "sailor," : $"w{Skewed()},")
+            + (row < 41 ? "jobless," : $"j{Skewed()},")
+            + (row is >= 40 and < 60 ? row == 50 : row % 4 == 0);
+
+        int Skewed() => (int)(-1.5 * Math.Log(1 - random.NextDouble()));
+    }
+
     [Fact]
     public void Show_that_a_recorded_least_accuracy_is_not_masked()
     {

@@ -17,8 +17,8 @@ public sealed class The_reference_file
     [Fact]
     public void Has_the_defaults_as_its_values()
     {
-        Experiment reference = Experiment.Parse(Text, "reference.yaml", ["purpose=paper"]);
-        Experiment bare = Experiment.Parse(Paper.Of("problem: { data: shards }\ngraph: ring:16"), "reference.yaml");
+        Experiment reference = Experiment.Parse(Text, "reference.yaml");
+        Experiment bare = Experiment.Parse("problem: { data: shards }\ngraph: ring:16", "reference.yaml");
         reference.Source.Values().ShouldBe(bare.Source.Values());
     }
 

@@ -16,28 +16,21 @@ internal static class RareTexts
     /// <param name="options">What the other nodes have told, and what may leave a site.</param>
     public static TextColumn Pooled(TextColumn column, IEnumerable<(RawData File, int Place)> training, ColumnOptions options)
     {
-        (Dictionary<string, long> here, long gaps) = Count(training);
-        IReadOnlyDictionary<string, long>? counts = options.All is { } all ? all.Columns.GetValueOrDefault(column.Name)?.Texts : here;
+        IReadOnlyDictionary<string, long>? counts = options.All is { } all
+            ? all.Columns.GetValueOrDefault(column.Name)?.Texts
+            : Count(training).ExceptBy(column.Hidden, text => text.Key).ToDictionary();
         // A node cannot know yet which of its texts the others have too.
         int least = options.IsPart ? options.LeastAtSite : LeastRowsAmong([.. counts?.Values ?? []]);
-        bool hidesGaps = gaps > 0 && gaps < options.LeastAtSite && column.KeepsGaps;
-        KeyValuePair<string, long> commonest = here.OrderBy(text => text.Key, StringComparer.Ordinal)
-            .Aggregate(default(KeyValuePair<string, long>), More);
         return column with
         {
             Texts = Array.FindAll(column.Texts, text => counts?.GetValueOrDefault(text) >= least),
-            GapIsText = options.All is { } told ? column.KeepsGaps && told.HasGaps(column.Name) : column.GapIsText && !hidesGaps,
-            Hidden = [.. here.Where(text => text.Value < options.LeastAtSite).Select(text => text.Key)],
-            HidesGaps = hidesGaps,
-            StandIn = commonest.Value >= options.LeastAtSite ? commonest.Key : null,
+            GapIsText = options.All is { } told ? column.KeepsGaps && told.HasGaps(column.Name) : column.GapIsText && !column.HidesGaps,
         };
-
-        static KeyValuePair<string, long> More(KeyValuePair<string, long> a, KeyValuePair<string, long> b) => b.Value > a.Value ? b : a;
     }
 
     /// <summary>Whether a column has many rows, and no text in two of them.</summary>
     public static bool AreNames(IEnumerable<(RawData File, int Place)> training) =>
-        Count(training).Texts is { Count: > TextColumn.Few } texts && texts.Values.All(rows => rows == 1);
+        Count(training) is { Count: > TextColumn.Few } texts && texts.Values.All(rows => rows == 1);
 
     /// <summary>The note on a column whose many texts are amounts with a unit, so that their sizes are lost.</summary>
     public static IEnumerable<string> NoteOnUnit(TextColumn column)
@@ -72,10 +65,9 @@ internal static class RareTexts
     private static int LeastRowsAmong(long[] counts) =>
         counts.Length <= ColumnOptions.MostTexts && 2L * counts.Count(rows => rows == 1) <= counts.Sum() ? 1 : 2;
 
-    private static (Dictionary<string, long> Texts, long Gaps) Count(IEnumerable<(RawData File, int Place)> training)
+    private static Dictionary<string, long> Count(IEnumerable<(RawData File, int Place)> training)
     {
         Dictionary<string, long> texts = [];
-        long gaps = 0;
         foreach ((RawData file, int place) in training)
         {
             string[] words = file.Words.GetValueOrDefault(place) ?? [];
@@ -84,10 +76,9 @@ internal static class RareTexts
             for (int at = place; at < cells.Length; at += file.Width)
                 if (!double.IsNaN(cells[at]))
                     rows[(int)cells[at]]++;
-            gaps += file.Rows - rows.Sum();
             foreach ((string word, long count) in words.Zip(rows))
                 texts[word] = texts.GetValueOrDefault(word) + count;
         }
-        return (texts, gaps);
+        return texts;
     }
 }

@@ -15,6 +15,7 @@ internal sealed class TableMaker
     private readonly ColumnRoles[] _roles;
     private readonly TextColumn?[] _features;
     private readonly TextColumn? _target, _client;
+    private readonly SiteLevels? _site;
     private readonly ColumnOptions _options;
     private readonly bool _isPlain;
 
@@ -44,6 +45,8 @@ internal sealed class TableMaker
         if (_isPlain) return;
         for (int k = 1; k < files.Count; k++)
             if (_roles[k].Features.Length != _features.Length) throw InputException.At(files[k].Source, $"{_roles[k].Features.Length} features", $"{_features.Length} as in {Path.GetFileName(files[0].Source)}");
+        if (options.LeastAtSite > 1)
+            _site = new(files[0], options.HasClasses && _roles[0].Targets is [var labels] ? labels : null, options.LeastAtSite);
         for (int p = 0; p < _features.Length; p++)
             _features[p] = TextsOf(files, p, notes);
         if (options.TextLimit != 0)
@@ -139,7 +142,7 @@ internal sealed class TableMaker
         if (_options.PoolsRareTexts && !hasNumbers)
         {
             notes.AddRange(RareTexts.NoteOnUnit(texts));
-            return RareTexts.Pooled(texts, training, _options);
+            return RareTexts.Pooled(_site?.Guarded(texts, places[0]) ?? texts, training, _options);
         }
         if (_options.IsPart)
             return texts;

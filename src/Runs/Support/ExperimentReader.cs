@@ -22,7 +22,11 @@ namespace Gossip.Runs.Support;
 internal static class ExperimentReader
 {
     /// <summary>The time by which a method must have reached its own goal, where the user gives none.</summary>
-    private const double LimitOfOwnGoal = 20_000;
+    public const double LimitOfOwnGoal = 20_000;
+
+    /// <summary>Whether the method has a goal that it can reach by itself.</summary>
+    public static bool HasOwnGoal(Experiment experiment) =>
+        experiment.Purpose != Purposes.Paper && (experiment.Profile.IsFit || experiment.Stop.Asks(Columns.ExcessLoss));
 
     /// <summary>The experiment of a document, as if it stood in the file <paramref name="path"/>.</summary>
     /// <exception cref="InputException">A key is wrong, or a rule is broken.</exception>
@@ -173,8 +177,7 @@ internal static class ExperimentReader
         bool isOpen = !isSure && stop is { Error: null, Time: null };
         double? error = stop.Error
             ?? (isOpen && goals is null && experiment.Privacy is null && !experiment.Profile.IsFit ? StopSettings.Default.Error : null);
-        bool hasOwnGoal = experiment.Purpose != Purposes.Paper && (experiment.Profile.IsFit || stop.Asks(Columns.ExcessLoss));
-        if (isOpen && hasOwnGoal)
+        if (isOpen && HasOwnGoal(experiment))
             return new(Error: null, LimitOfOwnGoal, Rounds: null, goals) { AtOnce = stop.AtOnce };
         double? time = stop.Time ?? (isOpen || (!isSure && goals is not null) ? StopSettings.Default.Time : null);
         return new(section.Fill("error", error), section.Fill("time", time), null, goals) { AtOnce = stop.AtOnce };

@@ -41,7 +41,8 @@ internal static class OpenKeys
         ["record.formats"] = _ => "csv",
         ["record.pictures"] = _ => "svg",
         // This limit stays open in the resolved file, since a run that reaches it has failed.
-        ["stop.time"] = e => e.Stop.Time is { } time ? Key.Text(time) : null,
+        ["stop.time"] = e =>
+            ExperimentReader.HasOwnGoal(e) && e.Stop.Time == ExperimentReader.LimitOfOwnGoal ? Key.Text(e.Stop.Time.Value) : null,
     };
 
     /// <summary>Such defaults that follow the runtime. No file keeps them, since its user may choose another runtime.</summary>
