@@ -71,7 +71,9 @@ public sealed class A_pool_on_rented_machines
     [Fact]
     public Task Leaves_its_folders_to_the_mended_file_after_a_mistake() => World.With(1, async world =>
         {
-            PoolJob job = new(world, nodes: 3, gradientSeconds: 0.02) { IsShared = true, Changes = ["problem.target=missing"] };
+            // With another purpose, reading the file would show the mistake, before a folder is touched.
+            string[] mistaken = ["problem.target=missing", "purpose=paper", "problem.loss=least-squares", "method.constants=auto"];
+            PoolJob job = new(world, nodes: 3, gradientSeconds: 0.02) { IsShared = true, Changes = mistaken };
             job.Start(0);
             (await job[0].Ends()).ShouldBe(2);
 

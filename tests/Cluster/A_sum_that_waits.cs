@@ -165,7 +165,7 @@ public sealed class A_sum_that_waits
     [Fact]
     public Task Ends_a_job_that_diverges() => World.With(1, async world =>
         {
-            string[] keys = [.. TableJob.Tuned, "problem.whiten=null", "method={ name: ad-psgd, memory: true, step-size: 1.0e9 }"];
+            string[] keys = [.. TableJob.Tuned, "problem.whiten=false", "method={ name: ad-psgd, memory: true, step-size: 1.0e9 }"];
             TableJob job = await Start(world, keys, Mishap.Freeze, spared: [0]);
 
             await job.Until(() => job.All[0].Code is not null || job.All[0].Said.Contains("diverged"));
@@ -180,7 +180,7 @@ public sealed class A_sum_that_waits
             [
                 .. TableJob.Tuned,
                 "problem.regulariser.l1=0.05",
-                "problem.whiten=null",
+                "problem.whiten=false",
                 "method={ name: ad-psgd, memory: true }",
             ];
             double[] quiet = [];

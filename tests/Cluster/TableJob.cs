@@ -16,9 +16,9 @@ internal sealed class TableJob(World world, DrawnRows rows, Process[] all, Exper
 
     public static string[] Tuned { get; } = ["method.constants=tuned", "stop={ gradient-norm: 1.0e-6, time: 20000 }"];
 
-    public static string[] Lbfgs { get; } = ["method={ name: lbfgs, tolerance: 1.0e-4 }", "stop=null", "problem.whiten=null"];
+    public static string[] Lbfgs { get; } = ["method={ name: lbfgs, tolerance: 1.0e-4 }", "stop=null", "problem.whiten=false"];
 
-    public static string[] Newton { get; } = ["method=newton", "stop=null", "problem.whiten=null"];
+    public static string[] Newton { get; } = ["method=newton", "stop=null", "problem.whiten=false"];
 
     public Process[] All => all;
 

@@ -69,7 +69,11 @@ public sealed class The_guards_of_a_site : IDisposable
 
         string Draw(int row) =>
             $"{random.Next(20, 70)},"
-            + (row < 40 ? "idle," : row < 60 ? "sailor," : $"w{Skewed()},")
+            + (
+                row < 40 ? "idle,"
+                : row < 60 ? "sailor,"
+                : $"w{Skewed()},"
+            )
             + (row < 41 ? "jobless," : $"j{Skewed()},")
             + (row is >= 40 and < 60 ? row == 50 : row % 4 == 0);
 

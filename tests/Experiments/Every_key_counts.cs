@@ -20,7 +20,7 @@ public sealed class Every_key_counts : IDisposable
     private static readonly string[] s_ofSomeTables =
     [
         "problem.missing", "problem.categories", "problem.dates", "problem.not-missing", "problem.encoding", "problem.reference",
-        "privacy.levels-from-rows", "purpose",
+        "privacy.levels-from-rows",
     ];
 
     /// <summary>A value of each key that is not its default; two where the first is that of some kind of run.</summary>
@@ -193,9 +193,10 @@ public sealed class Every_key_counts : IDisposable
     /// <summary>A picture takes longer than all other keys: one kind of each family draws it. The μ of the quadratics is too near L to fall in stages.
     /// In rounds, gradients always take time: the key is accepted there so that one file can compare all methods.
     /// For the same reason, all methods on a graph accept the correction for speeds, which has nothing to do among equal nodes.
-    /// A timeout only concerns the probes of a process, as the keys of <c>cluster</c> do.</summary>
+    /// A timeout only concerns the probes of a process, as the keys of <c>cluster</c> do.
+    /// The purpose only chooses other keys.</summary>
     private static bool IsTried(string kind, string key) => (kind, key) != ("quadratic", "method.falling-mu")
-        && key != "problem.timeout"
+        && key is not ("problem.timeout" or "purpose")
         && (key != "problem.whiten" || kind is "async-fedavg" or "latest models")
         && (key != "nodes.timed-gradients" || kind is not ("choco" or "adom-plus" or "gradient-tracking" or "cbo" or "fzoos" or "groups" or "dispatch" or "lies"))
         && (key != "nodes.speed-correction" || !s_kinds[kind].Contains("graph:") || s_kinds[kind].Contains("stream:"))

@@ -83,7 +83,8 @@ public sealed partial class One_table_gives_one_model : IDisposable
     public void Wherever_the_zero_of_the_target_lies_at_every_moment(string method, bool isFree)
     {
         bool learns = FirstExperiment.Find(method) is LearnerOptions;
-        string[] changes = [learns ? "stop.rounds=300" : "stop.time=20", .. isFree ? [] : (string[])["problem.free-intercept=false"]];
+        string[] centred = ["problem.free-intercept=false", "problem.standardise=true"];
+        string[] changes = [learns ? "stop.rounds=300" : "stop.time=20", .. isFree ? [] : centred];
         // Only fixed constants take the same steps. The next test has the adaptive ones.
         changes = method == "dadao" ? [.. s_tuned, .. changes] : changes;
         // Without a penalty, a text column would leave many optima.
@@ -308,7 +309,8 @@ public sealed partial class One_table_gives_one_model : IDisposable
         "method={ name: dgd, step-size: 0.02 }",
         "privacy={ noise: 0.01, clip: 100, generator: seed }",
         "problem.loss=logistic",
-        "problem.standardise=true"
+        "problem.standardise=true",
+        "clients.weights=samples"
     )]
     public void Whose_intercepts_no_penalty_shrinks(params string[] changes)
     {

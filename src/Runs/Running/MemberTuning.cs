@@ -39,7 +39,7 @@ internal static class MemberTuning
         double[] ranges = [.. options.Sites!.Gather("range of images", _ => own).Select(share => share.Value)];
         return 2 * ranges.Count(range => range > 0) > ranges.Length ? ranges.Max() : null;
 
-        double OwnRange() => Tuning.RangeOfImages(problem.ReadTables(options.Reading).Nodes) ?? 0;
+        double OwnRange() => Tuning.RangeOfImages(problem.ReadTables(options.Reading)) ?? 0;
     }
 
     /// <summary>The step size of a run in which the own nodes stand in for all, each with minibatches of its own.</summary>

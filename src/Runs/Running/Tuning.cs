@@ -3,6 +3,7 @@ using Gossip.Experiments;
 using Gossip.Methods;
 using Gossip.Methods.Federated.Optimizers;
 using Gossip.Objectives;
+using Gossip.Objectives.Problems;
 using Gossip.Runs.Building;
 using Gossip.Runs.Config.Metrics;
 using Gossip.Runs.Inputs;
@@ -97,15 +98,19 @@ internal static class Tuning
         experiment.Problem.Network?.Model is not null
         && !((string[])["scale", "standardise", "means", "deviations"]).Any(key => experiment.Source.IsGiven($"problem.{key}"));
 
-    private static IReadOnlyList<Table> Tables(Experiment experiment, SetupOptions options)
+    private static PreparedTables Tables(Experiment experiment, SetupOptions options)
     {
         options.Begin("reading the data");
-        return Problems.Options(experiment, experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0].Graph.Nodes : experiment.Clients.Count).ReadTables(options.Reading).Nodes;
+        int? nodes = experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0].Graph.Nodes : experiment.Clients.Count;
+        return Problems.Options(experiment, nodes).ReadTables(options.Reading);
     }
 
     /// <summary>The largest value of tables of images; null for other tables.</summary>
-    public static double? RangeOfImages(IReadOnlyList<Table> tables)
+    public static double? RangeOfImages(PreparedTables prepared)
     {
+        // The indicators of texts would look like pixels.
+        if (prepared.Features.Categories.Count > 0) return null;
+        IReadOnlyList<Table> tables = prepared.Nodes;
         (float Least, float Most)[] ranges = [.. Enumerable.Repeat((float.MaxValue, float.MinValue), tables[0].Width)];
         foreach (Table table in tables)
         {
