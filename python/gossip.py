@@ -944,7 +944,7 @@ def run(experiment=None, set={}, out=None, resume=None, processes=None, replace=
 
 
 def fit(X: Any, y: Any, set: Mapping[str, Any] = {}, out: "Union[str, os.PathLike[str], None]" = None, replace: bool = False) -> "Model":
-    """Trains a model on all rows of X, with the loss and the keys that `gossip new --purpose predictions` chooses.
+    """Trains a model on X, with the defaults of any experiment (docs/reference/defaults.md).
 
     X is a DataFrame of pandas or polars, an Arrow table, an array or a sparse matrix, and y has a label or a number for each row.
     `set` overrides keys: {"problem.l2": 0.1}. Only with `out` are files kept: that folder gets the data, the experiment and its run.

@@ -106,7 +106,8 @@ public static class Runner
     }
 
     private static bool HasEndedWell(RunResult result) =>
-        result.Lack is null && result.Summary.StopReason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum);
+        result is { Lack: null, Summary.MissedGoal: false }
+        && result.Summary.StopReason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum);
 
     private static RunResult RunInVirtualTime(Experiment experiment, RunOptions options, ServedNodes? services)
     {

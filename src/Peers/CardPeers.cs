@@ -29,7 +29,7 @@ internal sealed class CardPeers : IDisposable
             string own = setup.Devices.Count == 1 ? name : $"{name}/{device}";
             PeerModel model = setup.ModelOn(device, stream: PeerSettings.NewKey());
             string speaker = setup.Devices.Count == 1 ? "pool" : own;
-            ModuleLoop loop = new(model.Copies, model.Module, line => notice($"{speaker}: {line}"));
+            ModuleLoop loop = new(model.Copies, new(model.Module.Counters, model.Module), line => notice($"{speaker}: {line}"));
             return (new(own, since) { Every = setup.PlannedEvery, HasExperiment = true }, model, loop);
         }
     }

@@ -5,9 +5,9 @@ namespace Gossip.Peers;
 
 /// <summary>The driver of a TorchSharp module in this process. The loop's thread copies and adds; a thread of the node does the arithmetic.</summary>
 /// <param name="mirror">The module's mirror.</param>
-/// <param name="optimizer">Its optimizer.</param>
+/// <param name="state">Its integer buffers and its optimizer.</param>
 /// <param name="notice">Takes the notices.</param>
-internal sealed class ModuleLoop(ModuleMirror mirror, IOptimizerState optimizer, Action<string> notice) : IStoredLoop, IDisposable
+internal sealed class ModuleLoop(ModuleMirror mirror, LoopState state, Action<string> notice) : IStoredLoop, IDisposable
 {
     private readonly BlockingCollection<Action> _orders = [];
     private readonly BlockingCollection<Action<PeerNode>> _events = [];
@@ -112,15 +112,14 @@ internal sealed class ModuleLoop(ModuleMirror mirror, IOptimizerState optimizer,
     Task<Blob> IStoredLoop.SaveOptimizer()
     {
         TaskCompletionSource<Blob> saved = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        _orders.Add(() => saved.SetResult(Blob.Of(optimizer.Save)));
+        _orders.Add(() => saved.SetResult(state.Save()));
         return saved.Task;
     }
 
-    void IStoredLoop.RestoreOptimizer(Blob state) =>
+    void IStoredLoop.RestoreOptimizer(Blob saved) =>
         _orders.Add(() =>
         {
-            using BinaryReader from = new(state.Open());
-            if (!optimizer.TryLoad(from))
+            if (!state.TryLoad(saved))
                 notice("the snapshot has the state of another optimizer, so this one begins anew");
         });
 
@@ -139,13 +138,4 @@ internal sealed class ModuleLoop(ModuleMirror mirror, IOptimizerState optimizer,
             Progress = _progress();
         }
     }
-}
-
-/// <summary>The state of an optimizer, as plain numbers. Only the thread of its loop uses it.</summary>
-internal interface IOptimizerState
-{
-    void Save(BinaryWriter to);
-
-    /// <summary>False for the state of another kind of optimizer.</summary>
-    bool TryLoad(BinaryReader from);
 }

@@ -72,7 +72,8 @@ public sealed class Peer : optim.Optimizer
     {
         ModuleTensors tensors = ModuleTensors.Of(model);
         using ModuleMirror mirror = new(tensors);
-        ModuleLoop driver = new(mirror, new State(optimizer), options.Notice ?? (line => Console.Error.WriteLine($"gossip: {line}")));
+        LoopState state = new([.. model.named_buffers().Select(each => each.buffer).Where(each => !each.is_floating_point())], new State(optimizer));
+        ModuleLoop driver = new(mirror, state, options.Notice ?? (line => Console.Error.WriteLine($"gossip: {line}")));
         LoopHost host = Task.Run(() => PeerStart.Host(options, mirror.Fragments, tensors.Description, driver, stop), stop)
             .GetAwaiter()
             .GetResult();

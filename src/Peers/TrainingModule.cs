@@ -26,6 +26,7 @@ internal sealed class TrainingModule : IOptimizerState, IDisposable
         if (statistics is not null)
             ModuleBuffers.Read(_replica, statistics);
         Statistics = ModuleBuffers.Of(_replica);
+        Counters = [.. ModuleBuffers.All(_replica).Select(buffer => buffer.Tensor).Where(buffer => !buffer.is_floating_point())];
         using torch.Tensor host = torch.empty(start.Length, torch.ScalarType.Float32);
         MemoryMarshal.AsBytes(start).CopyTo(host.bytes);
         using IDisposable noGradients = torch.no_grad();
@@ -39,6 +40,9 @@ internal sealed class TrainingModule : IOptimizerState, IDisposable
 
     /// <summary>The floating-point buffers.</summary>
     public (string Name, torch.Tensor Tensor)[] Statistics { get; }
+
+    /// <summary>The other buffers.</summary>
+    public torch.Tensor[] Counters { get; }
 
     private FlatAdamW Optimizer => _optimizer ??= new(Weights, _gradient);
 
@@ -105,8 +109,7 @@ internal sealed class TrainingModule : IOptimizerState, IDisposable
     public IReadOnlyList<NamedValues> Constants()
     {
         using DisposeScope scope = torch.NewDisposeScope();
-        Dictionary<string, double[]> now = Statistics.ToDictionary(buffer => buffer.Name, buffer => buffer.Tensor.Download().ToArray());
-        return [.. _network.Constants.Select(each => each with { Values = now.GetValueOrDefault(each.Array.Name, each.Values) })];
+        return _replica.Constants();
     }
 
     public void Dispose()
@@ -126,28 +129,17 @@ internal sealed class TrainingModule : IOptimizerState, IDisposable
         torch.Tensor targets = rows.Data.Targets.index_select(0, index).to(Device);
         try
         {
-            torch.Tensor loss = Forward(() => rows.LossOf(_replica, inputs, targets), seed, Device).mul(share);
+            torch.Tensor loss = Forward(() => rows.LossOf(_replica, inputs, targets), seed).mul(share);
             loss.backward();
             return loss.item<float>();
         }
         catch (ExternalException error) when (DeviceFaults.Behind(error) is null)
         {
-            throw new RunFailedException($"the module fails in training mode on a batch of {some.Length}: {Network.Words(error)}");
+            throw ModuleModes.Failure(error, some.Length);
         }
     }
 
-    private torch.Tensor Forward(Func<torch.Tensor> loss, long? seed, torch.Device device)
-    {
-        // Built-in architectures draw nothing.
-        if (seed is null || _network.Architecture is not null)
-            return loss();
-        lock (ModuleModes.Generator)
-        {
-            torch.manual_seed(seed.Value);
-            // Unlike PyTorch's, that call seeds the CPU alone.
-            if (device.type == DeviceType.CUDA)
-                torch.cuda.manual_seed_all(seed.Value);
-            return loss();
-        }
-    }
+    /// <summary>Built-in architectures draw nothing.</summary>
+    private torch.Tensor Forward(Func<torch.Tensor> loss, long? seed) =>
+        seed is null || _network.Architecture is not null ? loss() : ModuleModes.Seeded(seed.Value, Device, loss);
 }

@@ -39,9 +39,8 @@ internal static class Invitations
         string text = Experiment.TextOf(path, "an experiment file");
         Change[] all = [.. changes, ProcessPlan.ToCluster("gossip invite"), new("runtime.time", RuntimeSettings.Real, "gossip invite")];
         Document given = Document.Parse(text, path, all);
-        Change[] own = [.. all, .. FromOwnRows(given, path), .. DataChanges(given.Given, SiteNames.OwnTable, "gossip invite")];
-        if (sites is { } count)
-            own = [.. own, .. ForSites(Document.Parse(text, path, own), path, count)];
+        all = [.. all, .. sites is { } count ? ForSites(given, path, count) : []];
+        Change[] own = [.. all, .. FromOwnRows(text, path, all), .. DataChanges(given.Given, SiteNames.OwnTable, "gossip invite")];
         Experiment experiment = Experiment.Parse(text, path, own);
         Refuse(experiment);
         YamlMappingNode tree = Copy(Document.Parse(text, path, own).Given);
@@ -100,17 +99,20 @@ internal static class Invitations
             : throw InputException.At($"{place}: name", $"'{name}'", "a valid folder name, without slashes");
 
     /// <summary>
-    /// The keys that no site may choose by its own rows: the loss of the sender's table, and that sparse files keep their scale.
+    /// The keys that no site may choose by its own rows. They are the purpose that the sender's data imply, the defaults that follow from
+    /// their targets, and that sparse files keep their scale.
     /// </summary>
-    private static IEnumerable<Change> FromOwnRows(Document file, string path)
+    private static IEnumerable<Change> FromOwnRows(string text, string path, Change[] changes)
     {
+        Document file = Document.Parse(text, path, changes);
         Givens given = new(file, path, Purpose.Of(file));
-        if (Purpose.Of(file).Value == Purposes.Paper || given.IsLive || given.IsNetwork)
+        if (given.IsAsWritten && !given.Has(Purposes.Key) && given.Has("problem.data"))
+            yield return new(Purposes.Key, Purposes.Paper, path);
+        if (given.IsAsWritten || given.IsLive || given.IsNetwork)
             yield break;
-        given.OfColumns = given.Open(ProblemDefaults.OfColumns(given));
-        if (given.Files is not null)
-            foreach (Default loss in ProblemDefaults.OfLoss(given))
-                yield return new(loss.Key, loss.Value, path);
+        IEnumerable<Default> defaults = given.Files is null ? [] : Experiment.Of(file, path).Source.Defaults ?? [];
+        foreach (Default each in defaults.Where(each => each.IsOfTargets))
+            yield return new(each.Key, each.Value, path);
         bool isSparse = given.IsSparse || FileKind.OfName(given.Word("problem.data") ?? "") == FileKind.Libsvm;
         if (isSparse && !given.Has("problem.standardise"))
             yield return new("problem.standardise", "false", path);
@@ -127,7 +129,7 @@ internal static class Invitations
             return [new("clients.count", $"{sites}", Place)];
         Change graph = new("graph", $"complete:{sites}", Place);
         bool isFit = given is { Method: null, IsStream: false, IsNetwork: false, IsPrivate: false, IsForEstimates: false };
-        return isFit ? [graph, new("method.name", "lbfgs", Place)] : [graph];
+        return isFit && !given.IsAsWritten ? [graph, new("method.name", "lbfgs", Place)] : [graph];
     }
 
     /// <summary>Each site's own table takes the place of the data, and of the keys that would divide them.</summary>
@@ -160,10 +162,7 @@ internal static class Invitations
                 "no number of sites",
                 "a graph, such as complete:3, clients.count for a method with a server, or --sites"
             );
-        string delta = experiment.Problem.Stream is null ? "problem.delta" : "problem.stream.delta";
-        bool isHuber = (experiment.Problem.Stream?.Loss ?? experiment.Problem.Loss) == "huber";
-        if (isHuber && experiment.Purpose != Purposes.Paper && !experiment.Source.Has(delta))
-            throw experiment.Refusal(delta, "a usual residual in the unit of the target, since no site has all targets");
+        TargetUnits.Require(experiment);
         if (experiment.Nodes.Speed is not null && NodeCount.GraphOf(experiment) is { } graph)
             _ = SimulatedMachines.Speeds(experiment, graph);
         if (experiment.Profile.IsOnGraph && experiment.Rates.Plan is null)

@@ -6,18 +6,16 @@ using TorchSharp;
 
 namespace Gossip.Torch;
 
-/// <summary>The floating-point buffers of a module, such as the statistics of BatchNorm.</summary>
+/// <summary>The buffers of a module, such as the statistics of BatchNorm.</summary>
 internal static class ModuleBuffers
 {
     /// <summary>The tensors that the module computes with.</summary>
-    public static (string Name, torch.Tensor Tensor)[] Of(ThreadModule replica)
-    {
-        torch.nn.Module module = replica.Parts.Module;
-        IEnumerable<(string, torch.Tensor Tensor)> all = module is torch.jit.ScriptModule script
-            ? OfScript(script)
-            : module.named_buffers();
-        return [.. all.Where(buffer => buffer.Tensor.is_floating_point())];
-    }
+    public static IEnumerable<(string Name, torch.Tensor Tensor)> All(ThreadModule replica) =>
+        replica.Parts.Module is torch.jit.ScriptModule script ? OfScript(script) : replica.Parts.Module.named_buffers();
+
+    /// <summary>Those of them that are floating-point.</summary>
+    public static (string Name, torch.Tensor Tensor)[] Of(ThreadModule replica) =>
+        [.. All(replica).Where(buffer => buffer.Tensor.is_floating_point())];
 
     /// <summary>Gives the module those of its buffers that a safetensors file has.</summary>
     public static void Read(ThreadModule replica, string path)

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using Gossip.Core;
 using TorchSharp;
 
 namespace Gossip.Torch;
@@ -12,6 +13,23 @@ internal static class ModuleModes
     /// <summary>Held by whoever draws from libtorch's generator, which all threads share.</summary>
     public static Lock Generator { get; } = new();
 
+    /// <summary>A pass whose dropout follows from a seed. Only one module of this process runs such a pass at a time.</summary>
+    public static torch.Tensor Seeded(long seed, torch.Device device, Func<torch.Tensor> pass)
+    {
+        lock (Generator)
+        {
+            torch.manual_seed(seed);
+            // Unlike PyTorch's, that call seeds the CPU alone.
+            if (device.type == DeviceType.CUDA)
+                torch.cuda.manual_seed_all(seed);
+            return pass();
+        }
+    }
+
+    /// <summary>What a user is told of an error in training mode.</summary>
+    public static RunFailedException Failure(ExternalException error, long rows) =>
+        new($"the module fails in training mode on a batch of {rows}: {Network.Words(error)}");
+
     /// <summary>A note for a module that will not train as its author expects.</summary>
     public static string[] Notes(Network network, NetworkOptions options)
     {
@@ -20,10 +38,7 @@ internal static class ModuleModes
         bool hasModes = HasModes(network, replica, options.ReturnsLoss);
         string name = Path.GetFileName(options.Script) ?? "the module";
         if (hasModes && !options.Trains)
-            return
-            [
-                $"BatchNorm and dropout of {name} are in evaluation mode, which can cost much accuracy; method: peers trains with them",
-            ];
+            return [$"BatchNorm and dropout of {name} are in evaluation mode, which can cost much accuracy"];
         if (hasStatistics && !hasModes)
             return [$"BatchNorm of {name} is fixed in one mode, as torch.jit.trace leaves it; torch.jit.script lets it train"];
         return [];

@@ -27,6 +27,7 @@ public sealed class Network : IModel
     private readonly PassSize _hostPass, _devicePass;
     private Placement _placement;
     private string? _statistics;
+    private TrainingMode? _training;
 
     /// <summary>Whether the device that it has opened still waits for rows to be checked with.</summary>
     private bool _isUnchecked;
@@ -112,12 +113,20 @@ public sealed class Network : IModel
     {
         TorchRows made = RowsOn(_placement.Of(node), rows, l2);
         made.Node = node;
+        made.Training = _training;
         if (_placement.IsCpu) return made;
         DeviceMemory.CountRows(made.Bytes);
         Table first = rows.Take([.. Enumerable.Range(0, Math.Min(rows.Rows, NetworkTrials.MostRows))]);
         made.CheckDevice = () => _trials.Compare(made.Device, () => RowsOn(torch.CPU, first, 0).Data);
         if (made.Device.index == _placement.Of(_options.FirstNode).index) CheckFirstDevice(() => RowsOn(torch.CPU, first, 0).Data);
         return made;
+    }
+
+    /// <summary>Built-in architectures have one mode.</summary>
+    void IModel.Meet(IReadOnlyList<Table> training)
+    {
+        if (_options is { Trains: true, HasOwnModules: false, Model: null })
+            _training ??= new(this, training);
     }
 
     /// <summary>Checks the device that it has opened with the first rows that it is given, which are on the host.</summary>
@@ -161,7 +170,11 @@ public sealed class Network : IModel
     }
 
     /// <summary>Gives it back.</summary>
-    internal void Return(ThreadModule replica) => Bag(replica.Device).Add(replica);
+    internal void Return(ThreadModule replica)
+    {
+        _training?.Reset(replica);
+        Bag(replica.Device).Add(replica);
+    }
 
     /// <summary>Gives its modules the statistics of BatchNorm that a safetensors file has. To be called before it computes.</summary>
     internal void ReadStatistics(string path)

@@ -74,6 +74,9 @@ public sealed record NetworkOptions
     /// <summary>Whether the method takes its gradients in training mode.</summary>
     internal bool Trains { get; init; }
 
+    /// <summary>Whether each node trains a module of its own, which keeps its statistics.</summary>
+    internal bool HasOwnModules { get; init; }
+
     /// <summary>Where a key of these options stands, for messages.</summary>
     public Func<string, string> Place { get; init; } = key => key;
 }

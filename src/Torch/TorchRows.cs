@@ -15,12 +15,16 @@ namespace Gossip.Torch;
 /// node's device; x goes there and ∇f comes back. Modules belong to nobody: each thread borrows one.
 /// </summary>
 internal abstract partial class TorchRows
-    : IRowLosses, INamedParameters, IContentHashed, IClippedRows, IHessianProducts, IWritesRowGradients, IFreesRows
+    : IRowLosses, INamedParameters, IContentHashed, IClippedRows, IHessianProducts, IWritesRowGradients, IFreesRows, IWeighable
 {
     /// <summary>They go to the device at their first use, so a process holds there only the rows of the nodes that it runs.</summary>
     private HeldRows<Held> _held;
 
     private bool _staysOnHost;
+
+    /// <summary>The objective of which this is a weighted copy; null for none.</summary>
+    private TorchRows? _plain;
+    private double _weight = 1;
 
     /// <summary>Rows of a table with their targets, as the model wants these.</summary>
     private protected TorchRows(Network network, Table data, torch.Tensor targets, double l2, torch.Device device)
@@ -52,7 +56,7 @@ internal abstract partial class TorchRows
     public int Rows { get; private set; }
 
     /// <summary>A GPU takes a whole batch for each copy of the model, and divides it into passes itself.</summary>
-    public int RowsAtOnce => Device.type == DeviceType.CPU ? RowsOfPass : int.MaxValue;
+    public int RowsAtOnce => Device.type == DeviceType.CPU && Training is null ? RowsOfPass : int.MaxValue;
 
     /// <inheritdoc/>
     public double L2 { get; }
@@ -87,6 +91,11 @@ internal abstract partial class TorchRows
     /// <summary>Checks the device before it first computes for these rows.</summary>
     internal Action? CheckDevice { get; set; }
 
+    /// <summary>Lets its gradients use dropout and BatchNorm; null keeps them in evaluation mode.</summary>
+    internal TrainingMode? Training { get; set; }
+
+    (IObjective Plain, double Weight) IWeighable.Parts => (_plain ?? this, _weight);
+
     /// <summary>Whether its gradients mix no precision, whatever the network does.</summary>
     internal bool HasFullPrecision { get; set; }
 
@@ -108,7 +117,25 @@ internal abstract partial class TorchRows
     {
         double sum = 0;
         Look(x, (outputs, targets) => sum += Sum(outputs, targets).Download()[0], IsMoved);
-        return sum / Rows + Penalty(x);
+        return _weight * sum / Rows + Penalty(x);
+    }
+
+    IFiniteSum IWeighable.Times(double weight)
+    {
+        TorchRows weighted = (TorchRows)MemberwiseClone();
+        (weighted._plain, weighted._weight) = (this, weight);
+        return weighted;
+    }
+
+    IReadOnlyList<NamedValues> INamedParameters.ConstantsAt(ReadOnlySpan<double> x)
+    {
+        if (Training is not { HasStatistics: true }) return Constants;
+        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
+        ThreadModule replica = BorrowToScore(x);
+        using DisposeScope scope = torch.NewDisposeScope();
+        IReadOnlyList<NamedValues> constants = replica.Constants();
+        Network.Return(replica);
+        return constants;
     }
 
     /// <inheritdoc/>
@@ -149,13 +176,13 @@ internal abstract partial class TorchRows
     public bool TryAddHessianProduct(ReadOnlySpan<double> x, ReadOnlySpan<double> v, double scale, Span<double> result)
     {
         using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
-        ThreadModule replica = Borrow(x);
+        ThreadModule replica = BorrowToScore(x);
         using DisposeScope all = torch.NewDisposeScope();
         try
         {
             torch.Tensor along = To(torch.tensor(v[..Dimension].ToArray()).to(Network.Type));
             Accumulate(replica, null, (rows, targets) => replica.BackTwice(LossOf(replica, rows, targets), along));
-            replica.AddGradient(scale / Rows, result);
+            replica.AddGradient(_weight * scale / Rows, result);
             Conversion.Add(scale * L2, v[..Dimension], result);
             return true;
         }
@@ -236,6 +263,7 @@ internal abstract partial class TorchRows
     {
         TorchRows other = (TorchRows)MemberwiseClone();
         (other._held, other.Rows) = (new(() => new(rows, targets)), (int)rows.shape[0]);
+        (other._plain, other._weight) = (null, 1);
         return other;
     }
 
@@ -284,7 +312,7 @@ internal abstract partial class TorchRows
         try
         {
             using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
-            ThreadModule replica = Borrow(x);
+            ThreadModule replica = BorrowToScore(x);
             Look(replica, look, moves, pass);
             Network.Return(replica);
         }
@@ -298,7 +326,7 @@ internal abstract partial class TorchRows
     private protected IEnumerable<T> Parts<T>(double[] x, Func<ThreadModule, torch.Tensor, T> see) => Enumerable.Range(0, 1 + (Rows - 1) / RowsOfPass).Select(part =>
     {
         using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
-        ThreadModule replica = Borrow(x);
+        ThreadModule replica = BorrowToScore(x);
         using DisposeScope scope = torch.NewDisposeScope();
         using var use = Keep();
         T seen = see(replica, Features.narrow(0, part * RowsOfPass, Math.Min(RowsOfPass, Rows - part * RowsOfPass)));
@@ -358,11 +386,11 @@ internal abstract partial class TorchRows
     /// <summary>Adds to a module's gradients the sum or the mean over the rows of an index, or over all rows.</summary>
     private void Backward(ThreadModule replica, torch.Tensor? index, bool asMean)
     {
-        long all = index?.shape[0] ?? Rows;
+        double factor = asMean ? _weight / (index?.shape[0] ?? Rows) : _weight;
         Accumulate(replica, index, (rows, targets) =>
         {
-            if (asMean) LossOf(replica, rows, targets).Times(1.0 / all).backward();
-            else LossOf(replica, rows, targets).backward();
+            torch.Tensor loss = Training?.LossOf(replica, this, rows, targets) ?? LossOf(replica, rows, targets);
+            (factor == 1 ? loss : loss.Times(factor)).backward();
         });
     }
 
@@ -376,6 +404,8 @@ internal abstract partial class TorchRows
         {
             using DisposeScope scope = torch.NewDisposeScope();
             int count = (int)Math.Min(pass?.Rows ?? RowsOfPass, all - first);
+            // BatchNorm cannot train on a last single row.
+            if (Training is { HasStatistics: true } && all - first - count == 1) count++;
             torch.Tensor Part(torch.Tensor of) => To(index is null ? of.narrow(0, first, count) : of.index_select(0, index.narrow(0, first, count)));
             try
             {
@@ -397,6 +427,13 @@ internal abstract partial class TorchRows
         CheckDevice = null;
         ThreadModule replica = Network.Borrow(Device, x);
         replica.MixesPrecision &= !HasFullPrecision;
+        return replica;
+    }
+
+    private ThreadModule BorrowToScore(ReadOnlySpan<double> x)
+    {
+        ThreadModule replica = Borrow(x);
+        Training?.Fit(replica, x);
         return replica;
     }
 

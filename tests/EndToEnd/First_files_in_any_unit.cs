@@ -62,12 +62,11 @@ public sealed class First_files_in_any_unit : IDisposable
     }
 
     [Fact]
-    public void Ask_a_server_of_counts_for_a_step_size()
+    public void Let_a_server_of_counts_find_its_step_size()
     {
-        File.WriteAllLines(_shell["rows.csv"], Draw("poisson", seed: 1, unit: 1).Select(row => row.Line).Prepend("a,b,c,y"));
-        string[] command = ["new", "rows.csv", "--network=server:8", "--set=problem.loss=poisson"];
-        _shell.ShouldRefuse("method.local.step-size", _shell.Inside, command);
-        Succeed([.. command, "--set=method.local.step-size=0.01"]);
+        double[] truth = [.. Draw("poisson", seed: 1, unit: 1).Skip(Rows).Select(row => row.Truth)];
+
+        Correlation(Predict("poisson", "async-fedavg", seed: 1, unit: 1, "--network=server:8"), truth).ShouldBeGreaterThan(0.98);
     }
 
     [Fact]

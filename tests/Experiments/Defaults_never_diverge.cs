@@ -17,6 +17,7 @@ public sealed class Defaults_never_diverge
 
     [Theory]
     [InlineData("dadao")]
+    [InlineData("dadao\npurpose: predictions"), InlineData("ad-psgd\npurpose: predictions"), InlineData("extra\npurpose: predictions")]
     [InlineData(Tuned)]
     [InlineData(Tuned + "\nexchange: { bits: 2 }")]
     [InlineData(Tuned + "\nnodes: { timed-gradients: true, speed: { 0: 0.2 } }")]
@@ -66,6 +67,9 @@ public sealed class Defaults_never_diverge
     [InlineData("fedbuff, buffer: 2")]
     [InlineData("fedbuff, buffer: 2, clients: continue, aggregation-weights: unbiased")]
     public void With_a_server(string method) => Diverging(seed => WithServer(method, seed)).ShouldBeEmpty();
+
+    [Theory, InlineData("fedavg"), InlineData("async-fedavg"), InlineData("fedbuff, buffer: 2")]
+    public void With_a_server_for_predictions(string method) => Diverging(seed => WithServer(method, seed, "predictions")).ShouldBeEmpty();
 
     /// <summary>These servers bound their steps, so that they swing widely where others would diverge. A run says so.</summary>
     [Theory]
@@ -163,7 +167,7 @@ public sealed class Defaults_never_diverge
             GossipSetup.Of(Experiment.Parse(Paper.Of(text), temp["run.yaml"], changes), new() { Predicts = false });
     }
 
-    private static StopReason WithServer(string method, int seed)
+    private static StopReason WithServer(string method, int seed, string purpose = "paper")
     {
         using TempFolder temp = new();
         Random draw = new(seed);
@@ -177,6 +181,7 @@ public sealed class Defaults_never_diverge
         string[] times = ["F0", "F80", "F95", $"[{string.Join(", ", Enumerable.Range(0, clients).Select(_ => Text(Math.Pow(10, -1.5 * draw.NextDouble()))))}]"];
         string[] laws = ["fixed", "fixed", "exponential", "log-normal"], importances = ["uniform", "uniform", "samples"];
         Experiment experiment = Experiment.Parse(Paper.Of($$"""
+            purpose: {{purpose}}
             seed: {{seed}}
             problem: { {{Problem(draw, temp, clients, needsMu: false)}} }
             clients:

@@ -96,7 +96,7 @@ public sealed class Sites_give_one_file : IDisposable
     {
         _bench.Write(
             "t/sites",
-            "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k % 7}.5,{(k is 3 or 7 ? "5more" : k % 3)}\n"))
+            "a,y\n" + string.Concat(Enumerable.Range(0, 40).Select(k => $"{k % 7}.5,{(k % 4 == 3 ? "5more" : k % 4)}\n"))
         );
 
         Question("t").ShouldMatch("line 5: found '5more'.*for classes: --set problem.codes=y");
@@ -104,7 +104,7 @@ public sealed class Sites_give_one_file : IDisposable
         New("t", ["problem.codes=y"]).ShouldContain("loss: softmax");
     }
 
-    [Theory, InlineData(null), InlineData("sea-omd"), InlineData("dadao")]
+    [Theory, InlineData(null), InlineData("sea-omd"), InlineData("dadao"), InlineData("fedavg")]
     public void With_each_answer_that_it_is_offered(string? method)
     {
         Dice dice = new(1);
@@ -243,7 +243,7 @@ public sealed class Sites_give_one_file : IDisposable
     private DataQuestion? Asked(FirstExperiment first, string folder)
     {
         Survey survey = new();
-        Record.Exception(() => first.Write(_bench[$"{folder}/new.yaml"], survey));
+        Record.Exception(() => first.Write(_bench[$"{folder}/new.yaml"], survey))?.ShouldBeOfType<InputException>();
         return survey.OpenQuestion;
     }
 

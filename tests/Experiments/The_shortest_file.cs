@@ -3,6 +3,7 @@ using Gossip.Experiments.Running;
 using Gossip.Experiments.Tests.Drawn;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
+using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Running;
 using MathNet.Numerics.LinearAlgebra;
 
@@ -158,11 +159,86 @@ public sealed class The_shortest_file : IDisposable
     public void Fails_where_its_method_misses_its_own_goal_but_not_at_a_given_time()
     {
         WriteSales(100);
-        string[] unreachable = ["method={ name: lbfgs, tolerance: 1e-300 }"];
+        string[] unreachable = ["graph=path:2", "stop.excess-loss=1e-300", "problem.dtype=float32"];
 
         Should.Throw<RunFailedException>(() => Train(unreachable));
 
         Train([.. unreachable, "stop.time=2"]).Summary.StopReason.ShouldBe(StopReason.Time);
+    }
+
+    [Fact]
+    public void Has_reached_its_goal_where_rounding_hides_only_a_finer_tolerance()
+    {
+        WriteSales(100);
+
+        Train("method={ name: lbfgs, tolerance: 1e-300 }").Summary.MissedGoal.ShouldBeFalse();
+    }
+
+    [Fact]
+    public void Names_a_wild_cell_that_would_flatten_its_column_for_learners_on_a_graph()
+    {
+        WriteRows(Enumerable.Range(0, 3000).Select(k => (k == 1500 ? 5e19 : Math.Sin(k), Math.Cos(k))));
+
+        Should
+            .Throw<InputException>(() => Train("problem={ stream: { file: rows.csv }, target: y }", "graph=ring:4"))
+            .Message.ShouldContain("line 1502: found a number in column a");
+    }
+
+    [Fact]
+    public void Asks_about_many_texts_among_the_numbers_of_its_target()
+    {
+        _bench.Write("rows.csv", "a,y\n" + string.Concat(Enumerable.Range(0, 200).Select(k => $"{k}.5,{(k % 5 == 0 ? "pending" : k % 2)}\n")));
+
+        Should.Throw<InputException>(() => Read()).Message.ShouldContain("'pending' among the numbers of the target");
+    }
+
+    [Fact]
+    public void Takes_a_column_for_an_id_in_all_files_or_in_none()
+    {
+        foreach (int site in (int[])[1, 2])
+            _bench.Write($"sites/{site}.csv", "hospital_id,has_id,y\n" + string.Concat(Enumerable.Range(0, 50).Select(k => $"{site},{k % 2},{k}.5\n")));
+
+        Train("problem.data=sites").Model!.Terms[0].Coefficients.Count.ShouldBe(1);
+    }
+
+    [Fact]
+    public void Takes_no_unit_from_the_files_of_only_some_nodes()
+    {
+        WriteSales(100);
+
+        Read("problem.data=sites", "problem.loss=huber", "graph=ring:3").Source.Has("problem.delta").ShouldBeTrue();
+        Read("problem.data=sites", "problem.loss=huber", "graph=ring:4").Source.Has("problem.delta").ShouldBeFalse();
+    }
+
+    [Theory]
+    [InlineData("problem.delta", "problem.loss=huber")]
+    [InlineData("method.domain.ball", "problem={ stream: { file: rows.csv }, target: y }", "method=ogd")]
+    [InlineData("problem.stream.count-unit", "problem={ stream: { file: rows.csv, loss: poisson }, target: y }")]
+    public void Gives_invited_sites_the_unit_of_its_targets(string key, params string[] changes)
+    {
+        WriteSales(100);
+        File.WriteAllText(_bench["run.yaml"], Text);
+
+        Experiment invited = Sites.Invitations.Make(_bench["run.yaml"], changes.Select(Change.OfOption), [], authority: null, sites: 3).Experiment;
+
+        invited.Source.ChoiceAt(key).ShouldBe(Read(changes).Source.ChoiceAt(key).ShouldNotBeNull());
+    }
+
+    [Fact]
+    public void Keeps_the_rounds_that_a_network_is_given()
+    {
+        _bench.Write("rows.csv", "a,y\n1,0\n2,1\n");
+
+        TrainingTime.IsOpen(Read("problem.loss=torch", "clients=2")).ShouldBeTrue();
+        TrainingTime.IsOpen(Read("problem.loss=torch", "clients=2", "stop.rounds=500")).ShouldBeFalse();
+    }
+
+    [Theory, InlineData("method=a2cid2"), InlineData("method=async-fedavg", "clients=4")]
+    public void Gives_a_network_its_schedule_with_a_named_method_too(params string[] changes)
+    {
+        _bench.Write("rows.csv", "a,y\n1,0\n2,1\n");
+
+        Read(["problem.loss=torch", .. changes]).StepSchedule.ShouldNotBeNull();
     }
 
     private static Matrix<double> Standardised(Matrix<double> x) =>

@@ -99,7 +99,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         ResultFiles.NoteLack(folder.Path, work.Lack);
         ResultFiles.Offer(folder.Path);
         bool hasDiverged = summary.StopReason == StopReason.Diverged;
-        (hasDiverged ? error : output).WriteLine($"{(hasDiverged ? "error: " : "")}{summary.Name}: {summary.Outcome}");
+        bool hasFailed = hasDiverged || summary.MissedGoal;
+        (hasFailed ? error : output).WriteLine($"{(hasFailed ? "error: " : "")}{summary.Name}: {summary.Outcome}");
         foreach (
             string line in summary.Fit is { } fit ? CoefficientText.Lines(fit)
             : summary.Models is { } several ? ModelsPage.Lines(several)

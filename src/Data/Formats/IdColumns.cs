@@ -13,8 +13,8 @@ internal static partial class IdColumns
     {
         if (data.Names is null || data.Content is SparseRows || data.Found.ContainsKey(column) || data.Words.ContainsKey(column))
             return false;
-        IEnumerable<double> numbers = data.CellsOf(column).Where(double.IsFinite);
-        return Name().IsMatch(data.Names[column]) && numbers.All(double.IsInteger) && !IsFlag(data, numbers);
+        string name = data.Names[column];
+        return Name().IsMatch(name) && !Flag().IsMatch(name) && data.CellsOf(column).Where(double.IsFinite).All(double.IsInteger);
     }
 
     /// <summary>The note on an id that several rows share, as those of shops do.</summary>
@@ -25,7 +25,8 @@ internal static partial class IdColumns
             yield return $"column {name} is left out as an id, although its numbers repeat; problem.codes: {name} makes categories of them";
     }
 
-    private static bool IsFlag(RawData data, IEnumerable<double> numbers) => data.Rows > 2 && numbers.All(number => number is 0 or 1);
+    [GeneratedRegex(@"^(?i:has|is|no|with|valid)([\W_]|\p{Lu})")]
+    private static partial Regex Flag();
 
     [GeneratedRegex(@"(^|[\W_])(?i:id)$|^(?i:id)[\W_]\p{L}|\p{Ll}I[dD]$")]
     private static partial Regex Name();

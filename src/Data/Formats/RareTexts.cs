@@ -46,11 +46,15 @@ internal static class RareTexts
         return units.Distinct().Take(2).ToArray() is [not ""] && !texts.Any(text => text is [var first, ..] && char.IsLetter(first));
     }
 
-    /// <summary>A text file that is read again, if some of its columns have so many texts among their numbers that all are codes.</summary>
+    /// <summary>A text file that is read again, if some of its features have so many texts among their numbers that all are codes.</summary>
     public static RawData WithMixedAsTexts(RawData data, ColumnOptions options, ReadOptions? reading)
     {
-        int[] columns = options.PoolsRareTexts ? [.. data.Mixed.Keys.Except(options.Codes).Where(AreCodes)] : [];
+        int[] columns = options.PoolsRareTexts ? [.. data.Mixed.Keys.Except(options.Codes).Where(k => !IsTarget(k) && AreCodes(k))] : [];
         return columns is [] ? data : DataFile.ReadRaw(data.Source, options with { Codes = [.. options.Codes, .. columns] }, reading);
+
+        bool IsTarget(int column) =>
+            options.Target?.Names.Any(name => data.Find(name) == column || data.Number(name) == column)
+            ?? column == DefaultTarget.Of(data, data.Width - 1, _ => true, options, []);
 
         // Stray cells are few, and a word for "unknown" among measurements is one text beside many numbers.
         bool AreCodes(int column) =>

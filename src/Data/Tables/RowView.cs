@@ -48,6 +48,15 @@ internal sealed class RowView : RowNumbers
     /// <summary>The same rows after a further step.</summary>
     public RowView Then(RowStep step) => new(this, _places, [.. _steps, step]);
 
+    /// <summary>The same rows in an array of their own.</summary>
+    public RowView Apart()
+    {
+        double[] cells = LargeArray.Of(Rows * _used);
+        for (int row = 0; row < Rows; row++)
+            CellsOf(row).CopyTo(cells.AsSpan(row * _used));
+        return new(new(cells, Rows, _used, _used), places: null, _steps);
+    }
+
     /// <summary>The cells that a row is made of.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ReadOnlySpan<double> CellsOf(int row) => _cells.AsSpan((_places?[row] ?? row) * _stride, _used);

@@ -52,6 +52,12 @@ public sealed class Table : IFreesRows
     /// <summary>The rows, where they stay in their file until they are copied; else null.</summary>
     internal RowsInFile? InFile => _features as RowsInFile;
 
+    /// <summary>The rows, where they are a part of a pool's file; else null.</summary>
+    internal SharedRows? Shared => _features as SharedRows;
+
+    /// <summary>Whether its features are a view of the cells that were read.</summary>
+    internal bool IsView => _features is RowView;
+
     /// <summary>The features that every row stores. Only these can have gaps.</summary>
     internal IEnumerable<int> FullColumns => Sparse?.FullColumns ?? Enumerable.Range(0, Width);
 
@@ -108,10 +114,10 @@ public sealed class Table : IFreesRows
     internal Table Part(int[] rows, string? owner = null) => Of(rows, _features.Share(rows, Width), owner ?? Owner);
 
     /// <summary>The dense features as a view. Those that are stored otherwise take 64 bits each from now on.</summary>
-    internal RowView View() => _features as RowView ?? new(Features, Rows, Width, Width);
+    internal RowView View() => _features as RowView ?? Shared?.View ?? new(Features, Rows, Width, Width);
 
     /// <summary>The features of a row, which may be written into some room. Unlike the indexer, it makes no copy of a view.</summary>
-    internal ReadOnlySpan<double> Row(int row, Span<double> room) => _features is RowView view ? view.Row(row, room) : this[row];
+    internal ReadOnlySpan<double> Row(int row, Span<double> room) => IsView || Shared is not null ? View().Row(row, room) : this[row];
 
     /// <summary>The same rows after a further step, which gives them these features.</summary>
     internal Table Then(IReadOnlyList<string> columns, RowStep step) => With(columns, View().Then(step));
@@ -141,7 +147,11 @@ public sealed class Table : IFreesRows
     internal void CopyRows(int first, Span<double> to) => _features.CopyTo((long)first * Width, to);
 
     /// <summary>Frees the memory of rows that their file can give again.</summary>
-    internal void Free() => InFile?.File.Free(InFile.Places);
+    internal void Free()
+    {
+        InFile?.File.Free(InFile.Places);
+        Shared?.Free();
+    }
 
     void IFreesRows.FreeRows() => Free();
 

@@ -236,9 +236,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             get
             {
                 Document file = Parse();
-                Givens given = new(file, Path, Runs.Resolving.Purpose.Of(file));
-                given.OfColumns = given.Open(ProblemDefaults.OfColumns(given));
-                return given.Facts;
+                return new Givens(file, Path, Runs.Resolving.Purpose.Of(file)).Facts;
             }
         }
 

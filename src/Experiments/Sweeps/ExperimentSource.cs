@@ -13,12 +13,16 @@ namespace Gossip.Experiments.Sweeps;
 /// <param name="Sets">What <c>--set</c> changes in it.</param>
 internal sealed record ExperimentSource(string Text, string Path, string? Inside, IReadOnlyList<Change> Sets)
 {
+    /// <summary>Cells with the same table share its facts.</summary>
+    private readonly Runs.Resolving.Survey _survey = new();
+
     /// <summary>The experiment with some changes, those of whole sections before those of their keys.</summary>
     /// <param name="changes">The changes.</param>
     /// <param name="kept">The defaults that were stored for this combination.</param>
     public Experiment Read(IEnumerable<Change> changes, IReadOnlyDictionary<string, string>? kept)
     {
         Document document = Document.Parse(Text, Path, Sets.Concat(changes.OrderBy(change => change.Path.Split('.').Length)), Inside);
+        document.Survey = _survey;
         // Cells are compared seed by seed, and leave no model.
         if (document.Has("privacy") && !document.Has(PrivacySettings.GeneratorKey))
             document = document.With([document.Default(PrivacySettings.GeneratorKey, PrivacySettings.Seed)]);

@@ -240,6 +240,6 @@ internal sealed class ObjectiveFit : LbfgsDescent
 
         public override bool IsNonnegative => false;
 
-        public override void Expand(Expansion block, int outputs) => throw new NotSupportedException("an objective has no rows");
+        public override Objectives.Losses.PredictionLoss LossOf(int outputs) => throw new NotSupportedException("an objective has no rows");
     }
 }

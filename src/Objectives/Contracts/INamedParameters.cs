@@ -9,6 +9,9 @@ public interface INamedParameters : IObjective
     /// <summary>What else the model is made of, and no part of x.</summary>
     IReadOnlyList<NamedValues> Constants => [];
 
+    /// <summary>The same beside the parameters x, which the statistics of BatchNorm follow.</summary>
+    internal IReadOnlyList<NamedValues> ConstantsAt(ReadOnlySpan<double> x) => Constants;
+
     /// <summary>Whether they are 32-bit floats to the model; else 64-bit.</summary>
     bool IsSingle { get; }
 }

@@ -12,6 +12,7 @@ internal sealed class KeptParts
 
     private readonly Lock _gate = new();
     private readonly Dictionary<(string Name, int? Node), Part> _parts = [];
+    private readonly List<IFreesRows> _lent = [];
     private HashSet<int> _nodes = [];
 
     /// <summary>Keeps nothing, as outside a pool.</summary>
@@ -62,6 +63,26 @@ internal sealed class KeptParts
 
     /// <summary>Frees one part of the whole run.</summary>
     public void GiveUp(string name) => GiveUp(key => key == (name, null));
+
+    /// <summary>Notes rows that only the set-up needs, unless a kept part has them too.</summary>
+    public void Lend(IFreesRows rows)
+    {
+        lock (_gate)
+            if (!IsNone)
+                _lent.Add(rows);
+    }
+
+    /// <summary>Frees those rows, the last ones first.</summary>
+    public void EndSetUp()
+    {
+        IFreesRows[] lent;
+        lock (_gate)
+        {
+            lent = [.. Enumerable.Reverse(_lent)];
+            _lent.Clear();
+        }
+        FreeOthers(lent);
+    }
 
     /// <summary>Frees all parts.</summary>
     public void Clear() => GiveUp(_ => true);

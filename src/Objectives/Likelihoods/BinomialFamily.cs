@@ -1,6 +1,4 @@
-using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
-using Gossip.Core;
+using Gossip.Objectives.Losses;
 using MathNet.Numerics;
 
 namespace Gossip.Objectives.Likelihoods;
@@ -22,28 +20,7 @@ internal sealed class BinomialFamily : GlmFamily
     /// <summary>The log-odds of a probability of 3/4 for the row's own class.</summary>
     public override double Suggest(double target) => Math.Log(3) * target;
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public override void Expand(Expansion block, int outputs)
-    {
-        for (int r = 0; r < Design.Block; r += 8)
-        {
-            Vector512<double> b = Vector512.Create(block.Targets, r);
-            Vector512<double> t = Vector512.Create(block.Predictions, r);
-            Vector512<double> small = VectorMath.Exp(-Vector512.Abs(t));
-            Vector512<double> sum = Vector512<double>.One + small;
-            Vector512<double> larger = Vector512<double>.One / sum;
-            Vector512<double> isNegative = Vector512.LessThan(t, Vector512<double>.Zero);
-            Vector512<double> p = Vector512.ConditionalSelect(isNegative, small * larger, larger);
-            Vector512<double> q = Vector512.ConditionalSelect(isNegative, larger, small * larger);
-            // The second term restores what rounding took from 1 + small.
-            Vector512<double> log = VectorMath.Log(sum) + (small - (sum - Vector512<double>.One)) * larger;
-            (log + (Vector512.Abs(t) - b * t) * 0.5).CopyTo(block.Values, r);
-            ((Vector512<double>.One - b) * 0.5 * p - (Vector512<double>.One + b) * 0.5 * q).CopyTo(block.Slopes, r);
-            (small * larger * larger).CopyTo(block.Curvatures, r);
-        }
-        for (int r = 0; r < Design.Block; r++)
-            block.Chosen[r] = block.Predictions[r] > 0 ? 1 : 0;
-    }
+    public override PredictionLoss LossOf(int outputs) => Logistic.Loss;
 
     public override void AddMoments(double target, double offset, double weight, Span<double> moments)
     {

@@ -21,7 +21,7 @@ internal sealed class CoxFamily : GlmFamily
     public override void Sum(ModelShape shape, FitRows rows, SumRequest request, RowTotals totals) =>
         new CoxPass(rows, request, totals).Run();
 
-    public override void Expand(Expansion block, int outputs) => throw new NotSupportedException("an event depends on all rows at risk");
+    public override Losses.PredictionLoss LossOf(int outputs) => throw new NotSupportedException("an event depends on all rows at risk");
 
     public override Deviances Deviances(RowTotals totals, bool hasIntercept) =>
         new(2 * totals.Loss, 2 * totals.TargetMoments[0], 2 * totals.Loss);

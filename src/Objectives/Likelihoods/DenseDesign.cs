@@ -4,6 +4,7 @@ using System.Runtime.Intrinsics;
 using System.Runtime.Intrinsics.X86;
 using Gossip.Core.Kernels;
 using Gossip.Data.Tables;
+using Gossip.Objectives.Losses;
 using static System.Runtime.Intrinsics.Vector512;
 
 namespace Gossip.Objectives.Likelihoods;
@@ -83,7 +84,7 @@ internal sealed unsafe class DenseDesign : Design
                 to = t
         )
         {
-            RowTiles.Dot(rows, Block, Room(outputs), Stride, new(from, Stride), new(to, Block));
+            RowTiles.Dot(rows, Block, Expansion.RoomFor(outputs), Stride, new(from, Stride), new(to, Block));
         }
         GC.KeepAlive(this);
     }

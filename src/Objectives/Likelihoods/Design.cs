@@ -7,7 +7,7 @@ namespace Gossip.Objectives.Likelihoods;
 internal abstract class Design
 {
     /// <summary>The most rows in a block.</summary>
-    public const int Block = Core.Kernels.Gram.Block;
+    public const int Block = Losses.Expansion.Block;
 
     public abstract int Rows { get; }
 
@@ -22,9 +22,6 @@ internal abstract class Design
         table.Sparse is { } rows
             ? new SparseDesign(columns.Length == rows.Width ? rows : rows.Select(columns))
             : new DenseDesign(table, columns);
-
-    /// <summary>The outputs for which buffers must have room. Kernels take four at a time.</summary>
-    public static int Room(int outputs) => outputs == 1 ? 1 : (outputs + 3) & -4;
 
     /// <summary>Writes the <see cref="Width"/> features of one row.</summary>
     public abstract void CopyRow(int row, Span<double> features);

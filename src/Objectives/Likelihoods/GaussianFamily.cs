@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>Least squares as the likelihood of normal errors, whose variance is σ² over the row's weight.</summary>
-internal sealed class GaussianFamily() : PointwiseFamily(new SquarePointwise(), fromTargets: true)
+internal sealed class GaussianFamily() : PointwiseFamily(Losses.SquareLoss.OfOutputs, fromTargets: true)
 {
     public override bool IsLikelihood => true;
 

@@ -2,7 +2,7 @@ using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Likelihoods;
 
-/// <summary>A smooth loss of linear predictions, with the statistics that belong to it where it is a likelihood.</summary>
+/// <summary>The statistics that belong to a smooth loss of linear predictions, where it is a likelihood.</summary>
 internal abstract class GlmFamily
 {
     /// <summary>Whether the loss is a negative log-likelihood, up to a factor and a constant. Only these have classical standard errors.</summary>
@@ -28,8 +28,11 @@ internal abstract class GlmFamily
             CoxLoss => new CoxFamily(),
             Poisson => new PoissonFamily(),
             SquareLoss => new GaussianFamily(),
-            MultiOutputLoss => new PointwiseFamily(new SquarePointwise(), fromTargets: true),
-            { Pointwise: { MaxCurvature: < double.PositiveInfinity } link } => new PointwiseFamily(link, loss.Labels == Labels.Numbers),
+            MultiOutputLoss => new PointwiseFamily(SquareLoss.OfOutputs, fromTargets: true),
+            _ when loss?.OfPredictions(1) is { MaxCurvature: < double.PositiveInfinity } => new PointwiseFamily(
+                outputs => loss.OfPredictions(outputs)!,
+                loss.Labels == Labels.Numbers
+            ),
             _ => null,
         };
 
@@ -37,8 +40,8 @@ internal abstract class GlmFamily
     public virtual void Sum(ModelShape shape, FitRows rows, SumRequest request, RowTotals totals) =>
         new RowPass(this, shape, rows, request, totals).Run();
 
-    /// <summary>Fills an expansion from its predictions and targets, for a whole block.</summary>
-    public abstract void Expand(Expansion block, int outputs);
+    /// <summary>The loss itself, which gradient methods take too.</summary>
+    public abstract PredictionLoss LossOf(int outputs);
 
     /// <summary>A prediction that suits a target.</summary>
     public virtual double Suggest(double target) => 0;
@@ -65,4 +68,16 @@ internal abstract class GlmFamily
             sum -= weight > 0 ? 2 * weight * Math.Log(weight / totals.Weight) : 0;
         return sum;
     }
+}
+
+/// <summary>A loss that each output has by itself.</summary>
+/// <param name="lossOf">That loss for so many outputs.</param>
+/// <param name="fromTargets">Whether a target is its own best prediction.</param>
+internal class PointwiseFamily(Func<int, PredictionLoss> lossOf, bool fromTargets) : GlmFamily
+{
+    public override bool IsQuadratic => lossOf(1) is var loss && loss.MinCurvature == loss.MaxCurvature;
+
+    public override double Suggest(double target) => fromTargets ? target : 0;
+
+    public override PredictionLoss LossOf(int outputs) => lossOf(outputs);
 }

@@ -1,6 +1,4 @@
-using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
-using Gossip.Core;
+using Gossip.Objectives.Losses;
 using MathNet.Numerics;
 
 namespace Gossip.Objectives.Likelihoods;
@@ -18,19 +16,7 @@ internal sealed class PoissonFamily : GlmFamily
 
     public override double Suggest(double target) => Math.Log(target + 0.5);
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public override void Expand(Expansion block, int outputs)
-    {
-        for (int r = 0; r < Design.Block; r += 8)
-        {
-            Vector512<double> b = Vector512.Create(block.Targets, r);
-            Vector512<double> t = Vector512.Create(block.Predictions, r);
-            Vector512<double> mean = VectorMath.Exp(t);
-            (mean - b * t).CopyTo(block.Values, r);
-            (mean - b).CopyTo(block.Slopes, r);
-            mean.CopyTo(block.Curvatures, r);
-        }
-    }
+    public override PredictionLoss LossOf(int outputs) => new PointwiseLoss<Poisson.Formulas>(default, outputs);
 
     public override void AddMoments(double target, double offset, double weight, Span<double> moments)
     {

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Likelihoods;
 
@@ -13,6 +14,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
 
     private readonly Design _design = rows.Design;
     private readonly int _outputs = shape.Outputs;
+    private readonly PredictionLoss _loss = family.LossOf(shape.Outputs);
     private readonly Expansion _block = new(shape.Outputs);
     private readonly double[] _weights = new double[Block];
     private readonly double[] _pairs = new double[Block];
@@ -20,7 +22,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
     private double[]? _sharesByRow;
 
     /// <summary>Whether the design takes vectors as they are, without padding.</summary>
-    private bool IsTight => _design.Stride == shape.Width && Design.Room(_outputs) == _outputs;
+    private bool IsTight => _design.Stride == shape.Width && Expansion.RoomFor(_outputs) == _outputs;
 
     public void Run()
     {
@@ -35,7 +37,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
         {
             _design.Predict(first, _outputs, x, _block.Predictions);
             Load(first);
-            family.Expand(_block, _outputs);
+            _loss.Expand(_block);
             AddScalars();
             if (request.Wants(Wanted.Scores))
                 AddScores(first);
@@ -138,7 +140,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
         double[] t = [.. _block.Predictions];
         for (int at = 0; at < _outputs * Block; at++)
             _block.Predictions[at] = family.Suggest(_block.Targets[at]);
-        family.Expand(_block, _outputs);
+        _loss.Expand(_block);
         for (int at = 0; at < _outputs * Block; at++)
             _block.Slopes[at] += _block.Curvatures[at] * (t[at] - _block.Predictions[at]);
     }
@@ -252,7 +254,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
     /// <summary>The copy begins with a line of the cache, since a register that straddles two lines costs twice.</summary>
     private unsafe Span<double> Padded(double[] vector)
     {
-        int length = Design.Room(_outputs) * _design.Stride;
+        int length = Expansion.RoomFor(_outputs) * _design.Stride;
         double[] room = new double[length + 7];
         // Large arrays stay where they are, and for the others a move costs only time.
         int skipped = (int)(-(nint)Unsafe.AsPointer(ref room[0]) & 63) / sizeof(double);

@@ -19,8 +19,9 @@ internal sealed unsafe class DenseProducts : RowProducts
     [ThreadStatic]
     private static AlignedMatrix? t_scratch;
 
-    /// <summary>The rows, if they stay in their file until they are used. Others are copied at once, since they may change.</summary>
+    /// <summary>The rows, if their file can give them when they are used. Others are copied at once, since they may change.</summary>
     private readonly Table? _inFile;
+    private bool _wantsBlocks;
     private FeatureBlocks? _blocks;
     private AlignedMatrix? _a;
     private object? _loading;
@@ -28,7 +29,7 @@ internal sealed unsafe class DenseProducts : RowProducts
     public DenseProducts(Table data)
         : base(data.Rows, data.Width)
     {
-        _inFile = data.InFile is null ? null : data;
+        _inFile = data is { InFile: null, Shared: null } ? null : data;
         _a = _inFile is null ? data.ToMatrix() : null;
     }
 
@@ -36,23 +37,25 @@ internal sealed unsafe class DenseProducts : RowProducts
 
     public override long Entries => (long)Rows * Width;
 
-    public bool IsInFile => _inFile is not null;
+    public bool IsInFile => _inFile?.InFile is not null;
 
     /// <inheritdoc cref="IRowHessians.KnownGram"/>
     public AlignedMatrix? KnownGram => _inFile?.InFile?.Gram?.Invoke();
 
     /// <summary>The memory that a gradient of all rows reads.</summary>
-    public (nint Address, long Bytes) Data => _blocks is null ? ((nint)A.Pointer, A.Bytes) : ((nint)_blocks.Pointer, _blocks.Bytes);
+    public (nint Address, long Bytes) Data => Blocks is { } blocks ? ((nint)blocks.Pointer, blocks.Bytes) : ((nint)A.Pointer, A.Bytes);
+
+    private FeatureBlocks? Blocks => _wantsBlocks ? _blocks ??= new(A) : null;
 
     /// <summary>Prepares for passes over all rows with one output.</summary>
-    public void ExpectPasses() => _blocks = Width <= Narrow && !IsInFile ? new(A) : null;
+    public void ExpectPasses() => _wantsBlocks = Width <= Narrow && !IsInFile;
 
     /// <summary>Frees the copy of rows that stay in their file.</summary>
     public void Free()
     {
         if (_inFile is null)
             return;
-        _a = null;
+        (_a, _blocks) = (null, null);
         _inFile.Free();
     }
 
@@ -138,8 +141,8 @@ internal sealed unsafe class DenseProducts : RowProducts
         {
             if (loss.Outputs > 1)
                 AddOfSeveral(loss, targets, batch, x, sum);
-            else if (batch.IsAll && _blocks is not null)
-                AddByFeatures(_blocks, loss, targets.Pointer, batch.Scale, from, to);
+            else if (batch.IsAll && Blocks is { } blocks)
+                AddByFeatures(blocks, loss, targets.Pointer, batch.Scale, from, to);
             else
                 AddOfOne(loss, targets.Pointer, batch, from, to);
         }

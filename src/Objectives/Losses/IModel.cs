@@ -11,4 +11,7 @@ public interface IModel
 
     /// <summary>The objective of some rows, with the term (l2/2)|x|², on the device of a node.</summary>
     IFiniteSum Objective(Table rows, double l2, int node);
+
+    /// <summary>Shows it the training rows that this process has, before their objectives are made.</summary>
+    internal void Meet(IReadOnlyList<Table> training) { }
 }

@@ -22,7 +22,7 @@ public sealed unsafe class LeastSquares : LinearObjective, IRegression
 
     /// <summary>The least-squares loss of the rows of <paramref name="data"/>, all of its columns being features.</summary>
     public LeastSquares(Table data, double l2 = 0)
-        : base(data, new DenseProducts(data), new PointwiseLoss<SquarePointwise>(default, data.Outputs), l2)
+        : base(data, new DenseProducts(data), SquareLoss.OfOutputs(data.Outputs), l2)
     {
         if (data.Width > 2 * Rows) return;
         if (data.InFile is null) _form = Form();
@@ -54,7 +54,7 @@ public sealed unsafe class LeastSquares : LinearObjective, IRegression
     /// <summary>The objective of a table's rows, dense or compressed as they are.</summary>
     internal static LinearObjective Of(Table data, double l2) => data.Sparse is null
         ? new LeastSquares(data, l2)
-        : new LinearRegression(data, new PointwiseLoss<SquarePointwise>(default, data.Outputs), l2, t => t);
+        : new LinearRegression(data, SquareLoss.OfOutputs(data.Outputs), l2, t => t);
 
     /// <summary>
     /// Hx_c − h_c, one after another: what one writes beyond its end, the next one writes again. The last ones have no room for that,

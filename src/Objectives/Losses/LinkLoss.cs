@@ -11,13 +11,13 @@ public abstract record LinkLoss<TLink> : RowsLoss
     protected abstract TLink Link { get; }
 
     /// <inheritdoc/>
-    internal override IPointwiseLoss Pointwise => Link;
+    internal override PredictionLoss OfPredictions(int outputs) => new PointwiseLoss<TLink>(Link, outputs);
 
     /// <inheritdoc/>
     public override IFiniteSum Of(Table data, double l2, int classes) =>
         Labels == Labels.Signs
-            ? new LinearClassifier(data, RowProducts.Of(data), new PointwiseLoss<TLink>(Link, 1), l2)
-            : new LinearRegression(data, new PointwiseLoss<TLink>(Link, data.Outputs), l2, Response.Of);
+            ? new LinearClassifier(data, RowProducts.Of(data), OfPredictions(1), l2)
+            : new LinearRegression(data, OfPredictions(data.Outputs), l2, Response.Of);
 
     /// <inheritdoc/>
     public override RowLoss OfRow(int classes) => new LinkRowLoss<TLink>(Link, Labels, Response.Of);

@@ -17,7 +17,7 @@ internal sealed record Poisson : LinkLoss<Poisson.Formulas>
     public override ResponseFunction Response => ResponseFunction.Exponential;
 
     /// <summary>φ.</summary>
-    public readonly struct Formulas : IPointwiseLoss
+    public readonly struct Formulas : IPointwiseLoss, IExpandsEight
     {
         /// <inheritdoc/>
         public double MinCurvature => 0;
@@ -37,5 +37,11 @@ internal sealed record Poisson : LinkLoss<Poisson.Formulas>
         /// <summary>exp(t)(exp(Δ) − 1 − Δ).</summary>
         public double Divergence(double t, double delta, double b) =>
             Math.Exp(t) * (Math.Abs(delta) > 1 ? Math.Exp(delta) - 1 - delta : delta * delta * Segment.Remainder(s => Math.Exp(s * delta)));
+
+        Derivatives IExpandsEight.Expand(Vector512<double> t, Vector512<double> b)
+        {
+            Vector512<double> mean = VectorMath.Exp(t);
+            return new(mean - b * t, mean - b, mean);
+        }
     }
 }

@@ -25,6 +25,9 @@ internal abstract class PredictionLoss(int outputs, int targets)
     /// <summary>t ← scale·∇φ(t; b) for many rows, with a line for each output and each target. The count is a multiple of eight.</summary>
     public abstract void ToSlopes(RowTiles.Lines t, RowTiles.Lines b, int count, double scale);
 
+    /// <summary>Fills the values and the derivatives of a block, from its predictions and targets.</summary>
+    public abstract void Expand(Expansion block);
+
     /// <summary>v ← scale·∇²φ(t; b) v.</summary>
     public abstract void MultiplyByCurvature(Span<double> t, ReadOnlySpan<double> b, double scale, Span<double> v);
 
@@ -59,6 +62,22 @@ internal sealed class PointwiseLoss<TLink>(TLink link, int outputs) : Prediction
             (link.Slope(Vector512.Load(t[c] + r), Vector512.Load(b[c] + r)) * scale).Store(t[c] + r);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public override void Expand(Expansion block)
+    {
+        Array.Clear(block.Values);
+        for (int at = 0; at < Outputs * Expansion.Block; at += 8)
+        {
+            (Vector512<double> t, Vector512<double> b) = (Vector512.Create(block.Predictions, at), Vector512.Create(block.Targets, at));
+            Derivatives φ = link is IExpandsEight ? ((IExpandsEight)link).Expand(t, b) : OneByOne(t, b);
+            (Vector512.Create(block.Values, at % Expansion.Block) + φ.Value).CopyTo(block.Values, at % Expansion.Block);
+            φ.Slope.CopyTo(block.Slopes, at);
+            φ.Curvature.CopyTo(block.Curvatures, at);
+        }
+        for (int r = 0; r < Expansion.Block; r++)
+            block.Chosen[r] = block.Predictions[r] > 0 ? 1 : 0;
+    }
+
     public override void MultiplyByCurvature(Span<double> t, ReadOnlySpan<double> b, double scale, Span<double> v)
     {
         for (int c = 0; c < t.Length; c++)
@@ -79,4 +98,23 @@ internal sealed class PointwiseLoss<TLink>(TLink link, int outputs) : Prediction
             sum += link.Divergence(t[c], step[c], b[c]);
         return sum;
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private Derivatives OneByOne(Vector512<double> t, Vector512<double> b)
+    {
+        Span<double> values = stackalloc double[8];
+        Span<double> curvatures = stackalloc double[8];
+        for (int r = 0; r < 8; r++)
+            (values[r], curvatures[r]) = (link.Value(t[r], b[r]), link.Curvature(t[r], b[r]));
+        return new(Vector512.Create<double>(values), link.Slope(t, b), Vector512.Create<double>(curvatures));
+    }
 }
+
+/// <summary>A pointwise loss whose value and derivatives share their work.</summary>
+internal interface IExpandsEight
+{
+    Derivatives Expand(Vector512<double> t, Vector512<double> b);
+}
+
+/// <summary>φ, φ′ and φ″ of eight rows.</summary>
+internal readonly record struct Derivatives(Vector512<double> Value, Vector512<double> Slope, Vector512<double> Curvature);

@@ -16,8 +16,8 @@ public abstract record RowsLoss
     /// <summary>Whether it is curved everywhere, so that its μ depends on the rows; else μ is l2.</summary>
     public virtual bool IsCurved => false;
 
-    /// <summary>φ of a loss that follows from a few formulas; null for others.</summary>
-    internal virtual IPointwiseLoss? Pointwise => null;
+    /// <summary>φ of so many predictions, for a loss that follows from a few formulas; null for others.</summary>
+    internal virtual PredictionLoss? OfPredictions(int outputs) => null;
 
     /// <summary>What a prediction says of a target that is a number.</summary>
     public virtual ResponseFunction Response => ResponseFunction.Identity;

@@ -11,6 +11,9 @@ namespace Gossip.Objectives.Losses;
 /// </summary>
 internal sealed unsafe class Softmax(int classes) : PredictionLoss(classes, targets: 1)
 {
+    /// <summary>In a Hessian, smaller probabilities count as this. Their products would be subnormal numbers, which are slow.</summary>
+    private const double LeastLogShare = -100;
+
     public override double MinCurvature => 0;
 
     public override double MaxCurvature => 0.5;
@@ -68,6 +71,40 @@ internal sealed unsafe class Softmax(int classes) : PredictionLoss(classes, targ
         }
         for (int r = 0; r < count; r++)
             t[(int)b[0][r]][r] -= scale;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public override void Expand(Expansion block)
+    {
+        (double[] t, double[] p, int end) = (block.Predictions, block.Shares, Outputs * Expansion.Block);
+        for (int r = 0; r < Expansion.Block; r += 8)
+        {
+            Vector512<double> largest;
+            Vector512<double> sum;
+            fixed (
+                double* from = &t[r],
+                    to = &p[r]
+            )
+                (largest, sum) = Exponentiate(new(from, Expansion.Block), Outputs, LeastLogShare, new(to, Expansion.Block));
+            for (int at = r; at < end; at += Expansion.Block)
+            {
+                Vector512<double> share = Vector512.Create(p, at) / sum;
+                share.CopyTo(p, at);
+                share.CopyTo(block.Slopes, at);
+                (share - share * share).CopyTo(block.Curvatures, at);
+            }
+            (largest + VectorMath.Log(sum)).CopyTo(block.Values, r);
+        }
+        for (int r = 0; r < Expansion.Block; r++)
+        {
+            int own = (int)block.Targets[r] * Expansion.Block + r;
+            block.Values[r] -= t[own];
+            block.Slopes[own] -= 1;
+            int best = r;
+            for (int at = r; at < end; at += Expansion.Block)
+                best = t[at] > t[best] ? at : best;
+            block.Chosen[r] = best / Expansion.Block;
+        }
     }
 
     public override void MultiplyByCurvature(Span<double> t, ReadOnlySpan<double> b, double scale, Span<double> v)

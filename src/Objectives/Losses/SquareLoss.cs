@@ -15,4 +15,7 @@ internal sealed record SquareLoss : RowsLoss
 
     /// <inheritdoc/>
     public override RowLoss OfRow(int classes) => new SquareRowLoss();
+
+    /// <summary>The sum of the squares of so many residuals.</summary>
+    internal static PredictionLoss OfOutputs(int outputs) => new PointwiseLoss<SquarePointwise>(default, outputs);
 }

@@ -1,10 +1,11 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives;
 
 /// <summary>φ(t; b) = (t − b)².</summary>
-public readonly struct SquarePointwise : IPointwiseLoss
+public readonly struct SquarePointwise : IPointwiseLoss, IExpandsEight
 {
     /// <inheritdoc/>
     public double MinCurvature => 2;
@@ -28,4 +29,7 @@ public readonly struct SquarePointwise : IPointwiseLoss
 
     /// <inheritdoc/>
     public double Divergence(double t, double delta, double b) => delta * delta;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    Derivatives IExpandsEight.Expand(Vector512<double> t, Vector512<double> b) => new((t - b) * (t - b), Slope(t, b), Vector512.Create(2.0));
 }

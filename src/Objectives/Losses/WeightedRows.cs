@@ -17,6 +17,7 @@ internal sealed class WeightedRows(IRowHessians rows, double weight, FreeInterce
     {
         WeightedRows weighted => (Split(weighted.Plain).Plain, weighted.Weight),
         DeviceObjective onDevice => (onDevice.Host, 1),
+        Contracts.IWeighable network => network.Parts,
         _ => (objective, 1),
     };
 

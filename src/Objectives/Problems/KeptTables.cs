@@ -1,6 +1,8 @@
 using Gossip.Core;
 using Gossip.Data.Formats;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives.Problems;
 
@@ -11,22 +13,41 @@ internal static class KeptTables
     private const string OfNode = "tables";
     private const string Loaded = "rows from the file";
 
+    /// <summary>Fewer numbers take little memory beside the runtime's, so their table stays whole.</summary>
+    private const long LeastShared = 1 << 22;
+
+    private const double MostShare = 0.5;
+
     /// <summary>Prepares the files of some nodes; null where they cannot be prepared without those of the others.</summary>
     public delegate PreparedTables? Preparer(DataSource files, IReadOnlyList<int> nodes);
 
-    /// <summary>The tables of all nodes, which are prepared once. Of rows that stay in their file, one pass loads the new nodes'.</summary>
-    public static PreparedTables OfAll(ProblemOptions options, Func<PreparedTables> prepare, ReadOptions? reading)
+    /// <summary>The tables of all nodes, which are prepared once. A large one keeps only the rows of the own nodes in memory.</summary>
+    public static PreparedTables OfAll(ProblemOptions options, Func<ReadOptions?, PreparedTables> prepare, ReadOptions? reading)
     {
         KeptParts kept = options.Kept;
         bool wereKept = kept.Has(OfAllNodes, node: null);
-        PreparedTables tables = kept.Of(OfAllNodes, node: null, prepare);
-        if (tables.Nodes[0].InFile is null)
+        Func<IReadOnlyList<Table>> readAgain = () => PartsOf(prepare(reading is null ? null : reading with { Cache = null }));
+        (PreparedTables tables, SharedFile? file) = kept.Of(OfAllNodes, node: null, () => Shared(prepare(reading), options, readAgain));
+        if (file is not null)
+        {
+            reading?.Cache?.Clear();
+            file.Read = readAgain;
+            // With most nodes, copies of their rows would take more memory than they save.
+            if (options.Held is null || options.Held.Count > MostShare * tables.Nodes.Count)
+            {
+                file.Load();
+                return tables;
+            }
+            kept.Lend(file);
+        }
+        else if (tables.Nodes[0].InFile is null)
             return tables;
         List<Table> added = [];
         foreach (int node in options.Held!.Where(node => !kept.Has(Loaded, node)))
             added.AddRange(kept.Of(Loaded, node, () => TablesOf(node), rows => rows));
-        // The first pass has loaded the first nodes.
-        if (!wereKept)
+        added.ForEach(table => table.Shared?.Hold());
+        // The first pass over embeddings has loaded the first nodes.
+        if (file is not null || !wereKept)
             return tables;
         reading?.AdmitRows?.Invoke(OwnRows.BytesOf(options, added, tables.Nodes[0].Width));
         EmbeddingFiles.Load([.. options.Held!.SelectMany(TablesOf)], added, reading);
@@ -46,6 +67,20 @@ internal static class KeptTables
         PreparedTables[] each = [.. own.Select(node => kept.Of(OfNode, node, () => PartOf(read!, Array.IndexOf(added, node), node)))];
         return added.Length == own.Count ? read : Joined(each);
     }
+
+    /// <summary>The tables as parts of a shared file, if they are large views of one that can be read again. Networks copy all rows.</summary>
+    private static (PreparedTables, SharedFile?) Shared(PreparedTables tables, ProblemOptions options, Func<IReadOnlyList<Table>> read)
+    {
+        Table[] parts = PartsOf(tables);
+        bool isLarge = parts.Sum(table => (long)table.Rows * table.Width) >= LeastShared;
+        bool areViews = Array.TrueForAll(parts, table => table.IsView) && options.LossOfRow is not (null or NonlinearLoss);
+        if (!isLarge || !areViews || options.Table.Given is not null || !options.Find().Files.All(file => TableSize.LengthOf(file) > 0))
+            return (tables, null);
+        SharedFile file = new(parts, read);
+        return (tables with { Nodes = [.. file.Parts.Take(tables.Nodes.Count)], Test = tables.Test is null ? null : file.Parts[^1] }, file);
+    }
+
+    private static Table[] PartsOf(PreparedTables tables) => [.. tables.Nodes, .. tables.Test is { } test ? [test] : (Table[])[]];
 
     /// <summary>One of some tables, with the rows that were held out at its node.</summary>
     private static PreparedTables PartOf(PreparedTables tables, int place, int node)

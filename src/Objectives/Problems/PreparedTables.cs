@@ -53,7 +53,7 @@ internal sealed record PreparedTables(
             if (options.Kept.IsNone || (own is not null && options is { Table.Formula: not null, Standardise: true }))
                 return Prepare(options, source, loss, own, reading);
             return own is null
-                ? KeptTables.OfAll(options, () => Prepare(options, source, loss, own, reading)!, reading)
+                ? KeptTables.OfAll(options, watching => Prepare(options, source, loss, own, watching)!, reading)
                 : KeptTables.OfOwn(options.Kept, source, own, (files, nodes) => Prepare(options, files, loss, nodes, reading));
         }
         catch (InputException mistake) when (ExcelFile.WithOtherSheets(mistake, source.Files[0], options.Table) is { } fuller)

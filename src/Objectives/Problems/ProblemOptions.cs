@@ -385,6 +385,7 @@ public sealed record ProblemOptions
         RowsLoss? rows = LossOfRows(loss);
         IModel? model = loss != Network ? null
             : (Model ?? throw new ArgumentException("the loss of a network needs a model")).Invoke(data.Nodes[0].Width, data.Classes);
+        model?.Meet(data.Nodes);
         notes.AddRange(data.Notes);
         IObjective[] objectives = [.. data.Nodes.Select((table, k) => Sampled(Weighted(KeptOf(table, Node(k)), Node(k), data), Node(k)))];
         notes.AddRange(model?.Notes ?? Devices?.Notes ?? []);
@@ -407,6 +408,7 @@ public sealed record ProblemOptions
             // A process with all tables has the losses of all nodes on its host. Only a network's own nodes move theirs to a device.
             bool staysOnHost = own is null && (rows is not null || Held?.Contains(node) == false);
             IFiniteSum host = staysOnHost ? Kept.Of($"loss of node {node}", node: null, OnHost) : OnHost();
+            if (table.Shared is not null && Held?.Contains(node) == false) Kept.Lend((IFreesRows)host);
             return OnDevice(host, table, rows, data.Classes, node);
 
             IFiniteSum OnHost() => Objective(table, rows, model, data.Classes, l2, node);
@@ -449,8 +451,13 @@ public sealed record ProblemOptions
         if (!free.AreNone && rows is not IRowHessians) throw InputException.At("problem.free-intercept", "true", "false: this loss does not tell its intercept");
         if (!IsWeighted) return free.AreNone ? rows : new WeightedRows((IRowHessians)rows, 1, free);
         if (Weights is { } given && given.Count != Nodes && Nodes is not null) throw InputException.At("clients.weights", $"{given.Count} numbers", $"{Nodes}, one for each node");
-        return rows is not IRowHessians known ? throw InputException.At("clients.weights", "weights", "uniform: networks on a graph do not support weights")
-            : new WeightedRows(known, WeightOf(node, rows.Rows, data.MeanRows), free);
+        double weight = WeightOf(node, rows.Rows, data.MeanRows);
+        return rows switch
+        {
+            IRowHessians known => new WeightedRows(known, weight, free),
+            IWeighable network => network.Times(weight),
+            _ => throw InputException.At("clients.weights", "weights", "uniform: this loss does not support weights on a graph"),
+        };
     }
 
     /// <summary>n pᵢ of a node with so many rows. It is 0 for a node that the list of weights lacks, which is refused later.</summary>

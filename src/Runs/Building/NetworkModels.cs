@@ -39,13 +39,18 @@ internal static class NetworkModels
         if (experiment.Problem.Network is null) throw InputException.At(experiment.Place("problem", "loss"), $"'{experiment.Problem.Loss}'", $"{ProblemOptions.Network}, as in {RunFolder.Model}");
         if (experiment.Problem.Network.ReturnsLoss) throw InputException.At(experiment.Place("problem", "returns"), "'loss'", "a module that returns scores: this one makes no predictions");
         Network network = new(Options(experiment) with { Device = "cpu", MixesPrecision = false }, features.Width, features.Classes.Count);
-        if (experiment.Profile.IsOfPeers) network.ReadStatistics(parameters);
+        network.ReadStatistics(parameters);
         return new TrainedNetwork(network, features, Safetensors.Read(parameters, network.Parameters));
     }
 
     /// <summary>About so many rows of all nodes at most, as one objective; null where the loss is not a mean over rows.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     public static IFiniteSum? Pool(Problem problem, int most) => Network.Pool(problem.Objectives, most);
+
+    /// <summary>Privacy and moved inputs need the gradient of each row alone, a fit needs exact ones, and BatchNorm several rows.</summary>
+    private static bool TakesTrainingMode(Experiment experiment) =>
+        experiment is { Purpose: not Config.Purposes.Paper, Privacy: null, Problem.Perturbation: null, Profile.IsFit: false }
+        && DeviceChoice.BatchOf(experiment) != 1;
 
     private static NetworkOptions Options(Experiment experiment)
     {
@@ -70,7 +75,8 @@ internal static class NetworkModels
             MixesPrecision = settings.MixedPrecision == "bfloat16" && !(isOnCpu && settings.Device != DeviceChoice.Cpu),
             IsDeterministic = experiment.Problem.Deterministic ?? true,
             Seed = experiment.Seed,
-            Trains = experiment.Profile.IsOfPeers,
+            Trains = experiment.Profile.IsOfPeers || TakesTrainingMode(experiment),
+            HasOwnModules = experiment.Profile.IsOfPeers,
             Place = key => experiment.Place("problem", key),
         };
     }

@@ -21,6 +21,8 @@ internal sealed class Givens(Document file, string path, Default purpose)
 
     public bool IsForEstimates => purpose.Value == Purposes.Estimates;
 
+    public bool IsAsWritten => purpose.Value == Purposes.Paper;
+
     public bool IsPrivate => Has("privacy");
 
     public bool IsStream => Has("problem.stream");
@@ -41,16 +43,24 @@ internal sealed class Givens(Document file, string path, Default purpose)
     /// <summary>The defaults with which the rows are read.</summary>
     public Default[] OfColumns
     {
-        get;
+        get => field ??= Open(ProblemDefaults.OfColumns(this));
         set => (field, _facts, _draft) = (value, null, null);
-    } = [];
+    }
+
+    public NetworkDefaults OfNetworks => new(file);
+
+    /// <summary>Whether files or a column say whose each row is.</summary>
+    public bool HasOwnNodes => Files is { PerNode: true } || Draft.Problem.ClientColumn is not null;
 
     /// <summary>The files of the training rows; null where they are not here.</summary>
     public DataSource? Files => IsOfSites || Word(DataKey) is null ? null : TryFind(Draft);
 
-    /// <summary>The facts of the rows; null where they are not here, or private.</summary>
+    /// <summary>The facts of the rows of all nodes; null where some are not here, or they are private.</summary>
     /// <exception cref="InputException">The rows cannot be read.</exception>
-    public TableFacts? Facts => (_facts ??= new(() => IsPrivate || Has("models") || Files is not { } files ? null : Read(files))).Value;
+    public TableFacts? Facts => Files is { PerNode: true } files && files.Files.Count < StatedNodes() ? null : OwnFacts;
+
+    /// <summary>The same of the rows that are here, which may be those of some nodes.</summary>
+    public TableFacts? OwnFacts => (_facts ??= new(() => IsPrivate || Has("models") || Files is not { } files ? null : Read(files))).Value;
 
     /// <summary>Whether the files leave out what is 0. A pipe is not opened for that.</summary>
     public bool IsSparse => Files?.Files[0] is { } first && TableSize.LengthOf(first) > 0 && DataFile.IsSparse(first);
@@ -93,6 +103,19 @@ internal sealed class Givens(Document file, string path, Default purpose)
     {
         Draft.Source.CheckNames();
         _ = Draft.FindData(Word(DataKey)!);
+    }
+
+    private int? StatedNodes()
+    {
+        try
+        {
+            return Families.InCluster.NodeCount.Of(Draft);
+        }
+        catch (InputException)
+        {
+            // The set-up names the mistake of the graph.
+            return null;
+        }
     }
 
     private DataSource? TryFind(Experiment draft)

@@ -88,14 +88,12 @@ internal static class MethodDefaults
     }
 
     private static Default[] Clients(Givens given, string? loss) =>
-        given.Has("graph") || given.Word("clients") is not null || given.Has("clients.count") || given.Files is null || IsCounted(given)
+        given.Has("graph") || given.Word("clients") is not null || given.Has("clients.count") || given.Files is null || given.HasOwnNodes
             ? []
             : [new("clients.count", $"{NodesOfOneTable(given, loss)}", "the rows are split over these clients")];
 
-    private static bool IsCounted(Givens given) => given.Files is { PerNode: true } || given.Draft.Problem.ClientColumn is not null;
-
     private static int? CountedNodes(Givens given) =>
-        !IsCounted(given) ? null
+        !given.HasOwnNodes ? null
         : given.Files is { PerNode: true } files ? files.Files.Count
         : given.Facts?.Clients;
 

@@ -1,6 +1,5 @@
-using System.Globalization;
 using Gossip.Core;
-using MathNet.Numerics.Statistics;
+using Gossip.Data.Preparation;
 
 namespace Gossip.Runs.Resolving;
 
@@ -37,9 +36,9 @@ internal static class ProblemDefaults
             return [new(key, implied, $"follows from {cause}")];
         if (given.IsPrivate)
             throw InputException.At(given.PlaceOf(key), "nothing", "a loss, such as logistic: the rows of a private run choose nothing");
-        if (given.Facts is { HasDaysAsTarget: true })
+        if (given.OwnFacts is { HasDaysAsTarget: true })
             given.OfColumns = Array.FindAll(given.OfColumns, each => each.Key != Dates);
-        if (given.Facts is not { } facts)
+        if (given.OwnFacts is not { } facts)
         {
             if (!given.IsOfSites && !given.Has("graph") && !given.Has("method"))
                 given.RequireFiles();
@@ -49,7 +48,7 @@ internal static class ProblemDefaults
             throw new InputException($"{given.Word("problem.data") ?? given.Word("problem.stream.file")}: {flaw}");
         return facts.Loss.Question is { } question
             ? throw given.Refusal(question)
-            : [new(key, facts.Loss.Loss, $"the target has {facts.Loss.Values}")];
+            : [new(key, facts.Loss.Loss, $"the target has {facts.Loss.Values}") { IsOfTargets = true }];
     }
 
     /// <summary>Those of the model with a loss.</summary>
@@ -72,16 +71,13 @@ internal static class ProblemDefaults
         if (!passesOrigin && !given.IsPrivate && !given.Has("problem.scale") && !given.IsSparse && !MeasuresItself(given))
             yield return new("problem.standardise", "true", "gives each column of numbers the mean 0 and the deviation 1");
         if (loss == "huber" && !given.Has($"{given.Section}.delta") && given.Facts is { Targets: [_, ..] targets })
-            yield return new($"{given.Section}.delta", Rounded(SpreadOf(targets)), "the median distance of the targets from their median");
+            yield return Default.OfTargets($"{given.Section}.delta", Spread.Of(targets) ?? 1, "the median distance of the targets from their median");
     }
 
-    /// <summary>A size with four digits.</summary>
-    public static string Rounded(double size) => size.ToString("0.0##e+0", CultureInfo.InvariantCulture);
-
-    /// <summary>A single learner measures numbers as they come, and cuts wild ones. These would ruin a mean over all rows.</summary>
+    /// <summary>The learner of live lines measures numbers itself. It cuts wild ones, or on a graph refuses them.</summary>
     private static bool MeasuresItself(Givens given) =>
         given is { IsStream: true, Method: null or "sea-omd" }
-        && !((string[])["graph", "method.domain", "method.map", "method.step-size", "problem.stream.feature-rotation"]).Any(given.Has);
+        && !((string[])["method.domain", "method.mixing", "method.deviation", "method.map", "method.step-size", "problem.stream.feature-rotation"]).Any(given.Has);
 
     private static (string Loss, string Cause)? ByKeys(Givens given) =>
         given.Word("problem.formula")?.TrimStart() switch
@@ -93,11 +89,4 @@ internal static class ProblemDefaults
             _ when given.Has("problem.classes") => ("softmax", "problem.classes"),
             _ => null,
         };
-
-    /// <summary>The median distance of the other targets from their median, which wild cells do not move.</summary>
-    private static double SpreadOf(double[] targets)
-    {
-        double median = targets.Median();
-        return targets.Select(target => Math.Abs(target - median)).Where(distance => distance > 0).DefaultIfEmpty(1).Median();
-    }
 }

@@ -22,13 +22,12 @@ internal static class Resolver
     {
         Default purpose = Purpose.Of(file);
         Givens given = new(file, path, purpose);
-        if (purpose.Value == Purposes.Paper || given.IsList("method"))
+        if (given.IsAsWritten || given.IsList("method"))
         {
             bool isStream = given.IsStream && !given.IsList("method");
             Default[] learner = isStream ? given.Open([MethodDefaults.Learner]) : [];
             return read(learner is [] && given.Has(Purposes.Key) ? file : given.With(learner));
         }
-        given.OfColumns = given.Open(ProblemDefaults.OfColumns(given));
         Default[] loss = given.Open(ProblemDefaults.OfLoss(given));
         string? lossName = loss.FirstOrDefault()?.Value ?? given.Word($"{given.Section}.loss");
         Default[] ofProblem = [.. given.OfColumns, .. given.Open(ProblemDefaults.OfModel(given, lossName))];

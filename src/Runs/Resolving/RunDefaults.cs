@@ -37,10 +37,23 @@ internal static class RunDefaults
         {
             LearnerOptions => given.IsLive ? [] : OfLearner(given, draft),
             FitOptions fit => OfFit(given, draft, fit),
+            _ when given.IsNetwork => OfNetwork(given, draft),
             ServerOptions => OfServer(given, draft),
-            _ when given.IsNetwork => [],
             _ => OnGraph(given, draft),
         };
+
+    private static IEnumerable<Default> OfNetwork(Givens given, Experiment draft)
+    {
+        if (draft.Profile.IsOfPeers)
+            return [];
+        // An even split needs no weights.
+        bool mayDiffer = given.HasOwnNodes || given.IsOfSites || given.Has("problem.split");
+        IEnumerable<Default> weights =
+            draft.Method is ServerOptions ? OfServer(given, draft)
+            : mayDiffer && !given.IsPrivate && !given.Has("problem.perturbation") ? [s_weights]
+            : [];
+        return given.Has("problem.l") ? weights : [.. weights, .. given.OfNetworks.OfCourse(draft.Method is ServerOptions)];
+    }
 
     private static IEnumerable<Default> OfFit(Givens given, Experiment draft, FitOptions fit)
     {
@@ -51,7 +64,7 @@ internal static class RunDefaults
         // Standard errors take the targets for counts, so they grow as the unit shrinks.
         if (!given.Has("method.tolerance") && CountsOf(given, draft) is { } counts && counts.Average() is > 0 and < 1 and var mean)
             if (!Array.TrueForAll(counts, double.IsInteger))
-                yield return new("method.tolerance", ProblemDefaults.Rounded(Math.Sqrt(mean) * fit.Tolerance), "in the unit of the counts");
+                yield return Default.OfTargets("method.tolerance", Math.Sqrt(mean) * fit.Tolerance, "in the unit of the counts");
     }
 
     private static IEnumerable<Default> OfServer(Givens given, Experiment draft)
@@ -99,13 +112,15 @@ internal static class RunDefaults
 
     private static IEnumerable<Default> OfLearner(Givens given, Experiment draft)
     {
+        if (draft is { Runtime.IsReal: true, Graph.Specs.Count: > 0 })
+            yield return new("method.schedule", "asynchronous", "no learner waits for another machine");
         if (!given.Has("problem.stream.count-unit") && CountsOf(given, draft) is { } counts)
         {
             double[] positive = Array.FindAll(counts, count => count > 0);
             if (LiveDefaults.TakesCountUnit(draft) && positive is [_, ..])
-                yield return new(
+                yield return Default.OfTargets(
                     "problem.stream.count-unit",
-                    ProblemDefaults.Rounded(Math.Max(positive.Min(), positive.Median() / LargestUsualCount)),
+                    Math.Max(positive.Min(), positive.Median() / LargestUsualCount),
                     "the least count, or a quarter of the usual one"
                 );
             else if (counts.Max() is > 0 and < LeastPlainCount and var most)
@@ -115,12 +130,14 @@ internal static class RunDefaults
                     "sea-omd with an intercept and no domain, or the target in whole counts"
                 );
         }
-        if (draft.Method is SeaOmd || given.Has("method.domain") || given.Facts is not { } facts)
+        if (draft.Method is SeaOmd || given.Has("method.domain"))
             yield break;
-        bool hasClasses = draft.Problem.Stream?.OfRows?.Labels is Labels.Signs or Labels.Classes;
-        double deviation = facts.Targets.PopulationStandardDeviation();
-        double radius = hasClasses ? RadiusOfClasses : RadiusOfNumbers * (deviation > 0 ? deviation : 1);
-        yield return new("method.domain.ball", ProblemDefaults.Rounded(radius), "the greatest length of the coefficients");
+        const string Ball = "method.domain.ball",
+            Why = "the greatest length of the coefficients";
+        if (draft.Problem.Stream?.OfRows?.Labels is Labels.Signs or Labels.Classes)
+            yield return new(Ball, Core.Key.Text(RadiusOfClasses), Why);
+        else if (given.Facts?.Targets.PopulationStandardDeviation() is { } deviation)
+            yield return Default.OfTargets(Ball, RadiusOfNumbers * (deviation > 0 ? deviation : 1), Why);
     }
 
     private static Default Whitening => new("problem.whiten", "true", "trains on decorrelated columns; the model stays the same");

@@ -196,7 +196,7 @@ internal sealed partial class RunFolder(string path, CancellationToken stop = de
     {
         if (problem is { OfRows: { } loss, Features: { } known }) WriteModel(loss, known, x[..problem.Dimension]);
         if (Minibatch.WholeOf(problem.Objectives[0]) is not INamedParameters network) return;
-        WriteNetwork(network, network.Constants, x, problem.Features);
+        WriteNetwork(network, network.ConstantsAt(x), x, problem.Features);
         if (network is ISaver program) LetSave(program, x[..network.Dimension]);
     }
 

@@ -2,32 +2,58 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Problems;
 using Gossip.Runs.Building;
+using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Inputs;
 
 namespace Gossip.Runs.Running;
 
 /// <summary>
 /// <see cref="Tuning"/> for processes that have only their own rows. Each judges its own rows, and the processes take the scale that
-/// most have found, and the smallest step size.
+/// most have found, the smallest step size and the shortest training.
 /// </summary>
 internal static class MemberTuning
 {
-    /// <summary>The experiment of a network, with all that its file leaves open.</summary>
+    /// <summary>The experiment with all that its file leaves open.</summary>
     public static Experiment Complete(Experiment experiment, int nodes, SetupOptions options)
     {
-        ISites sites = options.Sites!;
         experiment = Tuning.WithNotes(experiment);
         if (Tuning.LeavesScaleOpen(experiment))
             experiment = Tuning.Scaled(experiment, CommonRange(experiment, nodes, options));
-        if (Tuning.OpenKey(experiment) is not { } key)
-            return experiment;
+        if (Tuning.OpenKey(experiment) is { } key)
+            experiment = WithStep(experiment, key, nodes, options);
+        return TrainingTime.IsOpen(experiment)
+            ? TrainingTime.With(experiment, options.Sites!.Min("training time", () => OwnTime(experiment, nodes, options)))
+            : experiment;
+    }
+
+    private static Experiment WithStep(Experiment experiment, string key, int nodes, SetupOptions options)
+    {
+        ISites sites = options.Sites!;
         // The rows are agreed on first: a restarted process skips the search, but must ask the same questions.
         Problem own = Problems.BuildFor(experiment, nodes, sites.Own, needsConstants: false, options);
         double step = sites.Min("step size", () => Search(experiment, key, own, nodes, options));
         own.FreeRows(experiment.Kept);
         string told = $"{key}: {Key.Text(step)}, the smallest that a member has found by trials on its own rows; set it to skip them";
         return experiment.With(key, step) with { Choices = [.. experiment.Choices, told] };
+    }
+
+    /// <summary>A process that lacks the files of other nodes splits one of its own over all nodes.</summary>
+    private static double OwnTime(Experiment experiment, int nodes, SetupOptions options)
+    {
+        if (SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not { } mine)
+            return TrainingTime.Best(experiment, options);
+        try
+        {
+            string file = YamlText.Flow(Path.GetFullPath(mine.Files[0]));
+            return TrainingTime.Best(experiment.With("problem.data", file), options, parts: nodes);
+        }
+        catch (InputException)
+        {
+            // These rows cannot stand for all, as when they are too few or have one class.
+            return experiment.Stop.Time!.Value;
+        }
     }
 
     private static double? CommonRange(Experiment experiment, int nodes, SetupOptions options)
@@ -46,7 +72,8 @@ internal static class MemberTuning
     private static double Search(Experiment experiment, string key, Problem own, int nodes, SetupOptions options)
     {
         IObjective[] standIns = [.. Enumerable.Range(0, nodes).Select(StandIn)];
-        Problem problem = new(standIns) { Start = [.. standIns.Select(_ => own.Start![0])], Features = own.Features };
+        double[][]? starts = own.Start is [var start, ..] ? [.. standIns.Select(_ => start)] : null;
+        Problem problem = new(standIns) { Start = starts, Features = own.Features, OfRows = own.OfRows };
         return Tuning
             .Search(
                 experiment,

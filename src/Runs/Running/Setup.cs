@@ -61,6 +61,9 @@ internal abstract class Setup : IDisposable
     /// <summary>Whether the method has a target of its own, which a run that ends by its time has missed.</summary>
     public virtual bool HasTolerance => false;
 
+    /// <summary>That tolerance where the user gives none, in standard errors; null for other runs.</summary>
+    internal virtual double? UsualTolerance => null;
+
     /// <summary>The labels of the classes that a model tells; null where there are none, or their labels are not known.</summary>
     internal virtual IReadOnlyList<string>? Classes => null;
 
@@ -145,6 +148,7 @@ internal abstract class Setup : IDisposable
         Setup setup = Tuning.IsNeeded(experiment)
             ? Tuning.Of(experiment, options ?? new(), AsGiven)
             : AsGiven(AutoDevice.ForProcesses(experiment), options);
+        Resolving.TargetUnits.Require(experiment);
         setup.Experiment = AutoDevice.After(setup.Experiment);
         surveyed?.Clear();
         experiment.Source?.Derived.Add(setup.Features);

@@ -36,7 +36,7 @@ internal static class Summaries
             Dimension = setup.Dimension,
             Seed = experiment.Seed,
             StopReason = run.Reason,
-            MissedGoal = run.Reason == StopReason.Time && HasOnlyOwnGoal(setup),
+            MissedGoal = MissesOwnGoal(setup, run),
             Outcome = "",
             Time = last.Time,
             SimulatedSeconds = Summary.Known(last["simulated_seconds"]),
@@ -82,10 +82,12 @@ internal static class Summaries
         return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = advice };
     }
 
-    private static bool HasOnlyOwnGoal(Setup setup) =>
-        setup.Experiment is { Purpose: not Config.Purposes.Paper } experiment
-        && (setup.HasTolerance || experiment.Stop.Asks(Columns.ExcessLoss))
-        && experiment.Source.IsOpen("stop.time");
+    /// <summary>A fit that rounding keeps from a finer tolerance than the usual one has still reached its own goal.</summary>
+    private static bool MissesOwnGoal(Setup setup, Outcome run) =>
+        run.Reason is StopReason.Time or StopReason.Stalled
+        && Support.ExperimentReader.HasOwnGoal(setup.Experiment)
+        && setup.Experiment.Source.IsOpen("stop.time")
+        && !(run.Last["optimum_distance"] <= setup.UsualTolerance);
 
     /// <summary>The page of a run.</summary>
     public static RunReport Report(Setup setup, Outcome run, Summary summary) => new()

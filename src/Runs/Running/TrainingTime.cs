@@ -1,8 +1,5 @@
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Objectives;
-using Gossip.Objectives.Contracts;
-using Gossip.Objectives.Losses;
 using Gossip.Runs.Building;
 using Gossip.Runs.Config;
 using Gossip.Runs.Inputs;
@@ -30,40 +27,61 @@ internal static class TrainingTime
 
     private const double HeldOutShare = 0.2;
 
+    /// <summary>Whether the user has left the length of a network's training open. A private run may score no rows.</summary>
+    public static bool IsOpen(Experiment experiment) =>
+        experiment is { Problem: { Purpose: Purposes.Predictions, Network: not null }, Privacy: null }
+        && experiment.Source.IsDefault(TimeKey)
+        && !experiment.Source.Has("stop.rounds");
+
     /// <summary>The experiment with the time that suits its rows, if it leaves that open.</summary>
-    /// <param name="experiment">The experiment, with its step size.</param>
-    /// <param name="read">Its problem, if that has been read; else null.</param>
-    /// <param name="options">Who looks on.</param>
-    /// <param name="make">Sets an experiment up.</param>
-    public static Experiment Chosen(Experiment experiment, Problem? read, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
+    public static Experiment Chosen(Experiment experiment, SetupOptions options)
     {
-        bool isOpen = experiment.Problem is { Purpose: Purposes.Predictions, Network: not null } && experiment.Source.IsDefault(TimeKey);
         // A launcher opens no GPU.
-        if (!isOpen || (experiment.Trials is not null && DeviceChoice.Of(experiment) != DeviceChoice.Cpu))
-            return experiment;
-        if (read?.Objectives.Sum(f => (Minibatch.WholeOf(f) as IFiniteSum)?.Rows) >= ManyRows)
-            return experiment;
+        bool isOnOtherDevice = experiment.Trials is not null && DeviceChoice.Of(experiment) != DeviceChoice.Cpu;
+        return IsOpen(experiment) && !isOnOtherDevice ? With(experiment, Best(experiment, options)) : experiment;
+    }
+
+    /// <summary>The best time for a table of which the experiment has a part. The whole bears as many passes over its rows as the part.</summary>
+    /// <param name="experiment">The experiment, with its step size.</param>
+    /// <param name="options">Who looks on.</param>
+    /// <param name="parts">The number of such parts in the table.</param>
+    public static double Best(Experiment experiment, SetupOptions options, int parts = 1)
+    {
         double usual = experiment.Stop.Time!.Value;
+        SetupOptions alone = new() { Parsed = options.Parsed ?? new(), Predicts = false };
+        if (parts * Tuning.Tables(experiment, alone).Nodes.Sum(table => (long)table.Rows) >= ManyRows)
+            return usual;
+        // Another seed holds out other rows than those that the user will judge the model by.
+        Experiment held = (experiment.Problem.TestShare is null ? experiment : experiment.With("seed", experiment.Seed + 1)).With(
+            "problem.test",
+            HeldOutShare
+        );
         List<(double Time, double Loss)> trials = [];
         for (double time = usual / Growth; time >= ShortestTime; time /= Growth)
-            trials.Insert(0, (Math.Ceiling(time), LossAfter(Math.Ceiling(time))));
+            trials.Insert(0, (Math.Ceiling(time), LossAfter(Math.Ceiling(time / parts))));
         if (trials.Count < 2 || trials[^1].Loss < ClearGain * trials[..^1].Min(trial => trial.Loss))
-            return experiment;
-        double best = trials.Where(trial => double.IsFinite(trial.Loss)).DefaultIfEmpty((usual, 0)).MinBy(trial => trial.Item2).Item1;
-        string told = $"{TimeKey}: {Key.Text(best)}, since held-out rows gain nothing from a longer training";
-        Experiment shorter = experiment.With(TimeKey, best) with { Choices = [.. experiment.Choices, told] };
-        return experiment.Source.IsDefault("record.every") ? WithMeasurements(shorter, Math.Ceiling(best / 10)) : shorter;
+            return usual;
+        return trials.Where(trial => double.IsFinite(trial.Loss)).DefaultIfEmpty((usual, 0)).MinBy(trial => trial.Item2).Item1;
 
         double LossAfter(double time)
         {
             options.Begin($"trial of the training time {Key.Text(time)}");
-            Experiment trial = experiment.Problem.HeldOut is null ? experiment.With("problem.test", HeldOutShare) : experiment;
-            using Setup setup = make(trial.With(TimeKey, time).InOneProcess(), new() { Parsed = options.Parsed, Predicts = false });
+            using Setup setup = Setup.AsGiven(held.With(TimeKey, time).InOneProcess(), alone);
             using Runnable run = setup.Begin();
             for (double until = 0; until < time; options.Stop.ThrowIfCancellationRequested())
                 run.Advance(until = Math.Min(until + ShortestTime, time));
             return run.Measure(options.Stop)["test_loss"];
         }
+    }
+
+    /// <summary>The experiment with a time that trials have found.</summary>
+    public static Experiment With(Experiment experiment, double time)
+    {
+        if (time == experiment.Stop.Time)
+            return experiment;
+        string told = $"{TimeKey}: {Key.Text(time)}, since held-out rows gain nothing from a longer training";
+        Experiment shorter = experiment.With(TimeKey, time) with { Choices = [.. experiment.Choices, told] };
+        return experiment.Source.IsDefault("record.every") ? WithMeasurements(shorter, Math.Ceiling(time / 10)) : shorter;
     }
 
     private static Experiment WithMeasurements(Experiment experiment, double every) =>

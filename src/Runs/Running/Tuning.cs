@@ -22,7 +22,8 @@ internal static class Tuning
     /// <summary>The setup that <paramref name="make"/> makes of the completed experiment.</summary>
     public static Setup Of(Experiment experiment, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
-        bool readsTwice = LeavesScaleOpen(experiment) || experiment is { Defaults.Count: > 0, Problem.ClientColumn: not null };
+        bool readsTwice = LeavesScaleOpen(experiment) || TrainingTime.IsOpen(experiment)
+            || experiment is { Defaults.Count: > 0, Problem.ClientColumn: not null };
         if (!readsTwice || options.Parsed is not null) return Complete(experiment, options, make);
         ReadCache parsed = new();
         Setup setup = Complete(experiment, options with { Parsed = parsed }, make);
@@ -36,11 +37,11 @@ internal static class Tuning
         experiment = WithNotes(experiment);
         if (LeavesScaleOpen(experiment)) experiment = Scaled(experiment, RangeOfImages(Tables(experiment, options)));
         if (OpenKey(experiment) is not { } key)
-            return make(AutoDevice.ForProcesses(TrainingTime.Chosen(experiment, null, options, make)), options);
+            return make(AutoDevice.ForProcesses(TrainingTime.Chosen(experiment, options)), options);
         (double γ, int trials, Problem? problem) = Search(experiment, key, options, make);
         string told = $"{key}: {Key.Text(γ)}, found by {trials} trials; set it to skip them";
         Experiment complete = experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] };
-        complete = TrainingTime.Chosen(complete, problem, options, make);
+        complete = TrainingTime.Chosen(complete, options);
         Experiment placed = AutoDevice.ForProcesses(complete);
         return make(placed, options with { Problem = DeviceChoice.Of(placed) == DeviceChoice.Of(complete) ? problem : null });
     }
@@ -98,7 +99,8 @@ internal static class Tuning
         experiment.Problem.Network?.Model is not null
         && !((string[])["scale", "standardise", "means", "deviations"]).Any(key => experiment.Source.IsGiven($"problem.{key}"));
 
-    private static PreparedTables Tables(Experiment experiment, SetupOptions options)
+    /// <summary>The rows of all nodes.</summary>
+    public static PreparedTables Tables(Experiment experiment, SetupOptions options)
     {
         options.Begin("reading the data");
         int? nodes = experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0].Graph.Nodes : experiment.Clients.Count;

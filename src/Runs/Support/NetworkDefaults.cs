@@ -8,7 +8,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Runs.Support;
 
-/// <summary>How a network is trained whose file names no method (docs/measurements.md has the measurements). Every key that is given stays.</summary>
+/// <summary>How a network is trained (docs/measurements.md has the measurements). Every key that is given stays.</summary>
 internal sealed class NetworkDefaults(Document file)
 {
     /// <summary>The steps of a peer between two exchanges, where the user gives none.</summary>
@@ -19,7 +19,7 @@ internal sealed class NetworkDefaults(Document file)
     public const double Decay = 0.95, WarmUp = 0.05;
     private const int Batch = 16, Gradients = 2000, BetweenExchanges = 5, InRound = 10, RoundsOfEpochs = 20;
 
-    /// <summary>What the file leaves open; nothing where it is not of a network, names a method, or has the smoothness that DADAO needs.</summary>
+    /// <summary>What the file leaves open; nothing where it is not of a network, or has the smoothness that DADAO needs.</summary>
     public IReadOnlyList<Change> Changes()
     {
         if (Word(At("problem.loss")) == ProblemOptions.Network && Word(Choice("method", "name")) == Methods.Peers.PeerMethod.Word)
@@ -30,6 +30,17 @@ internal sealed class NetworkDefaults(Document file)
         bool hasServer = file.Root.Has("clients") && !file.Root.Has("graph");
         return [file.Default("method.name", hasServer ? "fedavg" : "ad-psgd"), .. (hasServer ? WithServer() : OnGraph()).Where(usual => !Has(usual.Key)).Select(usual => file.Default(usual.Key, usual.Value))];
     }
+
+    /// <summary>The length and the schedule for a named method. Unlike the changes, they yield where the method refuses them.</summary>
+    public IEnumerable<Default> OfCourse(bool hasServer) =>
+        (hasServer ? Course("method.local", Rounds(usualSteps: 1), RoundTime) : Course("method", Gradients, 1))
+            .Where(usual => usual.Key != "runtime")
+            .Select(usual => new Default(usual.Key, Core.Key.Text(usual.Value), Why: null));
+
+    private double RoundTime => At("clients.round-times")?.AllNodes.Max(Number) ?? 1;
+
+    private double Rounds(double usualSteps) =>
+        Has("method.local.epochs") ? RoundsOfEpochs : Math.Ceiling(Gradients / (Number(At("method.local.steps")) ?? usualSteps));
 
     private IEnumerable<(string Key, object Value)> OnGraph()
     {
@@ -62,12 +73,10 @@ internal sealed class NetworkDefaults(Document file)
 
     private IEnumerable<(string Key, object Value)> WithServer()
     {
-        bool hasEpochs = Has("method.local.epochs");
         if (Choice("method.server") is null) yield return ("method.server.kind", "nesterov");
-        if (!hasEpochs) yield return ("method.local.steps", InRound);
+        if (!Has("method.local.epochs")) yield return ("method.local.steps", InRound);
         if (!Has("problem.batch")) yield return ("method.local.batch", Batch);
-        double rounds = hasEpochs ? RoundsOfEpochs : Math.Ceiling(Gradients / (Number(At("method.local.steps")) ?? InRound));
-        foreach ((string, object) usual in Common("method.local", rounds, At("clients.round-times")?.AllNodes.Max(Number) ?? 1)) yield return usual;
+        foreach ((string, object) usual in Common("method.local", Rounds(InRound), RoundTime)) yield return usual;
     }
 
     /// <summary>For a method whose step size stands in a section, and which usually takes so many rounds or gradients of a duration.</summary>

@@ -73,6 +73,8 @@ internal sealed class FitSetup : SumSetup
     public override string Remaining(Row row) =>
         double.IsNaN(row[FitLeader.Distance]) ? "" : $", {NumberFormat.Number(row[FitLeader.Distance])} standard errors from the optimum";
 
+    internal override double? UsualTolerance => Method is NewtonOptions ? new NewtonOptions().Tolerance : new LbfgsOptions().Tolerance;
+
     public override StopReason EndOf(Fit fit) => fit.HasConverged ? StopReason.Error : StopReason.Time;
 
     public override Wanted Closing(Fit fit) =>

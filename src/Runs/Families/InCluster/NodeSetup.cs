@@ -141,9 +141,12 @@ internal sealed class NodeSetup
         if (experiment.Defaults.Any(usual => options.Sites is null || usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
         experiment = OnCluster(experiment) with { Auto = experiment.Kept.Of("device", node: null, () => new AutoChoice()) };
         Refuse(experiment, options.Ledger);
-        if (experiment.Problem.Network is not null && options.Sites is not null && NodeCount.Of(experiment) is { } nodes) experiment = MemberTuning.Complete(experiment, nodes, options);
+        if (Tuning.IsNeeded(experiment) && options.Sites is not null && NodeCount.Of(experiment) is { } nodes)
+            experiment = MemberTuning.Complete(experiment, nodes, options);
         NodeSetup setup = (build ?? FamilyList.Of(experiment).InCluster)(experiment, ownOf, options);
+        Resolving.TargetUnits.Require(experiment);
         setup._kept = experiment.Kept;
+        experiment.Kept.EndSetUp();
         return setup;
     }
 

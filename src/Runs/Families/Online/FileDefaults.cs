@@ -12,7 +12,6 @@ using Gossip.Objectives.Streams;
 using Gossip.Runs.Building;
 using Gossip.Runs.Config.Yaml;
 using Gossip.Runs.Support;
-using MathNet.Numerics.Statistics;
 
 namespace Gossip.Runs.Families.Online;
 
@@ -58,6 +57,8 @@ internal static class FileDefaults
         StreamSettings stream = experiment.Problem.Stream!;
         SeaOmd method = (SeaOmd)experiment.Method;
         bool isShared = experiment.Graph.Specs.Count > 0;
+        if (isShared && experiment.Purpose != Config.Purposes.Paper)
+            WildCells.Refuse(table.Table);
         // A node that has not seen a target yet would pull its neighbours' intercepts towards 0.
         bool needsMean = isShared && experiment.Problem.Bias && stream.OfRows!.FollowsShifts;
         bool cannotDrift = stream is { Order: "random", LabelShiftPeriods: 0, FeatureRotation: 0 };
@@ -124,18 +125,10 @@ internal static class FileDefaults
         double scale =
             stream.OfRows!.Labels == Labels.Counts
                 ? Math.Max(1, table.Table.Targets.DefaultIfEmpty().Average() / (stream.CountUnit ?? 1))
-                : SpreadOfTargets(table);
+                : Spread.Of(table.Table.Targets, centre: table.Features.HasBias ? null : 0) ?? 0;
         double rounded = Math.Pow(2, Math.Round(Math.Log2(scale)));
         double agreed = sites?.Max("scale of the targets", () => rounded) ?? rounded;
         return agreed > 0 ? agreed : null;
-    }
-
-    /// <summary>The median distance of the targets that differ from their median, or from 0 without an intercept.</summary>
-    private static double SpreadOfTargets(TableReader table)
-    {
-        double[] targets = table.Table.Targets;
-        double centre = table.Features.HasBias ? targets.Median() : 0;
-        return targets.Select(y => Math.Abs(y - centre)).Where(distance => distance > 0).DefaultIfEmpty().Median();
     }
 
     private static void RequireSmallNumbers(Table table)

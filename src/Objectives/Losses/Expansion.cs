@@ -1,8 +1,11 @@
-namespace Gossip.Objectives.Likelihoods;
+namespace Gossip.Objectives.Losses;
 
-/// <summary>The losses of a block of rows with their derivatives. Numbers by output stand as in <see cref="Design"/>.</summary>
+/// <summary>The losses of a block of rows with their derivatives. Numbers by output stand at <c>output·Block + r</c>.</summary>
 internal sealed class Expansion(int outputs)
 {
+    /// <summary>The rows of a block.</summary>
+    public const int Block = Core.Kernels.Gram.Block;
+
     /// <summary>The predictions t, with the offsets.</summary>
     public double[] Predictions { get; } = Room(outputs);
 
@@ -22,7 +25,10 @@ internal sealed class Expansion(int outputs)
     public double[] Shares { get; } = Room(outputs);
 
     /// <summary>The predicted class of each row.</summary>
-    public int[] Chosen { get; } = new int[Design.Block];
+    public int[] Chosen { get; } = new int[Block];
 
-    private static double[] Room(int outputs) => new double[Design.Room(outputs) * Design.Block];
+    /// <summary>The outputs for which buffers must have room. Kernels take four at a time.</summary>
+    public static int RoomFor(int outputs) => outputs == 1 ? 1 : (outputs + 3) & -4;
+
+    private static double[] Room(int outputs) => new double[RoomFor(outputs) * Block];
 }
