@@ -72,7 +72,10 @@ public sealed class Peer : optim.Optimizer
     {
         ModuleTensors tensors = ModuleTensors.Of(model);
         using ModuleMirror mirror = new(tensors);
-        LoopState state = new([.. model.named_buffers().Select(each => each.buffer).Where(each => !each.is_floating_point())], new State(optimizer));
+        LoopState state = new(
+            [.. model.named_buffers().Select(each => each.buffer).Where(each => !each.is_floating_point())],
+            new State(optimizer)
+        );
         ModuleLoop driver = new(mirror, state, options.Notice ?? (line => Console.Error.WriteLine($"gossip: {line}")));
         LoopHost host = Task.Run(() => PeerStart.Host(options, mirror.Fragments, tensors.Description, driver, stop), stop)
             .GetAwaiter()

@@ -83,7 +83,9 @@ internal sealed class ThreadModule : IDisposable
         using IDisposable off = torch.no_grad();
         return
         [
-            .. _module.named_parameters().Where(p => Parameters.All(own => own.Name != p.name)).Select(p => (p.name, (torch.Tensor)p.parameter)).Concat(ModuleBuffers.All(this))
+            .. _module.named_parameters().Where(p => Parameters.All(own => own.Name != p.name))
+                .Select(p => (p.name, (torch.Tensor)p.parameter))
+                .Concat(ModuleBuffers.All(this))
                 .Select(constant => new NamedValues(new(constant.Item1, constant.Item2.shape), ValuesOf(constant.Item2))),
         ];
 

@@ -95,7 +95,7 @@ internal sealed class TrainingMode
         }
     }
 
-    /// <summary>Each table gives rows in proportion to its length. They are shuffled, since a batch of one node's rows may vary too little.</summary>
+    /// <summary>Each table gives its share of rows. They are shuffled, since those of one node may vary too little.</summary>
     private static Table SampleOf(IReadOnlyList<Table> tables)
     {
         double share = Math.Min(1, (double)SampleRows / tables.Sum(table => (long)table.Rows));
@@ -107,7 +107,10 @@ internal sealed class TrainingMode
     }
 
     private static Dictionary<string, torch.Tensor> Copies(ThreadModule replica, Func<string, bool> isWanted) =>
-        ModuleBuffers.All(replica).Where(buffer => isWanted(buffer.Name)).ToDictionary(buffer => buffer.Name, buffer => buffer.Tensor.clone());
+        ModuleBuffers
+            .All(replica)
+            .Where(buffer => isWanted(buffer.Name))
+            .ToDictionary(buffer => buffer.Name, buffer => buffer.Tensor.clone());
 
     private static void Write(ThreadModule replica, Dictionary<string, torch.Tensor> buffers)
     {
@@ -121,8 +124,8 @@ internal sealed class TrainingMode
     }
 
     /// <summary>
-    /// TorchScript fixes BatchNorm's momentum, so a pass turns a buffer b into w·b + (1 − w)·s, with the sample's statistic s and an unknown
-    /// w. One pass from 0 gives r = (1 − w)·s, and another from r gives (1 + w)·r. Together they tell w and s.
+    /// TorchScript fixes BatchNorm's momentum, so a pass turns a buffer b into w·b + (1 − w)·s. The sample's statistic s and the share w
+    /// are unknown. One pass from 0 gives r = (1 − w)·s, and another from r gives (1 + w)·r. Together they tell w and s.
     /// </summary>
     private Dictionary<string, torch.Tensor> StatisticsOf(ThreadModule replica)
     {

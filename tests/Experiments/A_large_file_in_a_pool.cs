@@ -34,7 +34,15 @@ public sealed class A_large_file_in_a_pool : IDisposable
     {
         Problem whole = Options.Build();
 
-        foreach (int[] own in (int[][])[[0, 1, 2, 3], [0, 1], [3], [1, 2, 3]])
+        foreach (
+            int[] own in (int[][])
+                [
+                    [0, 1, 2, 3],
+                    [0, 1],
+                    [3],
+                    [1, 2, 3],
+                ]
+        )
         {
             Problem part = Deal(own);
 

@@ -187,7 +187,10 @@ public sealed class The_shortest_file : IDisposable
     [Fact]
     public void Asks_about_many_texts_among_the_numbers_of_its_target()
     {
-        _bench.Write("rows.csv", "a,y\n" + string.Concat(Enumerable.Range(0, 200).Select(k => $"{k}.5,{(k % 5 == 0 ? "pending" : k % 2)}\n")));
+        _bench.Write(
+            "rows.csv",
+            "a,y\n" + string.Concat(Enumerable.Range(0, 200).Select(k => $"{k}.5,{(k % 5 == 0 ? "pending" : k % 2)}\n"))
+        );
 
         Should.Throw<InputException>(() => Read()).Message.ShouldContain("'pending' among the numbers of the target");
     }
@@ -196,7 +199,10 @@ public sealed class The_shortest_file : IDisposable
     public void Takes_a_column_for_an_id_in_all_files_or_in_none()
     {
         foreach (int site in (int[])[1, 2])
-            _bench.Write($"sites/{site}.csv", "hospital_id,has_id,y\n" + string.Concat(Enumerable.Range(0, 50).Select(k => $"{site},{k % 2},{k}.5\n")));
+            _bench.Write(
+                $"sites/{site}.csv",
+                "hospital_id,has_id,y\n" + string.Concat(Enumerable.Range(0, 50).Select(k => $"{site},{k % 2},{k}.5\n"))
+            );
 
         Train("problem.data=sites").Model!.Terms[0].Coefficients.Count.ShouldBe(1);
     }
@@ -219,7 +225,9 @@ public sealed class The_shortest_file : IDisposable
         WriteSales(100);
         File.WriteAllText(_bench["run.yaml"], Text);
 
-        Experiment invited = Sites.Invitations.Make(_bench["run.yaml"], changes.Select(Change.OfOption), [], authority: null, sites: 3).Experiment;
+        Experiment invited = Sites
+            .Invitations.Make(_bench["run.yaml"], changes.Select(Change.OfOption), [], authority: null, sites: 3)
+            .Experiment;
 
         invited.Source.ChoiceAt(key).ShouldBe(Read(changes).Source.ChoiceAt(key).ShouldNotBeNull());
     }

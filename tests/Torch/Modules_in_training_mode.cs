@@ -38,8 +38,16 @@ public sealed class Modules_in_training_mode : NeedsLibtorch, IDisposable
             Read("norm.running_mean", 40)[unit].ShouldBe(mean, 1e-4);
             Read("norm.running_var", 40)[unit].ShouldBe(variance, 1e-3 * variance);
         }
-        Table table = new("rows", [.. Enumerable.Range(1, 64).Select(k => $"x{k}")], [.. rows.SelectMany(row => row[..64])], new double[rows.Length]);
-        IEnumerable<double> losses = TrainedModels.Read(_lab["out"]).Predict(table).Zip(rows, (t, row) => Math.Log(t.Sum(Math.Exp)) - t[(int)row[^1]]);
+        Table table = new(
+            "rows",
+            [.. Enumerable.Range(1, 64).Select(k => $"x{k}")],
+            [.. rows.SelectMany(row => row[..64])],
+            new double[rows.Length]
+        );
+        IEnumerable<double> losses = TrainedModels
+            .Read(_lab["out"])
+            .Predict(table)
+            .Zip(rows, (t, row) => Math.Log(t.Sum(Math.Exp)) - t[(int)row[^1]]);
         losses.Average().ShouldBe(summary.Loss!.Value, 1e-5);
     }
 
@@ -64,7 +72,11 @@ public sealed class Modules_in_training_mode : NeedsLibtorch, IDisposable
     {
         double[] features = [.. Enumerable.Range(0, 200).Select(k => 1000 * Math.Sin(k) + 300)];
         Table table = new("rows", ["a"], features, [.. features.Select(a => a > 300 ? 1.0 : 0)]);
-        Network network = new(new() { Module = () => torch.nn.Sequential(torch.nn.BatchNorm1d(1, momentum: momentum), torch.nn.Linear(1, 2)), Trains = true }, 1, 2);
+        Network network = new(
+            new() { Module = () => torch.nn.Sequential(torch.nn.BatchNorm1d(1, momentum: momentum), torch.nn.Linear(1, 2)), Trains = true },
+            1,
+            2
+        );
         ((IModel)network).Meet([table]);
 
         IReadOnlyList<NamedValues> buffers = ((INamedParameters)network.Objective(table, 0, 0)).ConstantsAt(network.Start);
@@ -86,7 +98,8 @@ public sealed class Modules_in_training_mode : NeedsLibtorch, IDisposable
 
         double[] GradientOf(string data, string graph)
         {
-            string text = $"problem: {{ loss: torch, model: mlp, data: {data}, batch: null, scale: 1 }}\ngraph: {graph}\nstop: {{ time: 1 }}";
+            string text =
+                $"problem: {{ loss: torch, model: mlp, data: {data}, batch: null, scale: 1 }}\ngraph: {graph}\nstop: {{ time: 1 }}";
             using Setup setup = Setup.Of(Experiment.Parse($"{text}\nmethod: {{ name: ad-psgd, step-size: 0.1 }}", _lab["e.yaml"]));
             double[] x = Core.Padding.Copy(setup.Data!.Start![0]);
             double[] gradient = new double[x.Length];

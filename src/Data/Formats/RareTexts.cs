@@ -46,7 +46,7 @@ internal static class RareTexts
         return units.Distinct().Take(2).ToArray() is [not ""] && !texts.Any(text => text is [var first, ..] && char.IsLetter(first));
     }
 
-    /// <summary>A text file that is read again, if some of its features have so many texts among their numbers that all are codes.</summary>
+    /// <summary>A text file that is read again, if some features have so many texts among their numbers that all are codes.</summary>
     public static RawData WithMixedAsTexts(RawData data, ColumnOptions options, ReadOptions? reading)
     {
         int[] columns = options.PoolsRareTexts ? [.. data.Mixed.Keys.Except(options.Codes).Where(k => !IsTarget(k) && AreCodes(k))] : [];

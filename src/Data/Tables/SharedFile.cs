@@ -40,7 +40,11 @@ internal sealed class SharedFile : IFreesRows
             return _whole;
         IReadOnlyList<Table> again = Read();
         if (HashOf(again) != _hash)
-            throw InputException.At(_source, "other rows than at the start of this process", "a file that stays as it is while its pool runs");
+            throw InputException.At(
+                _source,
+                "other rows than at the start of this process",
+                "a file that stays as it is while its pool runs"
+            );
         return _whole = again;
     }
 

@@ -31,5 +31,6 @@ public readonly struct SquarePointwise : IPointwiseLoss, IExpandsEight
     public double Divergence(double t, double delta, double b) => delta * delta;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    Derivatives IExpandsEight.Expand(Vector512<double> t, Vector512<double> b) => new((t - b) * (t - b), Slope(t, b), Vector512.Create(2.0));
+    Derivatives IExpandsEight.Expand(Vector512<double> t, Vector512<double> b) =>
+        new((t - b) * (t - b), Slope(t, b), Vector512.Create(2.0));
 }

@@ -68,7 +68,7 @@ internal static class KeptTables
         return added.Length == own.Count ? read : Joined(each);
     }
 
-    /// <summary>The tables as parts of a shared file, if they are large views of one that can be read again. Networks copy all rows.</summary>
+    /// <summary>The tables as parts of a shared file, if they are large and can be read again. Networks copy all rows.</summary>
     private static (PreparedTables, SharedFile?) Shared(PreparedTables tables, ProblemOptions options, Func<IReadOnlyList<Table>> read)
     {
         Table[] parts = PartsOf(tables);

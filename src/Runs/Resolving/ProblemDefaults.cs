@@ -71,13 +71,20 @@ internal static class ProblemDefaults
         if (!passesOrigin && !given.IsPrivate && !given.Has("problem.scale") && !given.IsSparse && !MeasuresItself(given))
             yield return new("problem.standardise", "true", "gives each column of numbers the mean 0 and the deviation 1");
         if (loss == "huber" && !given.Has($"{given.Section}.delta") && given.Facts is { Targets: [_, ..] targets })
-            yield return Default.OfTargets($"{given.Section}.delta", Spread.Of(targets) ?? 1, "the median distance of the targets from their median");
+            yield return Default.OfTargets(
+                $"{given.Section}.delta",
+                Spread.Of(targets) ?? 1,
+                "the median distance of the targets from their median"
+            );
     }
 
     /// <summary>The learner of live lines measures numbers itself. It cuts wild ones, or on a graph refuses them.</summary>
     private static bool MeasuresItself(Givens given) =>
         given is { IsStream: true, Method: null or "sea-omd" }
-        && !((string[])["method.domain", "method.mixing", "method.deviation", "method.map", "method.step-size", "problem.stream.feature-rotation"]).Any(given.Has);
+        && !(
+            (string[])
+                ["method.domain", "method.mixing", "method.deviation", "method.map", "method.step-size", "problem.stream.feature-rotation"]
+        ).Any(given.Has);
 
     private static (string Loss, string Cause)? ByKeys(Givens given) =>
         given.Word("problem.formula")?.TrimStart() switch

@@ -73,7 +73,12 @@ internal static class MemberTuning
     {
         IObjective[] standIns = [.. Enumerable.Range(0, nodes).Select(StandIn)];
         double[][]? starts = own.Start is [var start, ..] ? [.. standIns.Select(_ => start)] : null;
-        Problem problem = new(standIns) { Start = starts, Features = own.Features, OfRows = own.OfRows };
+        Problem problem = new(standIns)
+        {
+            Start = starts,
+            Features = own.Features,
+            OfRows = own.OfRows,
+        };
         return Tuning
             .Search(
                 experiment,

@@ -41,7 +41,7 @@ internal static class TrainingTime
         return IsOpen(experiment) && !isOnOtherDevice ? With(experiment, Best(experiment, options)) : experiment;
     }
 
-    /// <summary>The best time for a table of which the experiment has a part. The whole bears as many passes over its rows as the part.</summary>
+    /// <summary>The best time for a table of which the experiment has a part. The whole bears as many passes as the part.</summary>
     /// <param name="experiment">The experiment, with its step size.</param>
     /// <param name="options">Who looks on.</param>
     /// <param name="parts">The number of such parts in the table.</param>
