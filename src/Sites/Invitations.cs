@@ -105,6 +105,7 @@ internal static class Invitations
     private static IEnumerable<Change> FromOwnRows(string text, string path, Change[] changes)
     {
         Document file = Document.Parse(text, path, changes);
+        file.Survey.StandsForAll = true;
         Givens given = new(file, path, Purpose.Of(file));
         if (given.IsAsWritten && !given.Has(Purposes.Key) && given.Has("problem.data"))
             yield return new(Purposes.Key, Purposes.Paper, path);

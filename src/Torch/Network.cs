@@ -123,10 +123,11 @@ public sealed class Network : IModel
     }
 
     /// <summary>Built-in architectures have one mode.</summary>
-    void IModel.Meet(IReadOnlyList<Table> training)
+    void IModel.Meet(IReadOnlyList<Table> training, bool areAlike)
     {
-        if (_options is { Trains: true, HasOwnModules: false, Model: null })
-            _training ??= new(this, training);
+        if (_training is not null || _options is not { Trains: true, HasOwnModules: false, Model: null }) return;
+        _training = new(this, training, keepsStatistics: !areAlike || training.Any(table => table.Rows < 2));
+        if (_training.HasFixedLayers) _notes.Add("BatchNorm keeps the module's statistics, since those of one node's rows may mislead");
     }
 
     /// <summary>Checks the device that it has opened with the first rows that it is given, which are on the host.</summary>

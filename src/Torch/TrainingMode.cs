@@ -20,11 +20,19 @@ internal sealed class TrainingMode
 
     /// <summary>The buffers that training changes, with the values that a new module has.</summary>
     private readonly Dictionary<string, torch.Tensor> _first = [];
+
+    /// <summary>The layers of BatchNorm that stay in evaluation mode.</summary>
+    private readonly HashSet<string> _fixed;
     private readonly bool _draws;
     private (double[] X, Dictionary<string, torch.Tensor> Buffers) _fitted = ([], []);
 
     /// <summary>Tries a module in training mode, on rows from all over some tables.</summary>
-    public TrainingMode(Network network, IReadOnlyList<Table> training)
+    /// <param name="network">The network.</param>
+    /// <param name="training">The tables.</param>
+    /// <param name="keepsStatistics">
+    /// Whether BatchNorm stays as it is. Where nodes differ, a node's own statistics would remove just what tells its rows from the others.
+    /// </param>
+    public TrainingMode(Network network, IReadOnlyList<Table> training, bool keepsStatistics)
     {
         _network = network;
         _sample = network.RowsOn(torch.CPU, SampleOf(training), l2: 0);
@@ -32,23 +40,30 @@ internal sealed class TrainingMode
         using DisposeScope scope = torch.NewDisposeScope();
         using IDisposable noGradients = torch.no_grad();
         Dictionary<string, torch.Tensor> before = Copies(replica, _ => true);
+        _fixed = [.. before.Keys.Where(name => keepsStatistics && IsStatistic(name)).Select(LayerOf)];
         (torch.Tensor rows, torch.Tensor targets) = PartsOfSample(replica).First();
-        replica.Train();
-        torch.Tensor LossWith(long seed) => ModuleModes.Seeded(seed, replica.Device, () => Loss(replica, _sample, rows, targets));
-        _draws = !LossWith(seed: 1).Equals(LossWith(seed: 2));
+        Enter(replica);
+        lock (ModuleModes.Generator)
+        {
+            torch.Tensor generator = torch.random.get_rng_state();
+            Loss(replica, _sample, rows, targets);
+            _draws = !generator.Equals(torch.random.get_rng_state());
+        }
         foreach ((string name, torch.Tensor now) in ModuleBuffers.All(replica))
             if (!now.Equals(before[name]))
                 _first[name] = before[name].DetachFromDisposeScope();
     }
 
-    /// <summary>Whether the module has BatchNorm, which cannot train on a single row.</summary>
+    /// <summary>Whether BatchNorm trains, which it cannot on a single row.</summary>
     public bool HasStatistics => _first.Keys.Any(IsStatistic);
+
+    public bool HasFixedLayers => _fixed.Count > 0;
 
     /// <summary>The loss of some rows in training mode. The module must be <see cref="Reset"/> after its gradient is taken.</summary>
     /// <exception cref="RunFailedException">The module fails in that mode.</exception>
     public torch.Tensor LossOf(ThreadModule replica, TorchRows objective, torch.Tensor rows, torch.Tensor targets)
     {
-        replica.Train();
+        Enter(replica);
         if (!_draws)
             return Loss(replica, objective, rows, targets);
         ulong seed = CounterStream.Mix(CounterStream.Mix(BitsOfSum(replica.Parts.X)) ^ BitsOfSum(rows));
@@ -80,6 +95,8 @@ internal sealed class TrainingMode
     }
 
     private static bool IsStatistic(string name) => name.Split('.')[^1] is "running_mean" or "running_var";
+
+    private static string LayerOf(string buffer) => buffer[..Math.Max(0, buffer.LastIndexOf('.'))];
 
     private static ulong BitsOfSum(torch.Tensor numbers) => BitConverter.DoubleToUInt64Bits(numbers.detach().sum().Download()[0]);
 
@@ -121,6 +138,16 @@ internal sealed class TrainingMode
         foreach ((string name, torch.Tensor buffer) in ModuleBuffers.All(replica))
             if (buffers.TryGetValue(name, out torch.Tensor? value))
                 buffer.copy_(value);
+    }
+
+    private void Enter(ThreadModule replica)
+    {
+        replica.Train();
+        if (!HasFixedLayers)
+            return;
+        foreach ((string name, torch.nn.Module layer) in replica.Parts.Module.named_modules())
+            if (_fixed.Contains(name))
+                layer.eval();
     }
 
     /// <summary>

@@ -201,10 +201,19 @@ public sealed class The_shortest_file : IDisposable
         foreach (int site in (int[])[1, 2])
             _bench.Write(
                 $"sites/{site}.csv",
-                "hospital_id,has_id,y\n" + string.Concat(Enumerable.Range(0, 50).Select(k => $"{site},{k % 2},{k}.5\n"))
+                "hospital_id,NODE_ID,has_id,y\n" + string.Concat(Enumerable.Range(0, 50).Select(k => $"{site},{k},{k % 2},{k}.5\n"))
             );
 
         Train("problem.data=sites").Model!.Terms[0].Coefficients.Count.ShouldBe(1);
+    }
+
+    [Fact]
+    public void Has_no_doubt_about_dates_with_leading_zeros()
+    {
+        IEnumerable<string> rows = Enumerable.Range(0, 100).Select(k => $"{1 + k % 28:00}/{1 + k % 9:00}/2021,{k}.5\n");
+        _bench.Write("rows.csv", "when,y\n" + string.Concat(rows));
+
+        Train().Warnings.ShouldBeEmpty();
     }
 
     [Fact]
@@ -217,7 +226,7 @@ public sealed class The_shortest_file : IDisposable
     }
 
     [Theory]
-    [InlineData("problem.delta", "problem.loss=huber")]
+    [InlineData("problem.delta", "problem.loss=huber"), InlineData("problem.delta", "problem.loss=huber", "problem.data=sites/a*.csv")]
     [InlineData("method.domain.ball", "problem={ stream: { file: rows.csv }, target: y }", "method=ogd")]
     [InlineData("problem.stream.count-unit", "problem={ stream: { file: rows.csv, loss: poisson }, target: y }")]
     public void Gives_invited_sites_the_unit_of_its_targets(string key, params string[] changes)

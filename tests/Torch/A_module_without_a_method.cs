@@ -6,7 +6,7 @@ using TorchSharp;
 
 namespace Gossip.Torch.Tests;
 
-/// <summary>A module with BatchNorm or dropout gets the one method that runs it in training mode.</summary>
+/// <summary>A module with BatchNorm or dropout gets peers, whose nodes keep their own statistics.</summary>
 public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
 {
     private const string Yaml = "problem: { loss: torch, module: normed.pt, data: rows.csv }\ngraph: complete:2";
@@ -31,6 +31,10 @@ public sealed class A_module_without_a_method : NeedsLibtorch, IDisposable
     [InlineData("problem.module=missing.pt", "ad-psgd")]
     [InlineData("method.step-size=0.1", "ad-psgd")]
     [InlineData("exchange.bits=4", "ad-psgd")]
+    [InlineData("purpose=predictions", "peers")]
+    [InlineData("purpose=predictions;method=ad-psgd", "ad-psgd")]
+    [InlineData("purpose=predictions;problem.data=row*.csv", "ad-psgd")]
+    [InlineData("purpose=predictions;problem.split={ kind: dirichlet, alpha: 0.1 }", "ad-psgd")]
     [InlineData("runtime=cluster;stop.accuracy=0.9", "ad-psgd")]
     [InlineData("graph=null;clients=2", "fedavg")]
     public void Gets_peers_unless_its_file_asks_for_something_else(string changes, string method) =>

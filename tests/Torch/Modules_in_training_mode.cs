@@ -67,6 +67,39 @@ public sealed class Modules_in_training_mode : NeedsLibtorch, IDisposable
         Read("norm.running_var", 40).ShouldAllBe(variance => variance == 1);
     }
 
+    [Fact]
+    public void Learn_from_nodes_that_have_one_class_each()
+    {
+        Directory.CreateDirectory(_lab["classes"]);
+        foreach (IGrouping<char, string> lines in File.ReadLines(_lab["rows.csv"]).GroupBy(line => line[^1]))
+            File.WriteAllLines(_lab[$"classes/{lines.Key}.csv"], lines);
+
+        Summary summary = _lab.Run(Normed(WithServer), "out", "problem.data=classes", "clients=3", "stop.time=300");
+
+        summary.Accuracy!.Value.ShouldBeGreaterThan(0.95);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void Drop_units_also_where_BatchNorm_is_fixed(bool areAlike)
+    {
+        Table row = new("rows", [.. Enumerable.Range(0, 64).Select(k => $"x{k}")], [.. Enumerable.Range(0, 128).Select(k => Math.Sin(k))], [0, 1]);
+        Network network = new(new() { Script = Repository.PathOf("tests/Torch/data/normed.pt"), Trains = true }, 64, 3);
+        IFiniteSum evaluated = network.Objective(row, 0, 0);
+        ((IModel)network).Meet([row], areAlike);
+
+        double[] trained = GradientOf(network.Objective(row, 0, 0));
+
+        trained.ShouldNotBe(GradientOf(evaluated));
+        trained.ShouldBe(GradientOf(network.Objective(row, 0, 0)));
+
+        double[] GradientOf(IFiniteSum f)
+        {
+            double[] gradient = new double[Core.Padding.Of(f.Dimension)];
+            f.Gradient(Core.Padding.Copy(network.Start), 0, gradient);
+            return gradient;
+        }
+    }
+
     [Theory, InlineData(0.1), InlineData(0.01), InlineData(1.0)]
     public void Find_their_statistics_whatever_the_momentum(double momentum)
     {
@@ -77,7 +110,7 @@ public sealed class Modules_in_training_mode : NeedsLibtorch, IDisposable
             1,
             2
         );
-        ((IModel)network).Meet([table]);
+        ((IModel)network).Meet([table], areAlike: true);
 
         IReadOnlyList<NamedValues> buffers = ((INamedParameters)network.Objective(table, 0, 0)).ConstantsAt(network.Start);
 

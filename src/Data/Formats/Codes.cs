@@ -120,7 +120,8 @@ internal static class Codes
             yield return $"columns of texts are read as numbers: {WordList.Of([.. ofTexts.Distinct()])}; "
                 + "problem.codes makes categories of them";
 
-        static bool IsNumeric(RawData file, ColumnRoles roles, int k) => roles.Features.Contains(k) && !file.Words.ContainsKey(k);
+        static bool IsNumeric(RawData file, ColumnRoles roles, int k) =>
+            roles.Features.Contains(k) && !file.Words.ContainsKey(k) && !file.Is(k, ColumnType.Days);
     }
 
     /// <summary>Whether some text is a number that programs would write otherwise, as 038 and 250.10 are.</summary>

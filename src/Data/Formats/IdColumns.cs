@@ -25,7 +25,7 @@ internal static partial class IdColumns
             yield return $"column {name} is left out as an id, although its numbers repeat; problem.codes: {name} makes categories of them";
     }
 
-    [GeneratedRegex(@"^(?i:has|is|no|with|valid)([\W_]|\p{Lu})")]
+    [GeneratedRegex(@"^(?i:has|is|no|with|valid)([\W_]|(?<=\p{Ll})\p{Lu})")]
     private static partial Regex Flag();
 
     [GeneratedRegex(@"(^|[\W_])(?i:id)$|^(?i:id)[\W_]\p{L}|\p{Ll}I[dD]$")]

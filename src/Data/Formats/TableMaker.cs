@@ -146,7 +146,7 @@ internal sealed class TableMaker
         }
         if (_options.IsPart)
             return texts;
-        if (_options is { DropsIds: true, TextLimit: null, All: null } && !hasNumbers && RareTexts.AreNames(training))
+        if (_options is { DropsIds: true, All: null } && !hasNumbers && RareTexts.AreNames(training))
             return texts with { IsLeft = true };
         bool isInFormula = _options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name));
         bool isNeeded = isInFormula || _features.Length == 1;

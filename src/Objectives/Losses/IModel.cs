@@ -13,5 +13,7 @@ public interface IModel
     IFiniteSum Objective(Table rows, double l2, int node);
 
     /// <summary>Shows it the training rows that this process has, before their objectives are made.</summary>
-    internal void Meet(IReadOnlyList<Table> training) { }
+    /// <param name="training">A table for each node.</param>
+    /// <param name="areAlike">Whether they are random shares of one table, which every process has.</param>
+    internal void Meet(IReadOnlyList<Table> training, bool areAlike) { }
 }

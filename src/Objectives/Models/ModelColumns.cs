@@ -38,7 +38,9 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
                 IgnoresNames = data.Names is not null,
             };
         int outputs = model.IsClassifier ? 1 : model.Outputs.Count;
-        int[] places = map.Targets.Count > 0 ? NumbersOf([.. map.Targets.Select(name => $"x{name}")]) ?? [] : [.. Enumerable.Range(count, outputs)];
+        // Sites call a target without a name as they call a feature.
+        string[] targetNames = [.. map.Targets.Select(name => $"x{name.TrimStart('x')}")];
+        int[] places = map.Targets.Count > 0 ? NumbersOf(targetNames) ?? [] : [.. Enumerable.Range(count, outputs)];
         if (numbers is null || places.Length != outputs || numbers.Concat(places).Any(place => place >= data.Width))
             throw InputException.At(data.Source, $"{data.Width} columns{(data.Names is null ? " without names" : "")}", numbers is null ? "names of columns as in training" : $"{count}, or {count + outputs} with what is to be predicted");
         // The further numbers of a longer embedding are no targets.

@@ -385,7 +385,7 @@ public sealed record ProblemOptions
         RowsLoss? rows = LossOfRows(loss);
         IModel? model = loss != Network ? null
             : (Model ?? throw new ArgumentException("the loss of a network needs a model")).Invoke(data.Nodes[0].Width, data.Classes);
-        model?.Meet(data.Nodes);
+        model?.Meet(data.Nodes, areAlike: data.AreOfOneFile && ClientColumn is null && Split.Kind == SplitKind.Iid);
         notes.AddRange(data.Notes);
         IObjective[] objectives = [.. data.Nodes.Select((table, k) => Sampled(Weighted(KeptOf(table, Node(k)), Node(k), data), Node(k)))];
         notes.AddRange(model?.Notes ?? Devices?.Notes ?? []);

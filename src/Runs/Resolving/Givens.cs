@@ -52,12 +52,15 @@ internal sealed class Givens(Document file, string path, Default purpose)
     /// <summary>Whether files or a column say whose each row is.</summary>
     public bool HasOwnNodes => Files is { PerNode: true } || Draft.Problem.ClientColumn is not null;
 
+    /// <summary>Whether the nodes may have unequal numbers or kinds of rows.</summary>
+    public bool MayDiffer => HasOwnNodes || IsOfSites || Word("problem.split") is not (null or "iid") || Has("problem.split.kind");
+
     /// <summary>The files of the training rows; null where they are not here.</summary>
     public DataSource? Files => IsOfSites || Word(DataKey) is null ? null : TryFind(Draft);
 
     /// <summary>The facts of the rows of all nodes; null where some are not here, or they are private.</summary>
     /// <exception cref="InputException">The rows cannot be read.</exception>
-    public TableFacts? Facts => Files is { PerNode: true } files && files.Files.Count < StatedNodes() ? null : OwnFacts;
+    public TableFacts? Facts => !file.Survey.StandsForAll && Files is { PerNode: true } files && files.Files.Count < StatedNodes() ? null : OwnFacts;
 
     /// <summary>The same of the rows that are here, which may be those of some nodes.</summary>
     public TableFacts? OwnFacts => (_facts ??= new(() => IsPrivate || Has("models") || Files is not { } files ? null : Read(files))).Value;

@@ -46,11 +46,9 @@ internal static class RunDefaults
     {
         if (draft.Profile.IsOfPeers)
             return [];
-        // An even split needs no weights.
-        bool mayDiffer = given.HasOwnNodes || given.IsOfSites || given.Has("problem.split");
         IEnumerable<Default> weights =
             draft.Method is ServerOptions ? OfServer(given, draft)
-            : mayDiffer && !given.IsPrivate && !given.Has("problem.perturbation") ? [s_weights]
+            : given.MayDiffer && !given.IsPrivate && !given.Has("problem.perturbation") ? [s_weights]
             : [];
         return given.Has("problem.l") ? weights : [.. weights, .. given.OfNetworks.OfCourse(draft.Method is ServerOptions)];
     }

@@ -16,6 +16,9 @@ internal sealed class Survey(ReadOptions? reading = null)
     /// <summary>The question that has ended the last reading of the file; null for none.</summary>
     public DataQuestion? OpenQuestion { get; set; }
 
+    /// <summary>Whether the rows here may stand for those of all nodes, since one process resolves the defaults for all.</summary>
+    public bool StandsForAll { get; set; }
+
     public TableFacts FactsOf(DataSource source, ColumnOptions options)
     {
         using Lock.Scope alone = _gate.EnterScope();

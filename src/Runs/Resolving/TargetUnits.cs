@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Methods.Online;
 using Gossip.Methods.Online.Learners;
@@ -22,9 +23,11 @@ internal static class TargetUnits
         RowsLoss? loss = experiment.Problem.Stream?.OfRows ?? experiment.Problem.OfRows;
         string delta = experiment.Problem.Stream is null ? "problem.delta" : "problem.stream.delta";
         if (loss is Huber && !experiment.Source.Has(delta))
-            throw experiment.Refusal(delta, $"a usual residual {Why}");
+            throw Refusal(delta, $"a usual residual {Why}");
         bool hasBall = experiment.Method is LearnerOptions and not SeaOmd && loss?.Labels is not (Labels.Signs or Labels.Classes);
         if (hasBall && !experiment.Source.Has("method.domain"))
-            throw experiment.Refusal("method.domain", $"a ball, with a radius {Why}");
+            throw Refusal("method.domain", $"a ball, with a radius {Why}");
+
+        InputException Refusal(string key, string expected) => InputException.At(experiment.Source.PlaceOf(key), "nothing", expected);
     }
 }

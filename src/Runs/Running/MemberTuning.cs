@@ -11,7 +11,7 @@ namespace Gossip.Runs.Running;
 
 /// <summary>
 /// <see cref="Tuning"/> for processes that have only their own rows. Each judges its own rows, and the processes take the scale that
-/// most have found, the smallest step size and the shortest training.
+/// most have found, the smallest step size and the longest training.
 /// </summary>
 internal static class MemberTuning
 {
@@ -23,9 +23,10 @@ internal static class MemberTuning
             experiment = Tuning.Scaled(experiment, CommonRange(experiment, nodes, options));
         if (Tuning.OpenKey(experiment) is { } key)
             experiment = WithStep(experiment, key, nodes, options);
-        return TrainingTime.IsOpen(experiment)
-            ? TrainingTime.With(experiment, options.Sites!.Min("training time", () => OwnTime(experiment, nodes, options)))
-            : experiment;
+        if (!TrainingTime.IsOpen(experiment))
+            return experiment;
+        double time = options.Sites!.Max("training time", () => OwnTime(experiment, nodes, options));
+        return time > 0 ? TrainingTime.With(experiment, time) : experiment;
     }
 
     private static Experiment WithStep(Experiment experiment, string key, int nodes, SetupOptions options)
@@ -39,20 +40,20 @@ internal static class MemberTuning
         return experiment.With(key, step) with { Choices = [.. experiment.Choices, told] };
     }
 
-    /// <summary>A process that lacks the files of other nodes splits one of its own over all nodes.</summary>
+    /// <summary>A process that lacks the files of other nodes splits its largest one over all nodes. It gives 0 if that fails.</summary>
     private static double OwnTime(Experiment experiment, int nodes, SetupOptions options)
     {
         if (SiteProblem.OwnFiles(Problems.Options(experiment, nodes, options.Sites)) is not { } mine)
             return TrainingTime.Best(experiment, options);
         try
         {
-            string file = YamlText.Flow(Path.GetFullPath(mine.Files[0]));
+            string file = YamlText.Flow(Path.GetFullPath(mine.Files.MaxBy(Data.Formats.TableSize.LengthOf)!));
             return TrainingTime.Best(experiment.With("problem.data", file), options, parts: nodes);
         }
-        catch (InputException)
+        catch (Exception error) when (error is InputException or RunFailedException)
         {
             // These rows cannot stand for all, as when they are too few or have one class.
-            return experiment.Stop.Time!.Value;
+            return 0;
         }
     }
 

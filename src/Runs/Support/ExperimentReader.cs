@@ -62,8 +62,8 @@ internal static class ExperimentReader
     }
 
     /// <summary>
-    /// Makes <c>peers</c> the default method of a module with a training mode, which no other method uses. The experiment stays as it is
-    /// if it has a server, a step size, which would be one of SGD, or a key that peers refuse.
+    /// Makes <c>peers</c> the default method of a module with a training mode. The experiment stays as it is if it has a server, a step
+    /// size, which would be one of SGD, or a key that peers refuse. So it does if nodes have their own rows, which peers cannot weigh.
     /// </summary>
     /// <param name="experiment">The experiment, with the defaults of other networks.</param>
     /// <param name="hasTrainingMode">Tells that of the value of <c>problem.module</c>.</param>
@@ -71,7 +71,9 @@ internal static class ExperimentReader
     {
         if (experiment is not { BeforeDefaults: { } open, Method: GossipSgd { StepSize: null }, Problem.Network.Module: { } module })
             return experiment;
-        if (!hasTrainingMode(module))
+        if (experiment.Defaults is not [{ Path: NetworkDefaults.MethodKey }, ..] || !hasTrainingMode(module))
+            return experiment;
+        if (new Givens(open, open.Name, Purpose.Of(open)) is { IsAsWritten: false, MayDiffer: true })
             return experiment;
         try
         {
