@@ -37,6 +37,22 @@ internal static class ModuleBuffers
         }
     }
 
+    /// <summary>Copies of some buffers, by their names.</summary>
+    public static Dictionary<string, torch.Tensor> Copies(ThreadModule replica, Func<string, bool> isWanted) =>
+        All(replica).Where(buffer => isWanted(buffer.Name)).ToDictionary(buffer => buffer.Name, buffer => buffer.Tensor.clone());
+
+    /// <summary>Gives the module such copies.</summary>
+    public static void Write(ThreadModule replica, Dictionary<string, torch.Tensor> buffers)
+    {
+        if (buffers.Count == 0)
+            return;
+        using DisposeScope scope = torch.NewDisposeScope();
+        using IDisposable noGradients = torch.no_grad();
+        foreach ((string name, torch.Tensor buffer) in All(replica))
+            if (buffers.TryGetValue(name, out torch.Tensor? value))
+                buffer.copy_(value);
+    }
+
     private static bool IsFinite(torch.Tensor tensor)
     {
         using DisposeScope scope = torch.NewDisposeScope();

@@ -26,7 +26,7 @@ public sealed class Network : IModel
     private readonly NetworkTrials _trials;
     private readonly PassSize _hostPass, _devicePass;
     private Placement _placement;
-    private string? _statistics;
+    private Dictionary<string, torch.Tensor> _statistics = [];
     private TrainingMode? _training;
 
     /// <summary>Whether the device that it has opened still waits for rows to be checked with.</summary>
@@ -180,7 +180,11 @@ public sealed class Network : IModel
     /// <summary>Gives its modules the statistics of BatchNorm that a safetensors file has. To be called before it computes.</summary>
     internal void ReadStatistics(string path)
     {
-        _statistics = path;
+        if (Constants.Count == 0) return;
+        // The file may be gone when a further module is made.
+        using ThreadModule replica = MakeOn(torch.CPU);
+        ModuleBuffers.Read(replica, path);
+        _statistics = ModuleBuffers.Copies(replica, _ => true);
         _replicas.Clear();
     }
 
@@ -225,7 +229,7 @@ public sealed class Network : IModel
         {
             ThreadModule made;
             lock (ModuleModes.Generator) made = new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision, Loss = _options.Loss };
-            if (_statistics is not null) ModuleBuffers.Read(made, _statistics);
+            ModuleBuffers.Write(made, _statistics);
             return made;
         }
         catch (ExternalException error) when (DeviceFaults.Of(error, device) is { } fault)

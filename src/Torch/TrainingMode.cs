@@ -39,7 +39,7 @@ internal sealed class TrainingMode
         using ThreadModule replica = network.MakeOn(torch.CPU);
         using DisposeScope scope = torch.NewDisposeScope();
         using IDisposable noGradients = torch.no_grad();
-        Dictionary<string, torch.Tensor> before = Copies(replica, _ => true);
+        Dictionary<string, torch.Tensor> before = ModuleBuffers.Copies(replica, _ => true);
         _fixed = [.. before.Keys.Where(name => keepsStatistics && IsStatistic(name)).Select(LayerOf)];
         (torch.Tensor rows, torch.Tensor targets) = PartsOfSample(replica).First();
         Enter(replica);
@@ -84,14 +84,14 @@ internal sealed class TrainingMode
             _fitted = (x.ToArray(), StatisticsOf(replica));
             Reset(replica);
         }
-        Write(replica, _fitted.Buffers);
+        ModuleBuffers.Write(replica, _fitted.Buffers);
     }
 
     /// <summary>Returns a module to evaluation mode, and to the buffers of a new one.</summary>
     public void Reset(ThreadModule replica)
     {
         replica.Parts.Module.eval();
-        Write(replica, _first);
+        ModuleBuffers.Write(replica, _first);
     }
 
     private static bool IsStatistic(string name) => name.Split('.')[^1] is "running_mean" or "running_var";
@@ -121,23 +121,6 @@ internal sealed class TrainingMode
 
         static Table Drawn(Table table, int count) =>
             table.Take([.. Enumerable.Range(0, table.Rows).OrderBy(row => CounterStream.Mix((ulong)row)).Take(count)]);
-    }
-
-    private static Dictionary<string, torch.Tensor> Copies(ThreadModule replica, Func<string, bool> isWanted) =>
-        ModuleBuffers
-            .All(replica)
-            .Where(buffer => isWanted(buffer.Name))
-            .ToDictionary(buffer => buffer.Name, buffer => buffer.Tensor.clone());
-
-    private static void Write(ThreadModule replica, Dictionary<string, torch.Tensor> buffers)
-    {
-        if (buffers.Count == 0)
-            return;
-        using DisposeScope scope = torch.NewDisposeScope();
-        using IDisposable noGradients = torch.no_grad();
-        foreach ((string name, torch.Tensor buffer) in ModuleBuffers.All(replica))
-            if (buffers.TryGetValue(name, out torch.Tensor? value))
-                buffer.copy_(value);
     }
 
     private void Enter(ThreadModule replica)
@@ -175,8 +158,8 @@ internal sealed class TrainingMode
 
     private Dictionary<string, torch.Tensor> AfterPass(ThreadModule replica, Dictionary<string, torch.Tensor> start)
     {
-        Write(replica, _first);
-        Write(replica, start);
+        ModuleBuffers.Write(replica, _first);
+        ModuleBuffers.Write(replica, start);
         // Without a momentum, BatchNorm weighs its buffers by this count.
         foreach ((_, torch.Tensor count) in ModuleBuffers.All(replica).Where(buffer => IsCount(buffer.Name)))
             count.zero_();
@@ -186,7 +169,7 @@ internal sealed class TrainingMode
             using DisposeScope scope = torch.NewDisposeScope();
             ModuleModes.Seeded(k, replica.Device, () => Loss(replica, _sample, rows.to(replica.Device), targets.to(replica.Device)));
         }
-        return Copies(replica, start.ContainsKey);
+        return ModuleBuffers.Copies(replica, start.ContainsKey);
 
         static bool IsCount(string name) => name.Split('.')[^1] == "num_batches_tracked";
     }

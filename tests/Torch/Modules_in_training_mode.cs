@@ -82,7 +82,12 @@ public sealed class Modules_in_training_mode : NeedsLibtorch, IDisposable
     [Theory, InlineData(true), InlineData(false)]
     public void Drop_units_also_where_BatchNorm_is_fixed(bool areAlike)
     {
-        Table row = new("rows", [.. Enumerable.Range(0, 64).Select(k => $"x{k}")], [.. Enumerable.Range(0, 128).Select(k => Math.Sin(k))], [0, 1]);
+        Table row = new(
+            "rows",
+            [.. Enumerable.Range(0, 64).Select(k => $"x{k}")],
+            [.. Enumerable.Range(0, 128).Select(k => Math.Sin(k))],
+            [0, 1]
+        );
         Network network = new(new() { Script = Repository.PathOf("tests/Torch/data/normed.pt"), Trains = true }, 64, 3);
         IFiniteSum evaluated = network.Objective(row, 0, 0);
         ((IModel)network).Meet([row], areAlike);

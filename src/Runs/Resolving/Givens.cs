@@ -60,7 +60,8 @@ internal sealed class Givens(Document file, string path, Default purpose)
 
     /// <summary>The facts of the rows of all nodes; null where some are not here, or they are private.</summary>
     /// <exception cref="InputException">The rows cannot be read.</exception>
-    public TableFacts? Facts => !file.Survey.StandsForAll && Files is { PerNode: true } files && files.Files.Count < StatedNodes() ? null : OwnFacts;
+    public TableFacts? Facts =>
+        !file.Survey.StandsForAll && Files is { PerNode: true } files && files.Files.Count < StatedNodes() ? null : OwnFacts;
 
     /// <summary>The same of the rows that are here, which may be those of some nodes.</summary>
     public TableFacts? OwnFacts => (_facts ??= new(() => IsPrivate || Has("models") || Files is not { } files ? null : Read(files))).Value;
