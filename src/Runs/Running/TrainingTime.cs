@@ -27,6 +27,9 @@ internal static class TrainingTime
 
     private const double HeldOutShare = 0.2;
 
+    /// <summary>The most further draws of held-out rows.</summary>
+    private const int MostDraws = 4;
+
     /// <summary>Whether the user has left the length of a network's training open. A private run may score no rows.</summary>
     public static bool IsOpen(Experiment experiment) =>
         experiment is { Problem: { Purpose: Purposes.Predictions, Network: not null }, Privacy: null }
@@ -51,22 +54,29 @@ internal static class TrainingTime
         SetupOptions alone = new() { Parsed = options.Parsed ?? new(), Predicts = false };
         if (parts * Tuning.Tables(experiment, alone).Nodes.Sum(table => (long)table.Rows) >= ManyRows)
             return usual;
-        // Another seed holds out other rows than those that the user will judge the model by.
-        Experiment held = (experiment.Problem.TestShare is null ? experiment : experiment.With("seed", experiment.Seed + 1)).With(
-            "problem.test",
-            HeldOutShare
-        );
         List<(double Time, double Loss)> trials = [];
         for (double time = usual / Growth; time >= ShortestTime; time /= Growth)
-            trials.Insert(0, (Math.Ceiling(time), LossAfter(Math.Ceiling(time / parts))));
-        if (trials.Count < 2 || trials[^1].Loss < ClearGain * trials[..^1].Min(trial => trial.Loss))
+            trials.Insert(0, (Math.Ceiling(time), LossAfter(Math.Ceiling(time), draw: 0)));
+        if (trials.Count < 2 || !trials.Exists(trial => double.IsFinite(trial.Loss)))
             return usual;
-        return trials.Where(trial => double.IsFinite(trial.Loss)).DefaultIfEmpty((usual, 0)).MinBy(trial => trial.Item2).Item1;
+        if (trials[^1].Loss < ClearGain * trials[..^1].Min(trial => trial.Loss))
+            return usual;
+        int best = trials.Index().Where(trial => double.IsFinite(trial.Item.Loss)).MinBy(trial => trial.Item.Loss).Index;
+        // Few held-out rows may favour too long a training by chance, so the next shorter one is tried on other rows too.
+        int draws = (int)Math.Min(MostDraws, usual / Growth / trials[best].Time);
+        return trials[Math.Max(0, best - 1)..(best + 1)].Where(trial => double.IsFinite(trial.Loss)).MinBy(OverAllDraws).Time;
 
-        double LossAfter(double time)
+        double OverAllDraws((double Time, double Loss) trial) =>
+            best == 0 ? trial.Loss : trial.Loss + Enumerable.Range(1, draws).Sum(draw => LossAfter(trial.Time, draw));
+
+        double LossAfter(double whole, int draw)
         {
+            double time = Math.Ceiling(whole / parts);
             options.Begin($"trial of the training time {Key.Text(time)}");
-            using Setup setup = Setup.AsGiven(held.With(TimeKey, time).InOneProcess(), alone);
+            // Another seed holds out other rows than those that the user will judge the model by.
+            ulong seed = experiment.Seed + (ulong)draw + (experiment.Problem.TestShare is null ? 0UL : 1);
+            Experiment trial = experiment.With("seed", seed).With("problem.test", HeldOutShare).With(TimeKey, time);
+            using Setup setup = Setup.AsGiven(trial.InOneProcess(), alone);
             using Runnable run = setup.Begin();
             for (double until = 0; until < time; options.Stop.ThrowIfCancellationRequested())
                 run.Advance(until = Math.Min(until + ShortestTime, time));
