@@ -217,6 +217,15 @@ public sealed class The_shortest_file : IDisposable
     }
 
     [Fact]
+    public void Gives_a_named_DADAO_what_it_needs_beside_other_keys()
+    {
+        WriteRows(Enumerable.Range(0, 200).Select(k => (Math.Sin(k), (double)(k % 2))));
+
+        Read("method=dadao", "problem.regulariser.l1=0.01").Problem.L2.ShouldBe(0.005);
+        Read("method=dadao", "purpose=estimates", "stop.excess-loss=1e-9").Start.FarLevels.ShouldBeTrue();
+    }
+
+    [Fact]
     public void Takes_no_unit_from_the_files_of_only_some_nodes()
     {
         WriteSales(100);

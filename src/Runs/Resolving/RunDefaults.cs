@@ -86,6 +86,9 @@ internal static class RunDefaults
             yield return new("nodes.timed-gradients", "true", "gradients take time, as they do in rounds");
         if (draft.Method is not Dadao dadao)
             yield break;
+        bool lacksMu = draft.Problem is { Regulariser: not null, L2: null, OfRows.IsCurved: false };
+        if (lacksMu && !given.IsForEstimates && given.Facts is { } facts)
+            yield return Default.OfTargets("problem.l2", 1.0 / facts.Rows, "with a regulariser, DADAO needs a small one");
         bool isFalling = dadao.FallingMu == true;
         Default constants = new("method.constants", isFalling ? "tuned" : "auto", "finds its own step sizes");
         yield return constants;
@@ -95,6 +98,8 @@ internal static class RunDefaults
             yield break;
         foreach (Default each in OfWhitening(given, draft))
             yield return each;
+        if (AdaptiveRules.WouldHeedSeparation(draft) && (!given.Has("stop") || given.Has("stop.excess-loss")))
+            yield return new("start.far-levels", "true", "in case a level separates the classes");
         if (given.Has("stop"))
             yield break;
         // The rounding floor of float32 is higher.
@@ -104,8 +109,6 @@ internal static class RunDefaults
             "the share of the first excess loss that is left"
         );
         yield return new("stop.at-once", "true", Why: null);
-        if (AdaptiveRules.WouldHeedSeparation(draft))
-            yield return new("start.far-levels", "true", "in case a level separates the classes");
     }
 
     private static IEnumerable<Default> OfLearner(Givens given, Experiment draft)
