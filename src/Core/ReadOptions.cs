@@ -8,6 +8,9 @@ public sealed record ReadOptions(Action<string>? Told = null, CancellationToken 
     /// <summary>Whether rows are examined for advice, such as a missing intercept. That takes a small fit.</summary>
     public bool Advises { get; init; } = true;
 
+    /// <summary>Whether the rows are also summed for a report and for a stored run, and not only for the model.</summary>
+    internal bool Describes { get; init; } = true;
+
     /// <summary>Keeps parsed tables for later readings; null parses them each time.</summary>
     internal ReadCache? Cache { get; init; }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using Gossip.Core.Choices;
 
@@ -7,6 +8,7 @@ namespace Gossip.Core;
 public static class Catalogue
 {
     private static readonly Lock s_gate = new();
+    private static readonly ConcurrentDictionary<Type, string?> s_names = new();
     private static volatile Declarations s_all = Declarations.OfProgram();
 
     /// <summary>What may stand where a <typeparamref name="T"/> is wanted, by name.</summary>
@@ -27,7 +29,8 @@ public static class Catalogue
 
     /// <summary>The name by which files choose a value's type.</summary>
     public static string NameOf(object value) =>
-        value.GetType().GetCustomAttribute<ChoiceAttribute>()?.Name ?? throw new ArgumentException($"{value.GetType()} has no name");
+        s_names.GetOrAdd(value.GetType(), static type => type.GetCustomAttribute<ChoiceAttribute>()?.Name)
+        ?? throw new ArgumentException($"{value.GetType()} has no name");
 
     /// <summary>Adds what another assembly declares to the choices of every base type that it derives from.</summary>
     /// <param name="assembly">The assembly.</param>

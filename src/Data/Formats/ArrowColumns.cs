@@ -16,31 +16,37 @@ internal static class ArrowColumns
     /// <summary>So many rows of all columns stay in the processor's cache while columns turn into rows.</summary>
     private const int TileRows = 256;
 
+    /// <summary>The key of a field's metadata which says that its dictionary only saves room, and declares no category.</summary>
+    public const string OnlyCoded = "gossip.only_coded";
+
     /// <summary>Copies a batch to the rows from <paramref name="first"/> on. Its k-th column is field <c>fields[k]</c>.</summary>
     public static void Copy(RecordBatch batch, int[] fields, ArrowTable table, int first)
     {
         Cells cells = table.Cells;
-        List<(int Column, Numbers Read)> numeric = [];
-        foreach ((int k, int field) in fields.Index())
+        List<Tiled> tiled = [];
+        for (int k = 0; k < fields.Length; k++)
         {
             IArrowArray values = batch.Column(k);
-            if (table.ListOf(field) is { } list)
+            if (table.ListOf(fields[k]) is { } list)
             {
                 table.Copy(values, list, first);
                 continue;
             }
-            int column = table.ColumnOf(field);
+            int column = table.ColumnOf(fields[k]);
             if (values is BooleanArray or DictionaryArray { Dictionary: BooleanArray })
                 cells.MarkTruths(column);
-            cells.Mark(column, TypeOf(values.Data.DataType));
+            bool isOnlyCoded = batch.Schema.GetFieldByIndex(k).Metadata?.ContainsKey(OnlyCoded) == true;
+            cells.Mark(column, TypeOf(values.Data.DataType) & ~(isOnlyCoded ? ColumnType.Category : 0));
             if (!cells.IsVerbatim(column) && NumbersOf(values) is { } numbers)
-                numeric.Add((column, numbers));
+                tiled.Add(new(numbers, (row, tile) => cells.SetNumbers(row, column, tile)));
+            else if (values is DictionaryArray coded && Codes(coded, cells, column) is { } codes)
+                tiled.Add(codes);
             else if (SetterOf(values, cells, column) is { } set)
-                SetEach(set, batch.Length, cells, first, column);
+                SetEach(set, batch.Length, first);
             else
                 cells.GiveUp(column, $"values of type {values.Data.DataType.Name}");
         }
-        CopyTiles(numeric, batch.Length, cells, first);
+        CopyTiles(tiled, batch.Length, first);
     }
 
     /// <summary>Fills a span with the values from a row on; NaN is a gap.</summary>
@@ -48,6 +54,9 @@ internal static class ArrowColumns
 
     /// <summary>Sets the cell of a row of the table to the value at an index of a column.</summary>
     private delegate void Setter(int row, int index);
+
+    /// <summary>A column that is read as numbers, and written to the cells from a row on.</summary>
+    private sealed record Tiled(Numbers Read, Numbers Write);
 
     private static ColumnType TypeOf(IArrowType type) =>
         type switch
@@ -59,35 +68,24 @@ internal static class ArrowColumns
             _ => ColumnType.None,
         };
 
-    private static void CopyTiles(List<(int Column, Numbers Read)> numeric, int rows, Cells cells, int first)
+    private static void CopyTiles(List<Tiled> columns, int rows, int first)
     {
-        Span<double> buffer = stackalloc double[TileRows];
+        double[] buffer = new double[TileRows];
         for (int row = 0; row < rows; row += TileRows)
         {
-            Span<double> tile = buffer[..Math.Min(TileRows, rows - row)];
-            foreach ((int column, Numbers read) in numeric)
+            Span<double> tile = buffer.AsSpan(0, Math.Min(TileRows, rows - row));
+            foreach (Tiled column in columns)
             {
-                read(row, tile);
-                cells.SetNumbers(first + row, column, tile);
+                column.Read(row, tile);
+                column.Write(first + row, tile);
             }
         }
     }
 
-    private static void SetEach(Setter set, int rows, Cells cells, int first, int column)
+    private static void SetEach(Setter set, int rows, int first)
     {
-        try
-        {
-            for (int index = 0; index < rows; index++)
-                set(first + index, index);
-        }
-        catch (ArgumentOutOfRangeException)
-        {
-            cells.GiveUp(column, "a date outside the years 1 to 9999");
-        }
-        catch (DecoderFallbackException)
-        {
-            cells.GiveUp(column, "bytes that are no text in UTF-8");
-        }
+        for (int index = 0; index < rows; index++)
+            set(first + index, index);
     }
 
     /// <summary>Reads a column of numbers; null for another column.</summary>
@@ -157,6 +155,7 @@ internal static class ArrowColumns
 
     private static Setter? SetterOf(IArrowArray values, Cells cells, int column)
     {
+        bool hasFailed = false;
         return values switch
         {
             // Beyond 2⁵³, different ids would become one real number.
@@ -168,11 +167,33 @@ internal static class ArrowColumns
             Date32Array all => Times(all.GetDateTime),
             Date64Array all => Times(all.GetDateTime),
             TimestampArray all => Times(index => Utc(all, index)),
-            DictionaryArray all => Categories(all, cells, column),
             _ => NumbersOf(values) is { } numbers ? (row, index) => SetNumber(numbers, index, cells, row, column) : null,
         };
 
-        Setter Texts(Func<int, string?> text) => (row, index) => cells.SetText(row, column, values.IsNull(index) ? null : text(index));
+        Setter Texts(Func<int, string?> text) => (row, index) => SetText(row, index, text);
+
+        void SetText(int row, int index, Func<int, string?> text)
+        {
+            try
+            {
+                if (!hasFailed)
+                    cells.SetText(row, column, values.IsNull(index) ? null : text(index));
+            }
+            catch (ArgumentOutOfRangeException)
+            {
+                GiveUp("a date outside the years 1 to 9999");
+            }
+            catch (DecoderFallbackException)
+            {
+                GiveUp("bytes that are no text in UTF-8");
+            }
+        }
+
+        void GiveUp(string found)
+        {
+            hasFailed = true;
+            cells.GiveUp(column, found);
+        }
 
         Setter Times(Func<int, DateTime?> time) => Texts(index => Cells.Text(time(index)!.Value));
     }
@@ -184,19 +205,14 @@ internal static class ArrowColumns
         cells.SetNumbers(row, column, one);
     }
 
-    private static Setter? Categories(DictionaryArray all, Cells cells, int column)
+    /// <summary>Each value of a dictionary is read once.</summary>
+    private static Tiled? Codes(DictionaryArray all, Cells cells, int column)
     {
         if (SetterOf(all.Dictionary, cells, column) is not { } set || NumbersOf(all.Indices) is not { } read)
             return null;
-        double[] indices = new double[all.Length];
-        read(0, indices);
-        return (row, index) =>
-        {
-            if (double.IsNaN(indices[index]))
-                cells.SetText(row, column, null);
-            else
-                set(row, (int)indices[index]);
-        };
+        double?[] known = new double?[all.Dictionary.Length];
+        Action<int, int> setLevel = set.Invoke;
+        return new(read, (row, codes) => cells.SetCodes(row, column, codes, known, setLevel));
     }
 
     private static string Decode(ReadOnlySpan<byte> bytes) =>

@@ -127,13 +127,8 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         return found;
     }
 
-    public static bool IsEmpty(RawData data, int column)
-    {
-        double[] values = data.Values;
-        for (int at = column; at < values.Length; at += data.Width)
-            if (!double.IsNaN(values[at]) || Cells.TextOf(values[at]) is not null) return false;
-        return true;
-    }
+    public static bool IsEmpty(RawData data, int column) =>
+        data.CellsOf(column).All(cell => double.IsNaN(cell) && Cells.TextOf(cell) is null);
 
     /// <summary>Whether a column has a whole number for each row, and none twice.</summary>
     private static bool CountsRows(RawData data, int column)

@@ -41,6 +41,7 @@ public static class DataFile
                 throw InputException.At("problem.header", $"{header}", $"no header: {name} is not a text file or a sheet");
             if (options.Decimal != DecimalMark.Auto && !isText && !(isFrame && options.Decimal == DecimalMark.Point))
                 throw InputException.At("problem.decimal", $"{options.Decimal}", $"no decimal: {name} is not a text file");
+            if (LentTable.At(path) is { } lent) return lent.Read(options);
             RawData data = TextValues.Of(kind switch
             {
                 FileKind.Csv => CsvFile.Read(path, options, reading),
@@ -83,7 +84,12 @@ public static class DataFile
     internal static bool IsFeatureFile(string path) =>
         FileKind.OfName(path) is not (null or FileKind.Tensors) && !LabelFileLocator.IsLabels(path);
 
-    internal static bool IsSparse(string path) => FileKind.Of(path) is var kind && (kind == FileKind.Libsvm || kind == FileKind.Zipped && NumpyArchive.IsSparse(path));
+    internal static bool IsSparse(string path) =>
+        FileKind.Of(path) switch
+        {
+            FileKind.Zipped => LentTable.At(path) is not null || NumpyArchive.IsSparse(path),
+            var kind => kind == FileKind.Libsvm,
+        };
 
     internal static Stream Open(string path, ReadOptions? reading) => InputFile.Open(path, "data", reading);
 

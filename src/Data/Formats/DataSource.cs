@@ -19,6 +19,7 @@ internal sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, str
     /// <summary>Finds the files of a path: a file, a folder with a file or a subfolder for each node, or a path with * or ? in it.</summary>
     public static DataSource Find(string path)
     {
+        if (LentTable.At(path) is { } lent) return new([lent.Name], false, lent.Name);
         path = UserPath.Combine("", path);
         if (InputFile.IsBarred(path)) throw SiteFiles.Unreadable(path);
         string folder = Path.GetDirectoryName(path) is { Length: > 0 } parent ? parent : ".", name = Path.GetFileName(path);

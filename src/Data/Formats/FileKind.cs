@@ -27,7 +27,10 @@ internal static partial class FileKind
     }
 
     /// <summary>The kind of a file that can be opened; null where it is none of these.</summary>
-    public static string? Of(string path) => Directory.Exists(path) || GivenRows.IsName(path) ? null : OfName(path) ?? OfContent(path);
+    public static string? Of(string path) =>
+        LentTable.At(path) is { } lent ? (lent.Sparse is null ? Arrow : Zipped)
+        : Directory.Exists(path) || GivenRows.IsName(path) ? null
+        : OfName(path) ?? OfContent(path);
 
     /// <summary>Whether files of a kind are text, which has an encoding.</summary>
     public static bool IsText(string? kind) => kind is Csv or Arff or JsonLines or Libsvm;

@@ -37,8 +37,8 @@ internal static class LibsvmFile
         (int from, int greatest) = indices;
         if (targets.Count == 0) throw InputException.At(path, "no rows", "one sample per line");
         if (entries.Entries == 0) throw InputException.At(path, "no features", "index:value after the target");
+        entries.CountFrom(from);
         SparseRows rows = entries.Build(SparseFiles.CheckedWidth(targets.Count, greatest + 1L - from, path));
-        foreach (ref int index in rows.Columns.AsSpan()) index -= from;
         return new RawData(path, null, rows.Width, rows, [.. lines]) { FirstIndex = from, Labels = new(path, null, 1, new Numbers<double>([.. targets]), null) };
     }
 

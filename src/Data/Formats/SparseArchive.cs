@@ -27,11 +27,11 @@ internal static class SparseArchive
             throw InputException.At(path, "NaN among the entries", "finite numbers");
         SparseRows matrix = format switch
         {
-            "csr" => new(width, Starts(height), OfEntries("indices", width), values),
+            "csr" => Canonical(width, Starts(height), OfEntries("indices", width), values),
             "csc" => InRows(height, width, OfEntries("indices", height), Expanded(Starts(width)), values),
             _ => InRows(height, width, OfEntries("row", height), OfEntries("col", width), values),
         };
-        return new(path, null, width, Canonical(matrix), null);
+        return new(path, null, width, matrix, null);
 
         double[] Array(string name)
         {
@@ -90,22 +90,20 @@ internal static class SparseArchive
         for (int r = 0; r < height; r++)
             starts[r + 1] += starts[r];
         int[] next = starts[..height];
-        SparseRows matrix = new(width, starts, new int[rows.Length], new double[rows.Length]);
+        (int[] sorted, double[] moved) = (new int[rows.Length], new double[rows.Length]);
         for (int e = 0; e < rows.Length; e++)
         {
             int place = next[rows[e]]++;
-            matrix.Columns[place] = columns[e];
-            matrix.Values[place] = values[e];
+            (sorted[place], moved[place]) = (columns[e], values[e]);
         }
-        return matrix;
+        return Canonical(width, starts, sorted, moved);
     }
 
-    /// <summary>Sorts the entries of each row and adds up duplicates, in place. Only a matrix with duplicates is copied.</summary>
-    private static SparseRows Canonical(SparseRows matrix)
+    /// <summary>Sorts the entries of each row and adds up duplicates, in place.</summary>
+    public static SparseRows Canonical(int width, int[] starts, int[] columns, double[] values)
     {
-        (int[] starts, int[] columns, double[] values) = (matrix.Starts, matrix.Columns, matrix.Values);
         int kept = 0;
-        for (int r = 0; r < matrix.Rows; r++)
+        for (int r = 0; r + 1 < starts.Length; r++)
         {
             Range row = starts[r]..starts[r + 1];
             if (!IsAscending(columns.AsSpan(row)))
@@ -121,7 +119,7 @@ internal static class SparseArchive
             }
         }
         starts[^1] = kept;
-        return kept == values.Length ? matrix : new(matrix.Width, starts, columns[..kept], values[..kept]);
+        return new(width, starts, ((ArrayView<int>)columns).Slice(0, kept), ((ArrayView<double>)values).Slice(0, kept));
     }
 
     private static bool IsAscending(ReadOnlySpan<int> columns)

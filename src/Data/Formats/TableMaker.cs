@@ -184,7 +184,7 @@ internal sealed class TableMaker
         // A table hands its own array out to be changed, which that of a cache must not be.
         if (areFirst && columns.Length == data.Width && data is not { IsLent: true, Content: Numbers<double> }) return data.Content;
         if (data.Content is SparseRows sparse) return sparse.Select(columns);
-        if (areFirst) return new RowView(data.Values, data.Rows, data.Width, columns.Length);
+        if (areFirst) return data.View(columns.Length);
         ColumnCoding coding = new(data, columns, _isPlain ? new TextColumn?[columns.Length] : _features);
         if (!_isPlain && SparseRows.Suit(1, coding.Width, _features.Count(texts => texts?.Width != 0))) return coding.Compress(data);
         return new RowView(data.Values, data.Rows, data.Width, data.Width).Then(coding);

@@ -59,11 +59,8 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
         if (texts is null) return null;
         for (int k = 0; k < files.Count; k++)
         {
-            double[] values = files[k].Values;
-            bool hasValues = false;
-            for (int at = places[k]; at < values.Length; at += files[k].Width)
-                if (double.IsNaN(values[at])) hasGaps |= !isAgreed;
-                else hasValues = true;
+            hasGaps |= !isAgreed && files[k].HasGaps && files[k].CellsOf(places[k]).Any(double.IsNaN);
+            bool hasValues = files[k].CellsOf(places[k]).Any(cell => !double.IsNaN(cell));
             if (!hasValues || files[k].Words.ContainsKey(places[k])) continue;
             int other = Enumerable.Range(0, files.Count).FirstOrDefault(file => files[file].Words.ContainsKey(places[file]), -1);
             if (other < 0) throw InputException.At(files[k].Source, $"numbers in column {files[k].NameOf(places[k])}", "text as at other nodes").In(files[k].NameOf(places[k]));

@@ -44,7 +44,7 @@ internal sealed record FileColumn(string Name, string Role, string Kind, int Gap
     {
         var rows = (SparseRows)data.Content;
         (double Least, double Most, int Entries)[] ranges = new (double, double, int)[data.Width];
-        foreach ((int k, double value) in rows.Columns.Zip(rows.Values))
+        foreach ((int k, double value) in rows.Pairs())
             ranges[k] = ranges[k] is { Entries: > 0 } seen ? (Math.Min(seen.Least, value), Math.Max(seen.Most, value), seen.Entries + 1) : (value, value, 1);
         return [.. ranges.Select((range, k) =>
         {

@@ -28,7 +28,7 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
     {
         if (Told is not null)
             return NamedSums.OfFeatures(Told, map);
-        FeatureSums sums = OfFile(tables) ?? FeatureSums.AroundZero(tables, dense => dense.OfValues);
+        FeatureSums sums = OfFirstPass(tables) ?? FeatureSums.AroundZero(tables, dense => dense.OfValues);
         foreach (int k in tables[0].FullColumns.Where(k => sums[k].Count == 0))
         {
             string name = map.Columns[k];
@@ -65,7 +65,7 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
     public FeatureSums OfScaled(IReadOnlyList<Table> tables, FeatureMap map, double scale) =>
         Told is not null
             ? NamedSums.OfFeatures(Told, map).DividedBy(scale)
-            : OfFile(tables) ?? FeatureSums.AroundZero(tables, dense => dense.WithSquares());
+            : OfFirstPass(tables) ?? FeatureSums.AroundZero(tables, dense => dense.WithSquares());
 
     /// <summary>The sums of the features that a map has made of some tables.</summary>
     public FeatureSums OfPrepared(IReadOnlyList<Table> tables, FeatureMap map)
@@ -90,7 +90,9 @@ internal sealed record Merge(bool HasAllRows, TableSums? Told)
     /// <summary>How many rows a node has on average.</summary>
     public double MeanRowsOf(IReadOnlyList<Table> nodes) => (double)RowsOf(nodes) / (Told?.RowsByNode?.Count ?? nodes.Count);
 
-    /// <summary>The sums that the first pass over a file has taken of rows that stay in it; null for other rows.</summary>
-    private static FeatureSums? OfFile(IReadOnlyList<Table> tables) =>
-        tables[0].InFile is { Sums: { } sums } rows ? new FeatureSums(sums[0].Count, k => sums[k]).DividedBy(rows.Divisor) : null;
+    /// <summary>The sums that the first pass has taken of rows that stay in their file or in lent memory; null for other rows.</summary>
+    private static FeatureSums? OfFirstPass(IReadOnlyList<Table> tables) =>
+        tables[0].InFile is { Sums: { } sums } rows ? new FeatureSums(sums[0].Count, k => sums[k]).DividedBy(rows.Divisor)
+        : tables is [var only] ? only.KnownSums
+        : null;
 }

@@ -47,7 +47,10 @@ internal sealed class PooledColumn
     public bool HasDays => _parts.Any(part => part.File.Is(part.Column, ColumnType.Days));
 
     /// <summary>Its numbers, file after file.</summary>
-    public IEnumerable<double> Values => Texts is [] ? _parts.SelectMany(part => part.Cells()).Where(double.IsFinite) : [];
+    public double[] Values() =>
+        Texts is not [] ? []
+        : _parts is [{ Step: 1 } only] && Numbers == Rows ? only.Values
+        : [.. _parts.SelectMany(part => part.Cells()).Where(double.IsFinite)];
 
     /// <summary>About how many features it becomes. Of many texts, only those that repeat count.</summary>
     public long Width => Texts is [] ? 1 : Math.Min(Texts.Length, Rows - Gaps - Texts.Length);
@@ -97,30 +100,36 @@ internal sealed class PooledColumn
         List<string> notes = [];
         RawData[] files = FileGroup.Read(source.Files, options, reading, notes);
         List<(string Name, Part Part)> targets = [];
-        List<(string Name, Part Part)> features = [];
+        List<(string Name, Part Part)> texts = [];
+        HashSet<string> numbers = [];
         List<Part> clients = [];
         foreach (RawData file in files)
         {
             ColumnRoles roles = ColumnRoles.Of(file, options, notes);
             // Compressed rows have only numbers, and too many columns to look at each.
             bool isSparse = file.Content is SparseRows;
-            Func<int, Part> partOf = isSparse ? k => PartOfSparse(file, k) : PartsOf(file, file.Values);
             if (file.Labels is { } labels)
             {
                 IEnumerable<Part> parts = Enumerable.Range(0, labels.Width).Select(PartsOf(labels, labels.Values));
                 targets.AddRange(parts.Select((part, k) => (k == 0 ? "labels" : $"labels {k + 1}", part)));
             }
-            targets.AddRange(roles.Targets.Select(k => (file.FeatureOf(k), partOf(k))));
-            features.AddRange(roles.Features.Where(_ => !isSparse).Select(k => (file.FeatureOf(k), partOf(k))));
-            clients.AddRange(roles.Client < 0 ? [] : [partOf(roles.Client)]);
+            targets.AddRange(roles.Targets.Select(k => (file.FeatureOf(k), PartOf(file, k))));
+            foreach (int k in isSparse ? [] : roles.Features)
+                if (file.Words.ContainsKey(k) || file.Mixed.ContainsKey(k))
+                    texts.Add((file.FeatureOf(k), PartOf(file, k)));
+                else
+                    numbers.Add(file.FeatureOf(k));
+            clients.AddRange(roles.Client < 0 ? [] : [PartOf(file, roles.Client)]);
         }
-        return new(Pool(targets), Pool(features), files.Sum(file => (long)file.Rows))
+        numbers.ExceptWith(texts.Select(each => each.Name));
+        return new(Pool(targets), Pool(texts), files.Sum(file => (long)file.Rows))
         {
+            NumberColumns = numbers.Count,
             HasOwnLabels = files.All(file => file.Labels is not null),
             HasTestArrays = files is [{ HasTestArrays: true }],
             Clients = clients is [var client] ? client.Cells().Distinct().Count() : null,
             SparseWidth = files.Max(file => file.Content is SparseRows ? file.Width : 0),
-            SparseEntries = files.Sum(file => (long)((file.Content as SparseRows)?.Values.Length ?? 0)),
+            SparseEntries = files.Sum(file => (long)((file.Content as SparseRows)?.Count ?? 0)),
         };
 
         PooledColumn[] Pool(List<(string Name, Part Part)> parts) =>
@@ -160,9 +169,10 @@ internal sealed class PooledColumn
         return column => new(file, column, cells, column, file.Width, ranges);
     }
 
-    private static Part PartOfSparse(RawData file, int column)
+    private static Part PartOf(RawData file, int column)
     {
-        double[] cells = [.. file.CellsOf(column)];
+        double[] cells = new double[file.Rows];
+        file.CopyColumn(column, cells, 0, 1);
         return new(file, column, cells, First: 0, Step: 1, new(cells, 1));
     }
 
@@ -194,10 +204,13 @@ internal sealed class PooledColumn
 
 /// <summary>The columns of all files together, each kind in the ordinal order of its names.</summary>
 /// <param name="Targets">The columns that some file takes for its target.</param>
-/// <param name="Features">The features of files that are not sparse.</param>
+/// <param name="TextColumns">The features that have texts.</param>
 /// <param name="Rows">The rows of all files.</param>
-internal sealed record PooledTable(PooledColumn[] Targets, PooledColumn[] Features, long Rows)
+internal sealed record PooledTable(PooledColumn[] Targets, PooledColumn[] TextColumns, long Rows)
 {
+    /// <summary>The other features of files that are not sparse.</summary>
+    public int NumberColumns { get; init; }
+
     /// <summary>Whether the targets stand apart from the columns, and so have no name.</summary>
     public bool HasOwnLabels { get; init; }
 

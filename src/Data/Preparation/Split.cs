@@ -22,6 +22,11 @@ public sealed record Split(SplitKind Kind, double Alpha = 1, int Each = 2)
     /// <summary>Shuffled, equal shares.</summary>
     public static Split Iid { get; } = new(SplitKind.Iid);
 
+    /// <summary>Equal shares of consecutive rows, for a method that sees only the total of all nodes.</summary>
+    internal static Split Ranges { get; } = Iid with { KeepsOrder = true };
+
+    private bool KeepsOrder { get; init; }
+
     /// <summary>Rows of every node, in the order in which they are stored there.</summary>
     public IReadOnlyList<Table> Over(Table table, int nodes, ulong seed) => [.. RowsOfNodes(table, nodes, seed).Select(rows => table.Take(rows))];
 
@@ -48,7 +53,7 @@ public sealed record Split(SplitKind Kind, double Alpha = 1, int Each = 2)
         int[] order = [.. Enumerable.Range(0, m)];
         if (Kind == SplitKind.Sorted)
             return Cut([.. order.OrderBy(r => targets[r])], Equal(nodes), 0);
-        draws.Shuffle<int>(order);
+        if (!KeepsOrder) draws.Shuffle<int>(order);
         if (Kind == SplitKind.Iid) return Cut(order, Equal(nodes), 0);
         if (Kind == SplitKind.Quantity) return Sizes is null ? Cut(order, Shares(ref draws, nodes), 1) : Given(order, nodes);
 

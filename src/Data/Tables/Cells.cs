@@ -130,6 +130,31 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             At(row, column).AddText(text);
     }
 
+    /// <summary>Sets the cells of a column from a row on, given the code of each one's value; NaN is a gap.</summary>
+    /// <param name="row">The first row.</param>
+    /// <param name="column">The column.</param>
+    /// <param name="codes">The codes.</param>
+    /// <param name="known">For each code, the cell that its value has become; null before its first row.</param>
+    /// <param name="set">Sets the cell of a row to the value of a code.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void SetCodes(int row, int column, ReadOnlySpan<double> codes, double?[] known, Action<int, int> set)
+    {
+        foreach (double code in codes)
+        {
+            ref double cell = ref _values.From(row)[column];
+            if (double.IsNaN(code))
+                (cell, _hasGaps) = (double.NaN, true);
+            else if (known[(int)code] is { } same)
+                cell = same;
+            else
+            {
+                set(row, (int)code);
+                known[(int)code] = cell;
+            }
+            row++;
+        }
+    }
+
     /// <summary>Says what a column has instead of <see cref="Expected"/>. Its cells need not be set, and become 0.</summary>
     public void GiveUp(int column, string found)
     {
@@ -294,7 +319,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
                 if (TextOf(values[at]) is { } text) values[at] = hasNumbers ? BitConverter.Int64BitsToDouble(OfText + place[text] + 1) : place[text];
             (hasNumbers ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
-        string[]? names = given?.Select(NameOf).ToArray();
+        string[]? names = given?.Select(field => NameOf(field, options)).ToArray();
         return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines)
         {
             Words = words,
@@ -310,6 +335,10 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             Client = _client,
         };
     }
+
+    /// <summary>The name that a field of the header gives its column.</summary>
+    public static string NameOf(string field, ColumnOptions options) =>
+        options.TakesTextsAsWritten ? field : FormulaGuard.Remove(options.KeepsSpelling ? field : SameText.Normalise(field)).ToString();
 
     /// <summary>Whether a field begins with a zero that no number needs.</summary>
     public static bool IsPadded(ReadOnlySpan<char> field) => field.Length > 1 && (uint)((field[0] << 16 | field[1]) - ('0' << 16 | '0')) <= 9;
@@ -365,8 +394,6 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         _hasGaps = true;
         Put(index < _gapWords.Count ? GapWords.Gap(index) : double.NaN);
     }
-
-    private string NameOf(string field) => options.TakesTextsAsWritten ? field : FormulaGuard.Remove(Unified(field)).ToString();
 
     private ReadOnlySpan<char> Unified(ReadOnlySpan<char> text) => _keepsSpelling ? text : SameText.Normalise(text);
 

@@ -15,7 +15,6 @@ internal sealed class ColumnRanges
 
     /// <param name="cells">The cells, row after row.</param>
     /// <param name="width">The cells of a row.</param>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public ColumnRanges(double[] cells, int width)
     {
         double[] row = new double[width + Vector<double>.Count];
@@ -23,6 +22,31 @@ internal sealed class ColumnRanges
         (_least, _most) = (new double[row.Length], new double[row.Length]);
         Array.Fill(_least, double.PositiveInfinity);
         Array.Fill(_most, double.NegativeInfinity);
+        if (width == 1)
+            AddColumn(cells);
+        else
+            AddRows(cells, width, row);
+    }
+
+    public (long Count, double Least, double Most, bool HasFractions) this[int column] =>
+        ((long)_counts[column], _least[column], _most[column], _fractions[column] != 0);
+
+    private void AddColumn(double[] cells)
+    {
+        (long count, double least, double most, bool hasFractions) = (0, _least[0], _most[0], false);
+        foreach (double x in cells)
+        {
+            count += double.IsNaN(x) ? 0 : 1;
+            least = x < least ? x : least;
+            most = x > most ? x : most;
+            hasFractions = hasFractions || x > Math.Floor(x);
+        }
+        (_counts[0], _least[0], _most[0], _fractions[0]) = (count, least, most, hasFractions ? 1 : 0);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddRows(double[] cells, int width, double[] row)
+    {
         for (int first = 0; first < cells.Length; first += width)
         {
             cells.AsSpan(first, width).CopyTo(row);
@@ -39,7 +63,4 @@ internal sealed class ColumnRanges
             }
         }
     }
-
-    public (long Count, double Least, double Most, bool HasFractions) this[int column] =>
-        ((long)_counts[column], _least[column], _most[column], _fractions[column] != 0);
 }

@@ -9,7 +9,7 @@ internal sealed class FeatureSums(long rows, Func<int, ColumnSums> sumsOf)
 {
     public long Rows => rows;
 
-    /// <summary>Finds the squares where these sums lack them, and their rows have no gaps; else null.</summary>
+    /// <summary>The same sums with their squares, where these need no second look at gaps; else null.</summary>
     public Func<FeatureSums>? WithSquares { get; init; }
 
     public ColumnSums this[int feature] => sumsOf(feature);
@@ -27,7 +27,8 @@ internal sealed class FeatureSums(long rows, Func<int, ColumnSums> sumsOf)
         if (tables[0].Sparse is null)
             return ofDense(new(tables));
         SparseMoments sparse = new([.. tables.Select(table => table.Sparse!)]);
-        return new(tables.Sum(table => (long)table.Rows), k => sparse[k]);
+        long rows = tables.Sum(table => (long)table.Rows);
+        return new(rows, k => sparse[k]) { WithSquares = () => new(rows, k => sparse[k]) };
     }
 
     public long GapsOf(int feature) => rows - this[feature].Count;

@@ -64,7 +64,7 @@ internal abstract class RowNumbers : Numbers
 
     public override double[] Wide()
     {
-        double[] all = new double[Length];
+        double[] all = LargeArray.Of(checked((int)Length));
         CopyTo(0, all);
         return all;
     }

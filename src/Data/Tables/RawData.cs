@@ -129,19 +129,19 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>The cells of a column.</summary>
     public IEnumerable<double> CellsOf(int column)
     {
-        if (Content is SparseRows sparse) return Enumerable.Range(0, Rows).Select(row => sparse[row, column]);
-        double[] values = Values;
-        return Enumerable.Range(0, Rows).Select(row => values[row * Width + column]);
+        for (int row = 0, rows = Rows; row < rows; row++)
+            yield return Content.At(row, column, Width);
     }
+
+    /// <summary>The first columns of dense cells, without a copy where they have 64 bits or are lent.</summary>
+    public RowView View(int columns) => Content is LentCells lent ? new(lent, columns) : new(Values, Rows, Width, columns);
 
     /// <summary>Copies the cells of a column to every <paramref name="step"/>-th place of an array, from <paramref name="start"/> on.</summary>
     public void CopyColumn(int column, double[] to, int start, int step)
     {
-        SparseRows? sparse = Content as SparseRows;
-        double[] values = sparse is null ? Values : [];
-        Cores.ForRanges(Rows, values.Length, (first, end) =>
+        Cores.ForRanges(Rows, Content is Numbers<double> ? Content.Length : 0, (first, end) =>
         {
-            for (int row = first; row < end; row++) to[start + row * step] = sparse?[row, column] ?? values[row * Width + column];
+            for (int row = first; row < end; row++) to[start + row * step] = Content.At(row, column, Width);
         });
     }
 

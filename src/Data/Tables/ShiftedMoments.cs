@@ -73,10 +73,18 @@ internal sealed class ShiftedMoments
 
     private void AddEntries(SparseRows rows)
     {
-        for (int e = 0; e < rows.Values.Length; e++)
+        if (rows.WithoutBias is { } bare)
         {
-            int k = rows.Columns[e];
-            double apart = rows.Values[e] - _origins[k];
+            _sums[bare.Width] += rows.Rows;
+            _squares[bare.Width] += rows.Rows;
+            rows = bare;
+        }
+        ReadOnlySpan<int> columns = rows.Columns;
+        ReadOnlySpan<double> values = rows.Values;
+        for (int e = 0; e < values.Length; e++)
+        {
+            int k = columns[e];
+            double apart = values[e] - _origins[k];
             if (double.IsNaN(apart))
                 _gaps[k]++;
             else

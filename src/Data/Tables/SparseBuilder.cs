@@ -35,11 +35,18 @@ internal sealed class SparseBuilder(int expected)
         EndRow();
     }
 
+    /// <summary>Subtracts a number from all columns so far.</summary>
+    public void CountFrom(int first)
+    {
+        foreach (ref int column in _columns.AsSpan(0, Entries))
+            column -= first;
+    }
+
     /// <summary>The rows so far. The builder must not be used afterwards.</summary>
     public SparseRows Build(int width, IReadOnlyList<int>? fullColumns = null)
     {
         Resize(Entries);
-        return new(width, [.. _starts], _columns, _values) { FullColumns = fullColumns ?? [] };
+        return new(width, _starts.ToArray(), _columns, _values) { FullColumns = fullColumns ?? [] };
     }
 
     private void Reserve(int more)

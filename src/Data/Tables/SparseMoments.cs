@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Gossip.Data.Tables;
 
 /// <summary>The moments of the columns of sparse rows, with their zeros and without their gaps, in two passes over the entries.</summary>
@@ -35,28 +37,34 @@ internal sealed class SparseMoments
     /// <summary>The number of rows that have an entry in a column.</summary>
     public long EntriesOf(int column) => _entries[column];
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddSums(SparseRows part)
     {
-        for (int e = 0; e < part.Values.Length; e++)
+        ReadOnlySpan<int> columns = part.Columns;
+        ReadOnlySpan<double> values = part.Values;
+        for (int e = 0; e < values.Length; e++)
         {
-            int k = part.Columns[e];
-            if (double.IsNaN(part.Values[e]))
+            int k = columns[e];
+            if (double.IsNaN(values[e]))
             {
                 _gaps[k]++;
                 continue;
             }
             _entries[k]++;
-            _means[k] += part.Values[e];
+            _means[k] += values[e];
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddSquares(SparseRows part)
     {
-        for (int e = 0; e < part.Values.Length; e++)
+        ReadOnlySpan<int> columns = part.Columns;
+        ReadOnlySpan<double> values = part.Values;
+        for (int e = 0; e < values.Length; e++)
         {
-            double off = part.Values[e] - _means[part.Columns[e]];
+            double off = values[e] - _means[columns[e]];
             if (!double.IsNaN(off))
-                _squares[part.Columns[e]] += off * off;
+                _squares[columns[e]] += off * off;
         }
     }
 }

@@ -58,6 +58,9 @@ public sealed class Table : IFreesRows
     /// <summary>Whether its features are a view of the cells that were read.</summary>
     internal bool IsView => _features is RowView;
 
+    /// <inheritdoc cref="RowView.Sums"/>
+    internal FeatureSums? KnownSums => (_features as RowView)?.Sums;
+
     /// <summary>The features that every row stores. Only these can have gaps.</summary>
     internal IEnumerable<int> FullColumns => Sparse?.FullColumns ?? Enumerable.Range(0, Width);
 
@@ -128,7 +131,8 @@ public sealed class Table : IFreesRows
         int[] numbers = new int[rows.Length];
         for (int r = 0; r < rows.Length; r++)
         {
-            Target(rows[r]).CopyTo(targets.AsSpan(r * Outputs));
+            for (int o = 0; o < Outputs; o++)
+                targets[r * Outputs + o] = Targets[rows[r] * Outputs + o];
             numbers[r] = NumberOf(rows[r]);
         }
         return new Table(Source, Columns, features, targets, Lines is null ? null : numbers, Outputs) { Records = numbers, TargetNames = TargetNames, Texts = Texts, Owner = owner, HasGaps = HasGaps, Keys = Keys.Take(rows) };
@@ -193,8 +197,19 @@ public sealed class Table : IFreesRows
         new(Source, columns, features, Targets, Lines, Outputs) { Records = Records, TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps, Keys = Keys };
 
     /// <summary>The same rows with a number subtracted from each of their targets.</summary>
-    internal Table WithTargetsLess(IReadOnlyList<double> shifts) =>
-        shifts.Count == 0 ? this : WithTargets([.. Targets.Select((target, k) => target - shifts[k % Outputs])]);
+    internal Table WithTargetsLess(IReadOnlyList<double> shifts)
+    {
+        if (shifts.Count == 0)
+            return this;
+        double[] targets = [.. Targets];
+        for (int o = 0; o < Outputs; o++)
+        {
+            double shift = shifts[o];
+            for (int at = o; at < targets.Length; at += Outputs)
+                targets[at] -= shift;
+        }
+        return WithTargets(targets);
+    }
 
     /// <summary>The same rows with other numbers as their targets.</summary>
     internal Table WithTargets(double[] targets) =>
@@ -223,7 +238,7 @@ public sealed class Table : IFreesRows
         NamesWithLast columns = new(Columns, "bias");
         return _features switch
         {
-            SparseRows sparse => With(columns, sparse.WithColumn(1)),
+            SparseRows sparse => With(columns, sparse.WithBias()),
             RowsInFile rows => With(columns, rows.WithBias()),
             _ => Then(columns, new Bias(Width)),
         };

@@ -101,11 +101,13 @@ internal abstract class Whitening(WhitenedModel model)
         {
             for (int r = 0; r < sparse.Rows; r++)
             {
+                ReadOnlySpan<int> columns = sparse.ColumnsOf(r);
+                ReadOnlySpan<double> values = sparse.ValuesOf(r);
                 double along = 0;
-                for (int e = sparse.Starts[r]; e < sparse.Starts[r + 1]; e++)
-                    along += sparse.Values[e] * v[sparse.Columns[e]];
-                for (int e = sparse.Starts[r]; e < sparse.Starts[r + 1]; e++)
-                    product[sparse.Columns[e]] += scale * along * sparse.Values[e];
+                for (int e = 0; e < values.Length; e++)
+                    along += values[e] * v[columns[e]];
+                for (int e = 0; e < values.Length; e++)
+                    product[columns[e]] += scale * along * values[e];
             }
             return product;
         }

@@ -77,7 +77,7 @@ internal sealed record ColumnTally(string Name)
         if (table.Sparse is { } sparse)
         {
             int[] entries = new int[table.Width];
-            foreach ((int k, double value) in sparse.Columns.Zip(sparse.Values))
+            foreach ((int k, double value) in sparse.Pairs())
             {
                 spreads[k].Add(value, 1);
                 entries[k]++;

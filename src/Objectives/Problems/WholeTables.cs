@@ -28,6 +28,8 @@ internal sealed class WholeTables(ProblemOptions options, DataSource source, Row
 
     private bool IsOneFile => !source.PerNode && options.ClientColumn is null;
 
+    private bool Describes => reading?.Describes != false;
+
     private bool HasCoordinates => loss is NonlinearLoss { HasCoordinates: true };
 
     /// <summary>Reads all files, with that of the test rows.</summary>
@@ -69,7 +71,7 @@ internal sealed class WholeTables(ProblemOptions options, DataSource source, Row
         if (fit.Tables[0].Keys.Clusters is not null && options.ClientColumn is not null)
             RequireWholeClusters(fit.Tables);
         bool compares = _advises && fit.Tables.Count is > 1 and <= MostCompared && !options.IsPrivate && !HasCoordinates;
-        if (!compares && !options.Table.IsOfFit)
+        if (!compares && !(options.Table.IsOfFit && (Describes || !IsOneFile || loss is CoxLoss)))
             return;
         ProblemOptions asFit = options with { Table = options.Table with { IsOfFit = true } };
         NodeShare<FirstTable>[] described = BySite(fit.Tables, table => FirstTable.Of(table, fit.Read.Categories, asFit));
@@ -94,7 +96,7 @@ internal sealed class WholeTables(ProblemOptions options, DataSource source, Row
         }
         if (_advises)
             fit.Notes.AddRange(ColumnDoubts.Note(tables, targets.Names.Count > 0, options.Standardise, options.Unfitted));
-        if (!options.Needs.HasFlag(RowNeeds.L) && tables[0] is { Sparse: null, Width: > 0 })
+        if (Describes && !options.Needs.HasFlag(RowNeeds.L) && tables[0] is { Sparse: null, Width: > 0 })
             _hash = RowsHash.Of(tables);
         return true;
 

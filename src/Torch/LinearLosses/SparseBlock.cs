@@ -129,7 +129,7 @@ internal sealed class SparseBlock : RowBlock
             return s_sums.Value.invoke<torch.Tensor>("sums", matrix.contiguous(), Indices, Starts, Values);
         }
 
-        private static torch.Tensor Upload<T>(T[] numbers, torch.ScalarType given, torch.ScalarType type, torch.Device device)
+        private static torch.Tensor Upload<T>(ReadOnlySpan<T> numbers, torch.ScalarType given, torch.ScalarType type, torch.Device device)
             where T : struct
         {
             torch.Tensor all = torch.empty([numbers.Length], type, device);
@@ -137,7 +137,7 @@ internal sealed class SparseBlock : RowBlock
             {
                 using DisposeScope scope = torch.NewDisposeScope();
                 torch.Tensor host = torch.empty([count], given);
-                MemoryMarshal.AsBytes(numbers.AsSpan(first, count)).CopyTo(host.bytes);
+                MemoryMarshal.AsBytes(numbers.Slice(first, count)).CopyTo(host.bytes);
                 all.narrow(0, first, count).copy_(host.to(type));
             }
             return all;
