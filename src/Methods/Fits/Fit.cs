@@ -79,8 +79,16 @@ internal abstract class Fit(FitProblem problem)
         return At.SquaredSlopes / meanCurvature / Math.Max(1, At.Rows - rank);
     }
 
-    /// <summary>τ as the unit of distances. A perfect fit has a floor, since its residuals are rounding.</summary>
-    protected double Scale(int rank) => Math.Max(Dispersion(rank), _leastScale);
+    /// <summary>
+    /// τ as the unit of distances. A perfect fit has a floor, since its residuals are rounding. With more coefficients than rows, residuals
+    /// say nothing of the noise. Then σ² is F for each row, which maximises the marginal likelihood of ridge regression.
+    /// </summary>
+    protected double Scale(int rank)
+    {
+        bool interpolates = problem.Family.IsQuadratic && problem.Shape.Width > At.Rows && Penalty.Kinks is null;
+        double ofEvidence = interpolates ? 2 * Value / At.Rows / problem.Shape.Outputs : 0;
+        return Math.Max(Math.Max(Dispersion(rank), ofEvidence), _leastScale);
+    }
 
     /// <summary>The requests, one after another. The first is at <see cref="X"/>. After each, <see cref="Totals"/> has its total.</summary>
     protected abstract IEnumerable<SumRequest> Steps();

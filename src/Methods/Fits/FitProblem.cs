@@ -20,6 +20,16 @@ internal sealed record FitProblem(GlmFamily Family, ModelShape Shape, bool HasIn
 
     /// <summary>The columns that nearly repeat the free intercept, and that could not be centred in the rows.</summary>
     public IReadOnlyList<FarColumn> FarColumns { get; init; } = [];
+
+    /// <summary>All parameters, with intercepts before features. The first class of softmax comes last, as the baseline.</summary>
+    public int[] ByPrecedence()
+    {
+        (int width, int outputs, _) = Shape;
+        int[] order = new int[Shape.Dimension];
+        for (int at = 0; at < order.Length; at++)
+            order[at] = (at / width + 1) % outputs * width + (at + (HasIntercept ? width - 1 : 0)) % width;
+        return order;
+    }
 }
 
 /// <summary>A column whose mean lies many deviations from 0, as that of Unix times does.</summary>

@@ -23,16 +23,29 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
     /// <summary>Within so many tolerances, the next step may be the last.</summary>
     private const double LastStep = 2;
 
+    /// <summary>The Gram matrix of more columns takes as long as several passes: about one for each so many columns.</summary>
+    private const int LeastForLateWhitening = 256,
+        ColumnsPerPass = 16;
+
     private readonly List<double> _values = [];
     private DecrementBound? _bound;
     private bool _isWithinTolerance;
+
+    /// <summary>
+    /// The step from which on gradients are whitened. A costly whitening waits until the steps have cost as much, since many tables need
+    /// none. That takes a penalty, whose certificate keeps the fit from ending in a flat valley.
+    /// </summary>
+    private int WhiteningStep =>
+        Problem is { Shape: { Outputs: 1, Width: > LeastForLateWhitening }, Penalty.IsZero: false }
+            ? Problem.Shape.Width / ColumnsPerPass
+            : 0;
 
     protected override IEnumerable<SumRequest> Steps()
     {
         // At the start, all residuals may lie where Huber's loss has no curvature. At the targets, none does.
         bool mayBeFlat = Problem.Family is { HasDispersion: true, IsQuadratic: false };
-        yield return new(X, Wanted.Gradient | Preconditioner.Needs(Problem) | (mayBeFlat ? Wanted.FromTargets : Wanted.None));
-        Preconditioner = Preconditioner.Of(Problem, At, Penalty.L2, null);
+        yield return new(X, Wanted.Gradient | Preconditioner.Needs(ProblemIn(0)) | (mayBeFlat ? Wanted.FromTargets : Wanted.None));
+        Preconditioner = Preconditioner.Of(ProblemIn(0), At, Penalty.L2, null);
         _bound = DecrementBound.For(Problem, Penalty.L2);
         if (mayBeFlat)
         {
@@ -44,7 +57,8 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
         HasConverged = _isWithinTolerance;
     }
 
-    protected override Wanted WantedIn(int step) => Wanted.Gradient | (Refreshes(step) ? Preconditioner.Needs(Problem) : ForCertificate());
+    protected override Wanted WantedIn(int step) =>
+        Wanted.Gradient | (Refreshes(step) ? Preconditioner.Needs(ProblemIn(step)) : ForCertificate());
 
     /// <summary>The first step promises no more than the whole loss.</summary>
     protected override double FirstSize(double reach, double decrement) =>
@@ -61,7 +75,7 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
     protected override void EndStep(int step)
     {
         if (Refreshes(step))
-            Preconditioner = Preconditioner.Of(Problem, At, Penalty.L2, Preconditioner);
+            Preconditioner = Preconditioner.Of(ProblemIn(step), At, Penalty.L2, Preconditioner);
     }
 
     protected override bool Ends(double decrement)
@@ -79,7 +93,9 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
         return isStuck || (_isWithinTolerance && !awaitsCertificate);
     }
 
-    private bool Refreshes(int step) => step == Refresh && !Problem.Family.IsQuadratic && !Problem.Whitens;
+    private FitProblem ProblemIn(int step) => Problem with { Whitens = Problem.Whitens && step >= WhiteningStep };
+
+    private bool Refreshes(int step) => ProblemIn(step).Whitens ? step == WhiteningStep : step == Refresh && !Problem.Family.IsQuadratic;
 
     /// <summary>The further sums with which the next point could be certified.</summary>
     private Wanted ForCertificate() =>

@@ -13,7 +13,7 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
     private const double LeastDamping = 1e-13;
 
     /// <summary>A column is aliased if the earlier columns leave a smaller share of its squares.</summary>
-    private const double Aliasing = 1e-11;
+    public const double Aliasing = 1e-11;
 
     /// <summary>So many steps whose effect rounding hides end the fit.</summary>
     private const int MostIdleSteps = 4;
@@ -53,7 +53,7 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
         Wanted expansion = Problem.Family.IsQuadratic ? Wanted.Gradient : Wanted.Gradient | Wanted.Hessian;
         yield return new(X, Wanted.Gradient | Wanted.Hessian | Wanted.FromTargets);
         _first = HessianOf(At);
-        _free = Penalty.Kinks is null ? [.. new Factor(_first, ByPrecedence(), Aliasing).Kept] : ByPrecedence();
+        _free = Penalty.Kinks is null ? [.. new Factor(_first, Problem.ByPrecedence(), Aliasing).Kept] : Problem.ByPrecedence();
         double[] trial = Problem.Start is null ? Minimiser(_first) : WithoutAliased(X);
         yield return new(trial, expansion);
         if (Problem.Start is null && !Suffices(ValueAt(trial), 0))
@@ -113,16 +113,6 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
             : FitVectors.Along(X, -1, new Factor(h, _free).Solve(At.Gradient));
 
     private Symmetric HessianOf(RowTotals totals) => new Symmetric(X.Length, totals.Hessian).AddDiagonal(1, Penalty.L2);
-
-    /// <summary>Intercepts come before features. The first class of softmax comes last, so that it becomes the baseline.</summary>
-    private int[] ByPrecedence()
-    {
-        (int width, int outputs, _) = Problem.Shape;
-        int[] order = new int[X.Length];
-        for (int at = 0; at < order.Length; at++)
-            order[at] = (at / width + 1) % outputs * width + (at + (Problem.HasIntercept ? width - 1 : 0)) % width;
-        return order;
-    }
 
     private double[] WithoutAliased(double[] x)
     {

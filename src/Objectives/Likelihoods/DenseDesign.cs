@@ -21,8 +21,14 @@ internal sealed unsafe class DenseDesign : Design
     private const int RowsAhead = 8,
         NumbersAhead = 128;
 
+    /// <summary>A table of more numbers does not stay in the cache, so its passes take as long as its rows take to come.</summary>
+    private const long LeastForCells = 1 << 17;
+
     private readonly Table _table;
     private readonly AlignedMatrix _a;
+
+    /// <summary>The products of one output that need no block; null where the table has none.</summary>
+    private readonly CellProducts? _cells;
 
     /// <summary>The rows; null where they stay in their file.</summary>
     private readonly RowView? _view;
@@ -38,6 +44,8 @@ internal sealed unsafe class DenseDesign : Design
         (_table, _runs, _a) = (table, ColumnRun.Of(columns), new(Block, Stride));
         _view = table.InFile is null ? table.View() : null;
         _room = Width < table.Width ? new double[table.Width] : null;
+        if (_room is null && (long)Rows * Width >= LeastForCells && _view?.OfPlainCells is { } standard)
+            _cells = new(_view, standard);
     }
 
     public override int Rows { get; }
@@ -75,6 +83,11 @@ internal sealed unsafe class DenseDesign : Design
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void Predict(int first, int outputs, ReadOnlySpan<double> x, Span<double> t)
     {
+        if (outputs == 1 && _cells is not null)
+        {
+            PredictFromCells(_cells, first, x, t);
+            return;
+        }
         Fetch(first);
         double** rows = stackalloc double*[Block];
         for (int r = 0; r < Block; r += 8)
@@ -92,6 +105,12 @@ internal sealed unsafe class DenseDesign : Design
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void AddRows(int first, int outputs, ReadOnlySpan<double> c, Span<double> sums)
     {
+        if (outputs == 1 && _cells is not null)
+        {
+            for (int r = 0, count = CountFrom(first); r < count; r += CellProducts.Rows)
+                _cells.AddRows(first + r, c[r..], sums);
+            return;
+        }
         Fetch(first);
         double** eight = stackalloc double*[8];
         fixed (
@@ -129,6 +148,17 @@ internal sealed unsafe class DenseDesign : Design
         Fetch(first);
         fixed (double* to = gram)
             Gram.AddBlock(_a, 0, c[..CountFrom(first)], new(to, Stride), isApart: true, isUpper: true);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void PredictFromCells(CellProducts cells, int first, ReadOnlySpan<double> x, Span<double> t)
+    {
+        for (int r = 0; r < Block; r += CellProducts.Rows)
+        {
+            for (int next = first + r + RowsAhead, end = Math.Min(Rows, next + CellProducts.Rows); next < end; next++)
+                Prefetch(next);
+            cells.Predict(first + r, x, t[r..]);
+        }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

@@ -2,7 +2,7 @@ namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>
 /// The features aᵣ of a member's rows, as the products that a fit needs. Each product covers one block of rows, from row <c>first</c> on.
-/// Numbers by row stand at <c>output·Block + r</c>, and are 0 beyond the block's rows. Numbers by feature stand at <c>output·Stride + k</c>.
+/// Numbers by row stand at <c>output·Block + r</c>, and are 0 beyond the block's rows. <see cref="StepsOf"/> places those by feature.
 /// </summary>
 internal abstract class Design
 {
@@ -14,14 +14,15 @@ internal abstract class Design
     /// <summary>The number of features.</summary>
     public abstract int Width { get; }
 
-    /// <summary>The distance between two outputs in a vector, and between two rows of a Gram matrix; at least <see cref="Width"/>.</summary>
+    /// <summary>The numbers of an output in a vector, and of a row of a Gram matrix; at least <see cref="Width"/>.</summary>
     public abstract int Stride { get; }
 
     /// <summary>Some columns of a table, in ascending order.</summary>
     public static Design Of(Table table, int[] columns) =>
-        table.Sparse is { } rows
-            ? new SparseDesign(columns.Length == rows.Width ? rows : rows.Select(columns))
-            : new DenseDesign(table, columns);
+        table.Sparse is { } rows ? SparseDesign.Of(rows, columns) : new DenseDesign(table, columns);
+
+    /// <summary>The distances between two outputs and between two features in a vector.</summary>
+    public virtual (int OfOutput, int OfFeature) StepsOf(int outputs) => (Stride, 1);
 
     /// <summary>Writes the <see cref="Width"/> features of one row.</summary>
     public abstract void CopyRow(int row, Span<double> features);

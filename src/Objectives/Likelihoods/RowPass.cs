@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Objectives.Losses;
@@ -19,10 +20,13 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
     private readonly double[] _weights = new double[Block];
     private readonly double[] _pairs = new double[Block];
     private readonly double[] _offsets = new double[Block];
+    private readonly List<double[]> _rented = [];
     private double[]? _sharesByRow;
 
     /// <summary>Whether the design takes vectors as they are, without padding.</summary>
-    private bool IsTight => _design.Stride == shape.Width && Expansion.RoomFor(_outputs) == _outputs;
+    private bool IsTight => _design.Stride == shape.Width && Expansion.RoomFor(_outputs) == _outputs && StepOfFeature == 1;
+
+    private int StepOfFeature => _design.StepsOf(_outputs).OfFeature;
 
     public void Run()
     {
@@ -59,6 +63,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
         }
         Unpad(gradient, totals.Gradient);
         Unpad(diagonal, totals.Diagonal);
+        _rented.ForEach(room => ArrayPool<double>.Shared.Return(room));
         factor?.CopyTo(totals.FeatureFactor);
         hessian?.CopyTo(totals.Hessian);
         meat?.CopyTo(totals.Meat);
@@ -255,18 +260,37 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
     private unsafe Span<double> Padded(double[] vector)
     {
         int length = Expansion.RoomFor(_outputs) * _design.Stride;
-        double[] room = new double[length + 7];
+        _rented.Add(ArrayPool<double>.Shared.Rent(length + 7));
         // Large arrays stay where they are, and for the others a move costs only time.
-        int skipped = (int)(-(nint)Unsafe.AsPointer(ref room[0]) & 63) / sizeof(double);
-        Span<double> padded = room.AsSpan(skipped, length);
-        for (int o = 0; o * shape.Width < vector.Length; o++)
-            vector.AsSpan(o * shape.Width, shape.Width).CopyTo(padded[(o * _design.Stride)..]);
+        int skipped = (int)(-(nint)Unsafe.AsPointer(ref _rented[^1][0]) & 63) / sizeof(double);
+        Span<double> padded = _rented[^1].AsSpan(skipped, length);
+        padded.Clear();
+        if (vector.Length > 0)
+            Rearrange(vector, (shape.Width, 1), padded, _design.StepsOf(_outputs));
         return padded;
     }
 
     private void Unpad(Span<double> padded, Span<double> vector)
     {
-        for (int o = 0; !IsTight && o * shape.Width < vector.Length; o++)
-            padded.Slice(o * _design.Stride, shape.Width).CopyTo(vector[(o * shape.Width)..]);
+        if (!IsTight && !vector.IsEmpty)
+            Rearrange(padded, _design.StepsOf(_outputs), vector, (shape.Width, 1));
+    }
+
+    /// <summary>Copies a vector into another order, a stretch of its features at a time, which stays in the cache.</summary>
+    private void Rearrange(
+        ReadOnlySpan<double> from,
+        (int Output, int Feature) fromSteps,
+        Span<double> to,
+        (int Output, int Feature) toSteps
+    )
+    {
+        for (int first = 0; first < shape.Width; first += Block)
+        for (int o = 0; o < _outputs; o++)
+        {
+            int source = o * fromSteps.Output + first * fromSteps.Feature;
+            int target = o * toSteps.Output + first * toSteps.Feature;
+            for (int left = Math.Min(Block, shape.Width - first); left > 0; left--, source += fromSteps.Feature, target += toSteps.Feature)
+                to[target] = from[source];
+        }
     }
 }

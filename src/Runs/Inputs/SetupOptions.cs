@@ -69,6 +69,9 @@ internal sealed record SetupOptions
     /// <summary>Whether the caller can send requests to a service.</summary>
     internal bool SendsRequests { get; init; }
 
+    /// <inheritdoc cref="ReadOptions.Describes"/>
+    internal bool Describes { get; init; } = true;
+
     /// <summary>Told what takes long.</summary>
     public Action<string>? Told { get; init; }
 
@@ -102,6 +105,7 @@ internal sealed record SetupOptions
         new(Told, Stop)
         {
             Advises = Advises,
+            Describes = Describes,
             Cache = Parsed,
             Admit = AdmitFiles,
             AdmitRows = AdmitNodes is { } admit ? bytes => admit(new(bytes)) : null,

@@ -67,7 +67,8 @@ internal sealed class Givens(Document file, string path, Default purpose)
     public TableFacts? OwnFacts => (_facts ??= new(() => IsPrivate || Has("models") || Files is not { } files ? null : Read(files))).Value;
 
     /// <summary>Whether the files leave out what is 0. A pipe is not opened for that.</summary>
-    public bool IsSparse => Files?.Files[0] is { } first && TableSize.LengthOf(first) > 0 && DataFile.IsSparse(first);
+    public bool IsSparse =>
+        Files?.Files[0] is { } first && (LentTable.At(first) is not null || TableSize.LengthOf(first) > 0) && DataFile.IsSparse(first);
 
     /// <summary>The keys that decide how the rows are read, with a stand-in for an open loss.</summary>
     public Experiment Draft => _draft ??= Bind([.. OfColumns, .. Open(StandIns)]);

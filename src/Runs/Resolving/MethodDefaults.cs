@@ -16,6 +16,12 @@ internal static class MethodDefaults
     /// <summary>From so many nodes on, a ring needs twice the exchanges of the exponential graph, and soon far more.</summary>
     private const int LeastForExponential = 16;
 
+    /// <summary>On a smaller table, the Hessians of all rows take less time than the start of a run.</summary>
+    private const long LeastNumbersForSample = 1 << 21;
+
+    /// <summary>Beyond so many products in a Hessian of softmax, <c>lbfgs</c> is several times as fast.</summary>
+    private const double MostWorkOfClasses = 1e9;
+
     public static Default Learner { get; } = new(Key, "sea-omd", "learns from each row as it comes");
 
     /// <summary>The methods that may suit, the best one first. Each comes with the keys that it cannot do without.</summary>
@@ -67,14 +73,32 @@ internal static class MethodDefaults
         if (given.IsOfSites && !given.IsForEstimates)
             return [new(Key, "lbfgs", "sites send only gradients, and no Hessian")];
         long coefficients = given.Has("problem.formula") ? 0 : given.Facts?.CoefficientsOf(loss) ?? 0;
-        if (given.IsForEstimates ? coefficients <= FitOptions.MostForNewton : FitOptions.NameFor(coefficients) == "newton")
-            return [new(Key, "newton", "the exact model of all rows, in about ten passes")];
+        long rows = coefficients == 0 ? 0 : given.Facts!.Rows;
+        bool isCostly = loss == "softmax" && (double)rows * coefficients * coefficients > MostWorkOfClasses;
+        if (given.IsForEstimates ? coefficients <= FitOptions.MostForNewton : FitOptions.NameFor(coefficients) == "newton" && !isCostly)
+            return [new(Key, "newton", "the exact model of all rows, in about ten passes"), .. OfSample(given, loss, rows, coefficients)];
         Default lbfgs = new(Key, "lbfgs", $"about {coefficients} coefficients are too many for Hessians");
         if (given.IsForEstimates || loss == "poisson")
             return [lbfgs];
         // A distance of t standard errors costs t²/2N of the mean loss. That is 1/8√N here, while N test rows have an error of 1/√N.
         string tolerance = (Math.Pow(given.Facts!.Rows, 0.25) / 2).ToString("0.#", CultureInfo.InvariantCulture);
         return [lbfgs, new("method.tolerance", tolerance, "no finer a goal than test rows could show")];
+    }
+
+    /// <summary>The keys with which <c>newton</c> takes its Hessian from a sample of a long table.</summary>
+    private static Default[] OfSample(Givens given, string? loss, long rows, long coefficients)
+    {
+        bool isLong = rows * coefficients >= LeastNumbersForSample && Pilot.Pays(rows, coefficients, loss == "least-squares");
+        bool isPenalised = !double.TryParse(given.Word("problem.l2"), CultureInfo.InvariantCulture, out double l2) || l2 > 0;
+        bool isSmooth = !given.Has("problem.regulariser") && !given.Has("problem.domain");
+        bool wantsErrors = given.IsForEstimates || given.Has("method.standard-errors") || given.Has("method.cluster");
+        if (!isLong || !isPenalised || !isSmooth || wantsErrors || loss is "multi-output-least-squares" or "cox")
+            return [];
+        return
+        [
+            new("method.standard-errors", "none", "predictions need none, so a sample of the rows gives the curvature"),
+            new("method.tolerance", "0.01", "a hundredth of a standard error"),
+        ];
     }
 
     private static Default[] Graph(Givens given, string? loss)
@@ -99,7 +123,10 @@ internal static class MethodDefaults
 
     /// <summary>
     /// Each node needs a row, also after some were held out or dropped. Cox's model and clusters keep many rows together.
+    /// A node answers with a number for each coefficient, which must not outweigh its rows.
     /// </summary>
     private static int NodesOfOneTable(Givens given, string? loss) =>
-        loss == "cox" || given.Has("method.cluster") || given.Facts is { Rows: < 10 * UsualNodes } ? 2 : UsualNodes;
+        loss == "cox" || given.Has("method.cluster") || given.Facts is { Rows: < 10 * UsualNodes } ? 2
+        : given.Facts is { Width: > 1000 } facts && facts.Entries < 10 * UsualNodes * facts.Width ? 2
+        : UsualNodes;
 }

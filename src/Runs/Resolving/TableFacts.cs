@@ -35,10 +35,14 @@ internal sealed record TableFacts(long Rows, long Width, long Entries, TargetLos
         (PooledTable table, int inFile) = Read(source, options, reading);
         PooledColumn target = table.Targets[0];
         TargetLoss loss = TargetLoss.Of(table, isNamed: options.Target is not null);
-        long width = table.Features.Sum(column => column.Width) + table.SparseWidth + inFile + 1;
-        return new(table.Rows, width, table.Rows * (table.Features.Length + inFile) + table.SparseEntries, loss, [.. target.Values])
+        long width = table.TextColumns.Sum(column => column.Width) + table.NumberColumns + table.SparseWidth + inFile + 1;
+        long entries = table.Rows * (table.TextColumns.Length + table.NumberColumns + inFile) + table.SparseEntries;
+        return new(table.Rows, width, entries, loss, target.Values())
         {
-            Outputs = table.Targets.Length > 1 ? table.Targets.Length : Math.Max(target.Texts.Length, target.CountNumbers()?.Count ?? 1),
+            Outputs =
+                table.Targets.Length > 1 ? table.Targets.Length
+                : target.HasFractions ? Math.Max(target.Texts.Length, 1)
+                : Math.Max(target.Texts.Length, target.CountNumbers()?.Count ?? 1),
             Clients = table.Clients,
             HasDaysAsTarget = target.HasDays,
             HasTestArrays = table.HasTestArrays,

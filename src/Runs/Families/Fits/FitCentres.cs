@@ -41,13 +41,19 @@ internal sealed class FitCentres
     }
 
     /// <summary>The columns of compressed rows that are still far from 0, since they keep their zeros.</summary>
-    /// <inheritdoc cref="Of"/>
-    public static FarColumn[] FarColumns(FitProblem problem, FitColumns columns, PreparedTables tables)
+    /// <param name="problem">The fit.</param>
+    /// <param name="columns">Its features.</param>
+    /// <param name="tables">The rows that are here.</param>
+    /// <param name="entries">The rows that have each feature; null where that is not known.</param>
+    public static FarColumn[] FarColumns(FitProblem problem, FitColumns columns, PreparedTables tables, long[]? entries)
     {
         if (!HasFreeIntercept(problem) || problem.Penalty.Kinks is not null || tables.Nodes[0].Sparse is not { } rows)
             return [];
-        FeatureSums sums = tables.Merge.OfPrepared(tables.Nodes, tables.Features);
         HashSet<int> centred = [.. rows.FullColumns];
+        // A zero in one row of a hundred already keeps a mean within ten deviations.
+        if (entries is not null && !columns.Kept.SkipLast(1).Any(k => entries[k] > 0.99 * entries[^1] && !centred.Contains(k)))
+            return [];
+        FeatureSums sums = tables.Merge.OfPrepared(tables.Nodes, tables.Features);
         return
         [
             .. from kept in columns.Kept.SkipLast(1).Index()

@@ -22,8 +22,8 @@ internal sealed class FitColumns
 
     /// <param name="experiment">The experiment.</param>
     /// <param name="features">The prepared features.</param>
-    /// <param name="isUsed">Whether some training row has a feature; null where that is not known.</param>
-    public FitColumns(Experiment experiment, FeatureMap features, bool[]? isUsed)
+    /// <param name="entries">The training rows that have each feature; null where that is not known.</param>
+    public FitColumns(Experiment experiment, FeatureMap features, long[]? entries)
     {
         (_experiment, Features) = (experiment, features);
         Offset = Find("offset", experiment.Problem.Offset);
@@ -34,7 +34,7 @@ internal sealed class FitColumns
         if (Kept.Length == 0)
             throw InputException.At(experiment.Place("problem", "data"), "no feature to fit", "one that varies, or problem.bias: true");
 
-        bool IsFitted(int k) => HasEstimate(k) && features.Factors[k] != 0 && isUsed?[k] != false && !References.Contains(k);
+        bool IsFitted(int k) => HasEstimate(k) && features.Factors[k] != 0 && entries?[k] != 0 && !References.Contains(k);
     }
 
     public FeatureMap Features { get; }

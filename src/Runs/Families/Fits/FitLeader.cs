@@ -17,7 +17,7 @@ internal sealed class FitLeader
 
     private readonly SumSetup _setup;
     private readonly FitMembers _members;
-    private readonly Fit _fit;
+    private Fit _fit;
     private StopReason? _reason;
 
     /// <param name="setup">The experiment.</param>
@@ -27,7 +27,7 @@ internal sealed class FitLeader
     public FitLeader(SumSetup setup, FitMembers members, FitProgress earlier, double[]? start)
     {
         (_setup, _members, Progress) = (setup, members, earlier);
-        _fit = setup.BeginFit(start);
+        _fit = (start is null ? setup.BeginFromPilot() : null) ?? setup.BeginFit(start);
         Request = _fit.Request!;
     }
 
@@ -82,6 +82,12 @@ internal sealed class FitLeader
         bool isHopeless = _fit.At is null && !(totals.Weight > 0 && Array.TrueForAll(total, double.IsFinite));
         if (!isHopeless)
             _fit.Take(totals);
+        if (_fit is PilotedFit && (isHopeless || _fit is { Request: null, HasConverged: false }))
+        {
+            _fit = _setup.BeginFit(best: null);
+            Request = _fit.Request!;
+            return;
+        }
         Progress = Progress with { Rows = [.. Progress.Rows, Measure(Progress.Rows.Count)] };
         if (isHopeless)
             Result = new(StopReason.Diverged, Progress, FitStatistics.Counts(Progress, _members));

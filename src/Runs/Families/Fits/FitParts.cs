@@ -26,6 +26,7 @@ internal sealed class FitParts : IFitNodes
     private readonly Likelihood[] _nodes;
     private readonly IReadOnlyList<NodeShare<FirstTable>> _described;
     private readonly Table[] _inFiles;
+    private readonly Table[] _sampled;
     private readonly KeptParts _kept;
     private readonly Lazy<string> _dataHash;
 
@@ -42,7 +43,8 @@ internal sealed class FitParts : IFitNodes
         HasSites = Graph.Nodes > 1 && !IsSplit && experiment.Problem.ClientColumn is null;
         Strata = Loss is CoxLoss ? StrataOf(experiment.Problem) : null;
         // A site does not know which columns the others use.
-        Columns = new(experiment, tables.Features, hasAll ? SparseDesign.UsedColumns(tables.Nodes) : null);
+        long[]? entries = hasAll ? SparseDesign.EntriesByColumn(tables.Nodes) : null;
+        Columns = new(experiment, tables.Features, entries);
         int outputs = Loss.Labels is Labels.Classes or Labels.Vectors ? tables.Classes : 1;
         ModelShape shape = new(Columns.Kept.Length, outputs, Loss is CoxLoss ? 0 : tables.Features.Classes.Count)
         {
@@ -58,7 +60,7 @@ internal sealed class FitParts : IFitNodes
         {
             // Other tables have the Hessian's diagonal for their scaling.
             Whitens = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape.Width <= FullWhitening.MostColumns,
-            FarColumns = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables) : [],
+            FarColumns = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables, entries) : [],
         };
         Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables);
         Start = ModelStart.Of(experiment, Loss) is { } model ? Columns.ParametersOf(model, outputs, k => Centres?[k] ?? 0) : null;
@@ -69,6 +71,8 @@ internal sealed class FitParts : IFitNodes
         ILinearDevices? devices = DeviceChoice.OfLinear(experiment, ofProcess);
         _nodes = NodesOn(devices, tables);
         bool isOnCpu = devices is null or { IsCpu: true };
+        // The model of a site's own rows must not reach the others, and a device or a file has no rows to draw from.
+        _sampled = hasAll && isOnCpu && _inFiles is [] ? [.. Own.Select(node => tables.Nodes[node])] : [];
         MostThreads = isOnCpu ? Environment.ProcessorCount : 1;
         Threads = isOnCpu ? ThreadsFor(experiment, tables) : 1;
         (_described, OwnFirstTable) = (tables.Described, tables.OwnFirstTable);
@@ -140,6 +144,9 @@ internal sealed class FitParts : IFitNodes
             // The centres of other columns would need all rows.
             bool needsRows = experiment.Problem is { Bias: true, Standardise: false };
             problem = problem with { Needs = needsRows ? RowNeeds.Rows : RowNeeds.None, Held = own };
+            // Where no node can be lost, only the total counts, and rows in their order are the fastest to read.
+            if (own is null && experiment is { Problem.Split: null, Purpose: not Config.Purposes.Paper })
+                problem = problem with { Split = Split.Ranges };
             return new(experiment, graph, own?.Order().ToArray(), problem.ReadTables(options.Reading));
         }
         problem = problem with { Standardise = problem.Standardise || StandardisesTerms(experiment) };
@@ -182,6 +189,9 @@ internal sealed class FitParts : IFitNodes
     /// <summary>The parameters of the prepared features, given those that the method fits.</summary>
     public double[] Uncentred(double[] x) => Centres?.Uncentred(x) ?? x;
 
+    /// <summary>The fit of a sample of the own rows; null where none pays.</summary>
+    public Pilot? Pilot() => FitSample.PilotOf(Problem with { Guess = Start }, Columns, _sampled, RowsByNode.Values.Sum());
+
     public IEnumerable<double[]> Answers(SumRequest request, int threads)
     {
         RowTotals?[] rooms = new RowTotals?[Math.Min(threads, _nodes.Length)];
@@ -216,7 +226,7 @@ internal sealed class FitParts : IFitNodes
 
     private int ThreadsFor(Experiment experiment, PreparedTables tables)
     {
-        long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
+        long numbers = tables.Nodes.Sum(node => node.Sparse?.Count ?? (long)node.Rows * node.Width);
         return Math.Min(Own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers));
     }
 

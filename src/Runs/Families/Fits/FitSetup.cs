@@ -15,10 +15,12 @@ namespace Gossip.Runs.Families.Fits;
 /// <summary>An experiment that fits the pooled rows by sums, made ready.</summary>
 internal sealed class FitSetup : SumSetup
 {
-    private FitSetup(Experiment experiment, FitParts parts, int leastInBin)
+    private readonly bool _describes;
+
+    private FitSetup(Experiment experiment, FitParts parts, int leastInBin, bool describes)
         : base(experiment, FitLeader.Distance)
     {
-        (Parts, LeastInBin) = (parts, leastInBin);
+        (Parts, LeastInBin, _describes) = (parts, leastInBin, describes);
         bool isClassical = parts.Problem is { Family.IsLikelihood: true, Shape.HasClusters: false };
         StandardErrors =
             Method is not NewtonOptions newton || parts.Problem.Penalty.Kinks is not null
@@ -53,10 +55,16 @@ internal sealed class FitSetup : SumSetup
 
     /// <inheritdoc cref="FitParts.Of"/>
     public static FitSetup Of(Experiment experiment, SetupOptions? options, Func<int, IReadOnlyList<int>>? ownOf = null) =>
-        new(experiment, FitParts.Of(experiment, options ?? new(), ownOf), options?.Guards?.Least ?? 1);
+        new(experiment, FitParts.Of(experiment, options ?? new(), ownOf), options?.Guards?.Least ?? 1, options?.Describes ?? true);
 
     public override Fit BeginFit(double[]? best) =>
         Method.Begin(Parts.Problem with { Start = best, Guess = best is null ? Parts.Start : null });
+
+    /// <summary>Only standard errors need the Hessian of all rows.</summary>
+    public override Fit? BeginFromPilot() =>
+        Method is NewtonOptions { StandardErrors: StandardErrors.None } && Parts.Pilot() is { } pilot
+            ? new PilotedFit(Parts.Problem, pilot, Method.Tolerance)
+            : null;
 
     public override IEnumerable<(string Column, double Value)> Measured(Fit fit, RowTotals at)
     {
@@ -78,12 +86,17 @@ internal sealed class FitSetup : SumSetup
     public override StopReason EndOf(Fit fit) => fit.HasConverged ? StopReason.Error : StopReason.Time;
 
     public override Wanted Closing(Fit fit) =>
-        fit.HasConverged && (StandardErrors == StandardErrors.Sandwich || ErrorsFollowWeights)
-            ? Wanted.Scores | Wanted.Meat
-            : Wanted.Scores;
+        !_describes ? Wanted.None
+        : fit.HasConverged && (StandardErrors == StandardErrors.Sandwich || ErrorsFollowWeights) ? Wanted.Scores | Wanted.Meat
+        : Wanted.Scores;
 
     public override FitResult ResultOf(Fit fit, RowTotals closing, StopReason reason, FitProgress progress, FitMembers members) =>
-        new FitStatistics(this, fit, closing).Result(reason, progress, members);
+        _describes
+            ? new FitStatistics(this, fit, closing).Result(reason, progress, members)
+            : new(reason, progress, FitStatistics.Counts(progress, members) with { Distance = Summary.Known(fit.Distance) })
+            {
+                X = Parts.Uncentred(fit.X),
+            };
 
     public override IWitness WitnessOf(FitResult result) => new FitWitness(this, result);
 

@@ -21,7 +21,10 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
     private readonly FitColumns _columns = setup.Parts.Columns;
     private readonly NewtonFit? _newton = fit as NewtonFit;
 
-    private int Rank => _newton?.Free.Count ?? fit.X.Length;
+    /// <summary>The parameters that Newton's method has fitted; null for other methods.</summary>
+    private readonly IReadOnlyList<int>? _free = (fit as NewtonFit)?.Free ?? (fit as PilotedFit)?.Free;
+
+    private int Rank => _free?.Count ?? fit.X.Length;
 
     private double Freedom => closing.Rows - Rank;
 
@@ -52,7 +55,7 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
     public FitResult Result(StopReason reason, FitProgress progress, FitMembers members)
     {
         Deviances? deviances = _problem.Family.Deviances(closing, _problem.HasIntercept);
-        (FitCoefficient Estimate, double[]? Combination)[] estimates = _newton is null ? [] : [.. Estimates()];
+        (FitCoefficient Estimate, double[]? Combination)[] estimates = _free is null ? [] : [.. Estimates()];
         FitCovariance? covariance = HasErrors ? Test(estimates) : null;
         FitFacts facts = Completed(Counts(progress, members), deviances) with
         {
@@ -119,7 +122,7 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
     {
         (FeatureMap features, int width) = (_columns.Features, _columns.Kept.Length);
         TrainedModel model = TrainedModel.Of(setup.Parts.Loss, features, _columns.Spread(setup.Parts.Uncentred(fit.X)));
-        (HashSet<int> free, int[] separating) = ([.. _newton!.Free], _newton.Separating());
+        (HashSet<int> free, int[] separating) = ([.. _free!], _newton?.Separating() ?? []);
         IReadOnlyList<(string Column, string? Text)> origins = features.Origins;
         foreach ((int output, LinearOutput term) in model.Terms.Index())
         {

@@ -46,6 +46,9 @@ internal abstract class SumSetup(Experiment experiment, string columns, IReadOnl
     /// <summary>The method's state, which goes on from the best parameters of earlier attempts; null for none.</summary>
     public abstract Fit BeginFit(double[]? best);
 
+    /// <summary>The state of a faster way to the same optimum, which may give up; null for none.</summary>
+    public virtual Fit? BeginFromPilot() => null;
+
     /// <summary>The columns that are measured beside the counts and the loss.</summary>
     public abstract IEnumerable<(string Column, double Value)> Measured(Fit fit, RowTotals at);
 

@@ -325,7 +325,9 @@ internal sealed class OnlineSetup : Setup
     private static TableReader Read(Experiment experiment, StreamSettings s, ReadOptions reading)
     {
         string path = experiment.Locate(s.File!);
-        if (!File.Exists(path)) throw InputException.At(experiment.Place("problem", "stream.file"), $"'{s.File}', which is not a file in {experiment.Folder}", "a file of rows");
+        if (!File.Exists(path) && Gossip.Data.Formats.LentTable.At(path) is null)
+            throw InputException.At(
+                experiment.Place("problem", "stream.file"), $"'{s.File}', which is not a file in {experiment.Folder}", "a file of rows");
         ProblemSettings problem = experiment.Problem;
         TableReader table =
             TableReader.Read(path, s.OfRows!, experiment.ColumnKeys, problem.Standardise, problem.Bias, problem.Scale, reading);

@@ -82,7 +82,7 @@ internal static class TableCodings
     private static double[] SumsOfEntries(SparseRows rows, int width)
     {
         double[] sums = new double[2 * width + 1];
-        foreach ((int k, double entry) in rows.Columns.Zip(rows.Values))
+        foreach ((int k, double entry) in rows.Pairs())
         {
             if (k == width || entry == 0)
                 continue;
