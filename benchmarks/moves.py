@@ -40,7 +40,7 @@ def experiment_of(case: str, folder: Path, rows: int) -> dict[str, Any]:
     """Writes the data of a case."""
     sgd = {"name": "ad-psgd", "step-size": 0.01}
     if case == "program":
-        shutil.copy(ROOT / "python/gossip.py", folder)
+        shutil.copytree(ROOT / "python/gossip", Path(folder, "gossip"))
         (folder / "program.py").write_text(PROGRAM)
         for node in range(NODES):
             np.save(folder / f"node-{node}.npy", np.random.default_rng(node).standard_normal((rows // NODES, FEATURES), np.float32))

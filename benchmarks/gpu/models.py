@@ -1,5 +1,6 @@
 """Two networks, their data, and what serves them to Gossip: python3 models.py cnn | transformer."""
 import math, os, shutil, subprocess, sys, time
+from pathlib import Path
 import numpy as np, torch, gossip
 from torch import nn
 from torch.utils.data import DataLoader, TensorDataset
@@ -15,9 +16,9 @@ def digits(device):
 
 
 def characters(device, length=32):
-    """The text of gossip.py: 32 characters, and those after them."""
-    with open(gossip.__file__, "rb") as file:
-        text = torch.frombuffer(bytearray(file.read()), dtype=torch.uint8).long().clamp(max=127)
+    """The text of the package gossip: 32 characters, and those after them."""
+    source = b"".join(path.read_bytes() for path in sorted(Path(gossip.__file__).parent.glob("*.py")))
+    text = torch.frombuffer(bytearray(source), dtype=torch.uint8).long().clamp(max=127)
     parts = text.unfold(0, length + 1, 2 * length)
     return TensorDataset(parts[:, :-1].contiguous().to(device), parts[:, 1:].contiguous().to(device))
 

@@ -39,7 +39,6 @@ internal static class App
             JoinCommand.Create(),
             LaunchCommand.Create(),
             PeerCommand.Create(),
-            PredictorCommand.Create(),
             DevicesCommand.Create(),
             ClusterCommand.Create(),
             NodeCommand.Create(),

@@ -1,4 +1,14 @@
 using Gossip.Cli;
+using Gossip.Cli.Library;
+
+// The Python package asks where the library is, or starts a worker in its place.
+if (args is ["--library"])
+{
+    Console.Out.WriteLine(typeof(Worker).Assembly.Location);
+    return ExitCode.Done;
+}
+if (args is [Worker.Word])
+    return Worker.Serve();
 
 string? lost = null;
 LiveOutput.Unfiltered = TextWriter.Synchronized(new Outlet(UnicodeConsole.Error, _ => { }));

@@ -8,7 +8,7 @@ internal sealed class Signals : IDisposable
 {
     private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(50), s_most = TimeSpan.FromSeconds(1), s_least = TimeSpan.FromSeconds(0.5);
 
-    /// <summary>Windows cannot send Ctrl-C to one process, so a parent such as gossip.py names an event that stands for it.</summary>
+    /// <summary>Windows cannot send Ctrl-C to one process, so a parent such as Python names an event that stands for it.</summary>
     private static readonly EventWaitHandle? s_interruption =
         OperatingSystem.IsWindows() && Environment.GetEnvironmentVariable("GOSSIP_INTERRUPT_EVENT") is { Length: > 0 } name
         && EventWaitHandle.TryOpenExisting(name, out EventWaitHandle? named) ? named : null;

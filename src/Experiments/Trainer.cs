@@ -89,7 +89,15 @@ public static class Trainer
     private static TrainingResult InMemory(Experiment experiment, TrainingOptions options, CancellationToken stop)
     {
         SupportTable.Require(experiment, RunsOn.OneProcess, isNew: true);
-        using Setup setup = Setup.Of(experiment, new() { Predicts = false, Stop = stop });
+        using Setup setup = Setup.Of(
+            experiment,
+            new()
+            {
+                Predicts = false,
+                Describes = options.Describes,
+                Stop = stop,
+            }
+        );
         PrivacyRules.RefuseNewRun(setup.Experiment);
         using Session session = new(setup) { Progressed = progress => options.Progress?.Report(progress) };
         StopReason reason = session.Run(stop);

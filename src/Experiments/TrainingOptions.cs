@@ -12,6 +12,9 @@ public sealed record TrainingOptions
     /// <inheritdoc cref="RunOptions.Replace"/>
     public bool Replace { get; init; }
 
+    /// <summary>Whether a run without a folder also finds the statistics of its summary. Without them, it ends sooner.</summary>
+    internal bool Describes { get; init; } = true;
+
     /// <summary>Receives the time and the error or loss, at most ten times a second.</summary>
     public IProgress<Progress>? Progress { get; init; }
 

@@ -25,6 +25,9 @@ public sealed class TrainingResult
     /// <summary>What to know before trusting the numbers, a sentence each: the warnings of the report.</summary>
     public IReadOnlyList<string> Warnings { get; private set; } = [];
 
+    /// <summary>Those of them that the set-up has given. A command tells these as its notes.</summary>
+    internal IReadOnlyList<string> Notes { get; private init; } = [];
+
     internal static TrainingResult Of(Setup setup, Runnable run, Outcome outcome, Summary summary) =>
         Of(setup, run.Result[..setup.Dimension], outcome, summary, run.ExportedModel);
 
@@ -58,6 +61,7 @@ public sealed class TrainingResult
             Parameters = x,
             Model = x.Length > 0 && Array.TrueForAll(x, double.IsFinite) ? exported ?? setup.LinearModel(x) : null,
             Measurements = outcome.Points,
+            Notes = setup.Warnings,
             Warnings = [.. Summaries.Warnings(setup, outcome, summary)],
         };
     }

@@ -45,7 +45,7 @@ public sealed class A_pool_of_peers : IDisposable
     /// <summary>Restores an optimizer's state under other settings, and then reads a pickle that would make a file.</summary>
     private const string Restart = """
         import os, pickle, torch
-        from gossip_join import state, tensors
+        from gossip._join import state, tensors
         from threading import Event
         def start(**settings):
             model = torch.nn.Linear(2, 1)

@@ -125,8 +125,8 @@ public sealed class Gossip_and_Python : IDisposable
             assert run.model["targets"] == ["price"] and list(found) == ["label", "kind=p", "kind=q"], run.model
             assert np.allclose(list(found.values()), [2, 1, 0], atol=1e-4), found
 
-            labelled = pathlib.Path(gossip._plain((np.eye(2), ["cat", "dog"])))
-            assert gossip._plain({"data": labelled}) == {"data": str(labelled)}
+            labelled = pathlib.Path(gossip._inputs.plain((np.eye(2), ["cat", "dog"])))
+            assert gossip._inputs.plain({"data": labelled}) == {"data": str(labelled)}
             problem = {"loss": "logistic", "data": str(labelled), "l2": 1}
             model = gossip.run({"problem": problem, "graph": "path:2", "method": "newton"}).model
             assert (list(model.outputs[0].coefficients), model.targets, model.classes) == (["x1", "x2"], ["y"], ["cat", "dog"]), model
@@ -254,7 +254,7 @@ public sealed class Gossip_and_Python : IDisposable
             for switch, value in ("allow_tf32", False), ("allow_tf32", True), ("fp32_precision", "ieee"), ("fp32_precision", "tf32"):
                 torch.backends.cuda.matmul.allow_tf32 = value == "ieee"
                 setattr(torch.backends.cuda.matmul, switch, value)
-                gossip._prepare_cuda(torch.nn.Linear(2, 1), training=True)
+                gossip._torch._prepare_cuda(torch.nn.Linear(2, 1), training=True)
                 print(torch.backends.cudnn.allow_tf32)
             """;
         Finished finished = Shell.Wait(Start(Script, "numpy", "torch"));

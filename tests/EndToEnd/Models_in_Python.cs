@@ -3,7 +3,7 @@ using Gossip.Core;
 
 namespace Gossip.EndToEnd.Tests;
 
-/// <summary><c>gossip.fit</c> and the models of Python. The checks stand in python/frames.py.</summary>
+/// <summary><c>gossip.fit</c> and the models of Python. The checks stand in the folder python.</summary>
 public sealed class Models_in_Python : IDisposable
 {
     private readonly Shell _shell = new();
@@ -32,9 +32,23 @@ public sealed class Models_in_Python : IDisposable
     [FullFact]
     public void Keep_every_column_of_an_array_and_every_label_of_a_sparse_matrix() => Check(["labels"], "pandas", "scipy");
 
-    private void Check(string[] words, params string[] modules)
+    [FullTheory]
+    [InlineData("conventions"), InlineData("weights"), InlineData("search"), InlineData("long_tables"), InlineData("meanings")]
+    public void Are_estimators_of_scikit_learn(string check) => Run("estimators.py", [check], "pandas", "sklearn");
+
+    [FullTheory]
+    [InlineData("layouts"), InlineData("holds_nothing"), InlineData("threads"), InlineData("forks"), InlineData("interrupted")]
+    [InlineData("limited"), InlineData("bad_inputs"), InlineData("other_methods"), InlineData("killed")]
+    public void Are_fitted_by_a_good_guest(string check) => Run("guest.py", [check], "numpy");
+
+    [FullFact]
+    public void Are_fitted_beside_PyTorch() => Run("guest.py", ["beside_torch"], "torch");
+
+    private void Check(string[] words, params string[] modules) => Run("frames.py", words, modules);
+
+    private void Run(string script, string[] words, params string[] modules)
     {
-        ProcessStartInfo start = new(Python.With(modules), [Repository.PathOf("tests/EndToEnd/python/frames.py"), .. words])
+        ProcessStartInfo start = new(Python.With(modules), [Repository.PathOf($"tests/EndToEnd/python/{script}"), .. words])
         {
             WorkingDirectory = _shell.Folder,
             RedirectStandardInput = true,

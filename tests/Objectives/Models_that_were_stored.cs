@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Gossip.Data.Tables;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Tests;
@@ -61,8 +61,12 @@ public sealed class Models_that_were_stored : IDisposable
 
         ModelScore score = ModelScore.Of(model, ModelRows.Read(rows, model));
         ShouldBeClose([.. score.Predictions.Select(row => row[0])], Array.FindAll(ofFile, double.IsFinite));
-        ShouldBeClose(Piped(model, new JsonObject { ["file"] = rows }, []), ofFile);
-        ShouldBeClose(Piped(model, expected["head"]!, NumbersOf(expected["cells"]!)), NumbersOf(expected["of_frame"]!));
+        ShouldBeClose(
+            Predicted(model, ofFile.Length, ModelRows.Read(rows, model, model.Features.Reading with { IgnoresTargets = true })),
+            ofFile
+        );
+        double[] ofFrame = NumbersOf(expected["of_frame"]!);
+        ShouldBeClose(Predicted(model, ofFrame.Length, FrameOf(model, expected["head"]!, NumbersOf(expected["cells"]!))), ofFrame);
     }
 
     /// <summary>The last bits depend on the processor's vectors. NaN is a row without a prediction.</summary>
@@ -74,15 +78,26 @@ public sealed class Models_that_were_stored : IDisposable
 
     private static double[] NumbersOf(JsonNode list) => [.. list.Deserialize<double?[]>()!.Select(number => number ?? double.NaN)];
 
-    /// <summary>The answer to one request of Python's <c>predict</c>. The model's description comes before it.</summary>
-    private static double[] Piped(TrainedModel model, JsonNode head, double[] cells)
+    /// <summary>The answer of Python's <c>predict</c>, which has so many numbers.</summary>
+    private static double[] Predicted(TrainedModel model, int count, ModelRows rows)
     {
-        byte[] text = Encoding.UTF8.GetBytes(head.ToJsonString());
-        using MemoryStream requests = new([.. BitConverter.GetBytes(text.Length), .. text, .. MemoryMarshal.AsBytes(cells.AsSpan())]);
-        using MemoryStream answers = new();
-        PipedModel.Serve(() => model, requests, answers);
-        return MemoryMarshal.Cast<byte, double>(AfterHead(AfterHead(answers.ToArray()))).ToArray();
+        double[] found = new double[count];
+        new HeldModel(model).Predict(numbers: null, () => rows, Asked.Predictions, found);
+        return found;
+    }
 
-        static ReadOnlySpan<byte> AfterHead(ReadOnlySpan<byte> message) => message[(sizeof(int) + BitConverter.ToInt32(message))..];
+    private static ModelRows FrameOf(TrainedModel model, JsonNode head, double[] cells)
+    {
+        double[] pinned = GC.AllocateArray<double>(cells.Length, pinned: true);
+        cells.CopyTo(pinned, 0);
+        (int rows, int width) = ((int)head["rows"]!, (int)head["width"]!);
+        LentMatrix matrix = new(Marshal.UnsafeAddrOfPinnedArrayElement(pinned, 0), rows, width, 8 * width, 8, isSingle: false);
+        NewCells frame = new(matrix, head["names"]?.Deserialize<string[]>())
+        {
+            Texts = [.. head["texts"]!.AsArray().Select(each => ((int)each![0]!, each[1].Deserialize<string[]>()!))],
+        };
+        ModelRows read = frame.For(model);
+        GC.KeepAlive(pinned);
+        return read;
     }
 }

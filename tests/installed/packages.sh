@@ -24,7 +24,7 @@ for wheel in "$artifacts"/*-manylinux_*_x86_64.whl; do
   "wheel-$promised/bin/pip" install -q "$wheel"
   needed=$(find wheel-"$promised"/lib/*/site-packages/gossip_program -name '*.so' -exec readelf -V {} + | grep -o 'GLIBC_[0-9.]*' | sort -V | tail -n 1)
   [ "$needed" = "$promised" ] || { echo "$wheel: found a library that needs $needed, expected $promised" >&2; exit 1; }
-  ls wheel-"$promised"/lib/*/site-packages/{gossip,gossip_join}/py.typed >/dev/null
+  ls wheel-"$promised"/lib/*/site-packages/gossip/py.typed >/dev/null
   try "wheel-$promised" "wheel-$promised/bin/gossip"
 done
 

@@ -35,10 +35,6 @@ internal static class NewCommand
 
     private static readonly Option<string?> Out = new("--out") { Description = "The experiment file. Default: the name of the data with .yaml, in the current folder.", HelpName = "FILE.yaml" };
 
-    /// <summary>For <c>gossip.fit</c> in Python: one process writes the file, runs it into this folder, and prints JSON.</summary>
-    private static readonly Option<string?> RunInto = new("--run-into") { Hidden = true };
-    private static readonly Option<bool> Replace = new("--replace") { Hidden = true };
-
     public static Command Create()
     {
         Command command = new(
@@ -54,8 +50,6 @@ internal static class NewCommand
             Time,
             Out,
             Execution.Set,
-            RunInto,
-            Replace,
         };
         command.SetAction(Run);
         return command;
@@ -69,25 +63,20 @@ internal static class NewCommand
         if (File.Exists(path)) throw InputException.At("--out", $"'{path}', which exists", "another name, or no such file");
         _ = DataSource.Find(data);
         Change[] changes = [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption)];
+        bool hasTarget = changes.Any(change => change.Path == "problem.target");
         string? target = parsed.GetValue(TableArgument.Target)
-            ?? (Given("problem.target") is not null ? null : Ask("Which column is to be predicted?", () => ColumnsOf(data, changes)));
-        string? method = parsed.GetValue(Method)
-            ?? Given("method.name")
-            ?? (Given("method") is { } word && !word.Contains('{') ? word : null);
+            ?? (hasTarget ? null : Ask("Which column is to be predicted?", () => ColumnsOf(data, changes)));
         FirstExperiment first = new(Path.GetRelativePath(folder, Path.GetFullPath(data)), target, parsed.GetValue(Network) ?? "")
         {
             Time = TimeOf(parsed),
-            Method = method,
+            Method = parsed.GetValue(Method) ?? FirstExperiment.MethodIn(changes),
             Purpose = Options.Word(parsed, Use),
-            IsRunAtOnce = parsed.GetValue(RunInto) is not null,
             Changes = parsed.GetValue(Execution.Set) ?? [],
         };
-        (string text, Experiments.Experiment written, string[] notes) = Write(first, path, CommandLine(parsed));
+        (string text, _, string[] notes) = Write(first, path, CommandLine(parsed));
         Options.Tell(notes);
         Directory.CreateDirectory(folder);
         AtomicFile.Write(path, text);
-        if (parsed.GetValue(RunInto) is { } results)
-            return Execution.Run(written, results, resume: false, json: true, verbose: false, replace: parsed.GetValue(Replace));
         Console.Out.Write($"{text}\nwritten to {path}\n");
         if (first.IsForPool)
             Console.Out.Write(
@@ -95,8 +84,6 @@ internal static class NewCommand
                     + $"Then run this on each machine:\n  {FirstPool.Command(ShellWord.Of(path))}\n"
             );
         return ExitCode.Done;
-
-        string? Given(string key) => changes.Where(change => change.Path == key).Select(change => change.Value.Trim()).LastOrDefault();
     }
 
     /// <summary>Writes the text of the file, and asks somebody at a terminal what the data leave open.</summary>

@@ -45,9 +45,6 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
     /// <summary>The value of the key <c>purpose</c>; null leaves it open.</summary>
     public string? Purpose { get; init; }
 
-    /// <summary>Whether the file is run at once. That run checks it.</summary>
-    public bool IsRunAtOnce { get; init; }
-
     public bool IsForPool => Network == FirstPool.Network;
 
     private MethodOptions? Asked => Find(Method);
@@ -65,6 +62,14 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             ?? throw InputException.At("--method", $"'{name}'", $"a name of 'gossip list methods'{hint}");
     }
 
+    /// <summary>The name of the method that some changes give as a word; null for none.</summary>
+    public static string? MethodIn(IEnumerable<Change> changes)
+    {
+        return Given("method.name") ?? (Given("method") is { } word && !word.Contains('{') ? word : null);
+
+        string? Given(string key) => changes.Where(change => change.Path == key).Select(change => change.Value.Trim()).LastOrDefault();
+    }
+
     /// <summary>The text of the file, whose folder is that of <paramref name="path"/>.</summary>
     public string Text(string path, ReadOptions reading) => Write(path, new(reading)).Text;
 
@@ -72,23 +77,43 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
     /// <exception cref="InputException">The data or the keys are wrong. If the data are ambiguous, the survey has the question.</exception>
     public (string Text, Experiment Experiment, string[] Notes) Write(string path, Survey survey)
     {
-        Draft draft = new(path, survey, [.. Changes.Select(Change.OfOption).Select(InSectionOfLoss)]);
         List<string> notes = [];
+        Draft draft = Drafted(path, survey, notes);
+        Experiment experiment = draft.Read();
+        if (IsForPool)
+            SupportTable.Require(experiment, RunsOn.Pool);
+        if (Learns || experiment.Problem.Network is null)
+            experiment = Tried(draft, experiment, notes);
+        return (TextOf(draft, experiment), experiment, [.. notes.Append(CostlyGraph.Note(experiment)).OfType<string>()]);
+    }
+
+    /// <summary>The experiment for a run that follows at once and checks it, and what gives the text of its file.</summary>
+    public (Experiment Experiment, Func<string> Text) ForRun(string path, Survey survey)
+    {
+        Draft draft = Drafted(path, survey, []);
+        Experiment experiment = draft.Read();
+        if (experiment.HasSecretNoise)
+            throw experiment.Refusal("privacy", "none, or an experiment for 'gossip run': here the rows choose the loss and the columns");
+        if (Learns)
+            experiment = Tried(draft, experiment, []);
+        return (experiment, () => TextOf(draft, experiment));
+    }
+
+    private Draft Drafted(string path, Survey survey, List<string> notes)
+    {
+        Draft draft = new(path, survey, [.. Changes.Select(Change.OfOption).Select(InSectionOfLoss)]);
         DataSource source = AddData(draft, notes);
         AddMethod(draft, source);
         if (IsForPool)
             notes.AddRange(AddPool(draft, source));
         AddLayout(draft, source);
-        Experiment experiment = draft.Read();
-        if (IsRunAtOnce && experiment.HasSecretNoise)
-            throw experiment.Refusal("privacy", "none, or an experiment for 'gossip run': here the rows choose the loss and the columns");
-        if (IsForPool)
-            SupportTable.Require(experiment, RunsOn.Pool);
-        if (Learns || !(IsRunAtOnce || experiment.Problem.Network is not null))
-            experiment = Tried(draft, experiment, notes);
-        string command = IsForPool ? FirstPool.Command(path) : $"gossip run {path}";
-        string text = $"# Run it with: {command.ReplaceLineEndings(" ")}\n{draft.Text}{FirstText.OfDefaults(experiment)}";
-        return (text, experiment, [.. notes.Append(IsRunAtOnce ? null : CostlyGraph.Note(experiment)).OfType<string>()]);
+        return draft;
+    }
+
+    private string TextOf(Draft draft, Experiment experiment)
+    {
+        string command = IsForPool ? FirstPool.Command(draft.Path) : $"gossip run {draft.Path}";
+        return $"# Run it with: {command.ReplaceLineEndings(" ")}\n{draft.Text}{FirstText.OfDefaults(experiment)}";
     }
 
     /// <summary>Sets the experiment up, which checks it. A learner gets the number of passes that proves best.</summary>
@@ -98,7 +123,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
         bool needsOptimum = written.Stop.Time is null || IsFit(written) || Learns;
         Experiment quick = needsOptimum ? written : written with { Record = written.Record with { Optimum = RecordSettings.Never } };
         using Setup setup = Setup.Of(quick, new() { Predicts = false });
-        notes.AddRange(IsRunAtOnce ? [] : setup.Warnings);
+        notes.AddRange(setup.Warnings);
         if (written.Privacy is not null || PassTrial.Best(setup) is not { } passes)
             return written;
         draft.Add(FirstLearner.Passes, $"{passes}");
@@ -113,10 +138,16 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
     /// <summary>Adds the data, their target, and the test files that stand beside them.</summary>
     private DataSource AddData(Draft draft, List<string> notes)
     {
+        string key = Learns ? "problem.stream.file" : "problem.data";
+        if (LentTable.At(Data) is not null)
+        {
+            draft.Add(key, YamlText.Flow(Data));
+            return DataSource.Find(Data);
+        }
         Change[] ofRows = [.. draft.Given.Where(change => change.IsWithin("problem") && !change.IsWithin("problem.stream"))];
         Experiment keys = ExperimentReader.Bind(Document.Parse("", draft.Path, [new("problem.data", "x", Place), .. ofRows]), draft.Path);
         (DataSource source, string data, string? test) = TestFiles.Find(Data, keys, draft.Gives("problem.test"));
-        draft.Add(Learns ? "problem.stream.file" : "problem.data", YamlText.Flow(data));
+        draft.Add(key, YamlText.Flow(data));
         if (Target is not null)
             draft.Add("problem.target", YamlText.Flow(Target));
         if (test is not null && LacksTarget(source, keys.FindData(test), keys.Problem.Table) is { } target)
@@ -180,7 +211,15 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             draft.Add("method", "dadao");
         Experiment plain = draft.Read();
         foreach (Default each in plain.Source.Defaults ?? [])
-            if (each.Key is "problem.loss" or "method.name" or "method.tolerance" or "method.combine" || each.Key == Purposes.Key)
+            if (
+                each.Key
+                is "problem.loss"
+                    or "method.name"
+                    or "method.tolerance"
+                    or "method.standard-errors"
+                    or "method.combine"
+                    or Purposes.Key
+            )
                 draft.Add(each.Key, each.Value);
         // Peers are not dealt, so further nodes would gain nothing.
         if (plain.Method is PeerMethod || ((string[])["graph", "clients.count", "problem.client-column"]).Any(draft.Gives))
@@ -227,6 +266,7 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
     private sealed record Draft(string Path, Survey Survey, Change[] Given)
     {
         private readonly List<Change> _added = [];
+        private Experiment? _read;
 
         public string Text => FirstText.OfKeys([.. _added, .. Given], Path);
 
@@ -240,11 +280,15 @@ internal sealed record FirstExperiment(string Data, string? Target, string Netwo
             }
         }
 
-        public void Add(string key, string value) => _added.Add(new(key, value, Place));
+        public void Add(string key, string value)
+        {
+            _added.Add(new(key, value, Place));
+            _read = null;
+        }
 
         public bool Gives(string key) => Given.Any(change => change.IsWithin(key));
 
-        public Experiment Read() => Experiment.Of(Parse(), Path);
+        public Experiment Read() => _read ??= Experiment.Of(Parse(), Path);
 
         private Document Parse()
         {

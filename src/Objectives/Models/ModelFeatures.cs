@@ -11,6 +11,9 @@ internal static class ModelFeatures
 {
     private const int MostNamed = 5;
 
+    /// <summary>Rows with more features for each of their entries are compressed.</summary>
+    private const int MostFeaturesPerEntry = 3;
+
     /// <summary>The one feature that a row sets in a group of features, and its value; the feature −1 for none.</summary>
     private delegate (int Feature, double Value) Entry(int row);
 
@@ -51,7 +54,7 @@ internal static class ModelFeatures
                 return fill;
             }
         }
-        bool isSparse = model is TrainedModel { Units.Count: 0 } && SparseRows.Suit(1, origins.Count, entries.Count);
+        bool isSparse = model is TrainedModel { Units.Count: 0 } && origins.Count > MostFeaturesPerEntry * entries.Count;
         Numbers features = isSparse ? Sparse(entries, data.Rows, origins.Count) : Dense(entries, data, origins.Count);
         if (newlyFilled.Count > 0)
             notes.Add($"gaps are filled in columns that had none in training: {WordList.Of([.. map.Sources.Intersect(newlyFilled)])}");
@@ -64,7 +67,7 @@ internal static class ModelFeatures
         bool areFirst = places.Length > 0 && places.SequenceEqual(Enumerable.Range(0, origins.Count));
         if (!areFirst || !places.All(k => origins[k].Text is null && HasNumbers(data, k, map.Kinds?.GetValueOrDefault(origins[k].Column))))
             return null;
-        return new RowView(data.Values, data.Rows, data.Width, places.Length) is { HasGaps: false } view ? view : null;
+        return data.View(places.Length) is { HasGaps: false } view ? view : null;
     }
 
     private static bool HasNumbers(RawData data, int column, CellKind? kind) =>
@@ -129,7 +132,9 @@ internal static class ModelFeatures
         string[] amongNumbers = data.Mixed.GetValueOrDefault(column) ?? [];
         int[] levels = Array.ConvertAll(amongNumbers, text => Array.IndexOf(texts, text));
         int ofGaps = Array.IndexOf(texts, FeatureMap.Gap);
-        IEnumerable<string> unknown = data.CellsOf(column)
+        // The cells of a column of texts are their places.
+        int[]? ofWords = data.Words.GetValueOrDefault(column)?.Select((_, word) => known.GetValueOrDefault(word, -1)).ToArray();
+        IEnumerable<string> unknown = (ofWords?.Contains(-1) == false ? [] : data.CellsOf(column))
             .Where(cell => !double.IsNaN(cell) && !known.ContainsKey(cell))
             .Distinct()
             .Order()
@@ -144,7 +149,7 @@ internal static class ModelFeatures
         {
             double cell = values[row * data.Width + column];
             if (!double.IsNaN(cell))
-                return Level(known.GetValueOrDefault(cell, -1));
+                return Level(ofWords?[(int)cell] ?? known.GetValueOrDefault(cell, -1));
             if (Cells.TextOf(cell) is { } text)
                 return Level(levels[text]);
             return double.IsNaN(gap()) ? (first, double.NaN) : Level(ofGaps);

@@ -81,7 +81,10 @@ internal static class ModelFile
     }
 
     /// <summary>Reads a linear model.</summary>
-    public static TrainedModel Read(string path) => Read(path, json =>
+    public static TrainedModel Read(string path) => Parse(InputFile.Text(path, Expected), path);
+
+    /// <summary>The same from the text of its file.</summary>
+    public static TrainedModel Parse(string text, string path) => Read(text, path, json =>
     {
         string loss = (string)json["loss"]!;
         Entry entry = Catalogue.Of<RowsLoss>().FirstOrDefault(entry => entry.Name == loss) ?? throw InputException.At($"{path}, loss", $"'{loss}'", $"one of {Catalogue.Names<RowsLoss>()}, or the plug-in that has it (--plugin)");
@@ -102,12 +105,12 @@ internal static class ModelFile
     });
 
     /// <summary>The features of a neural network and the name of the file with its parameters; null for a linear model.</summary>
-    public static (FeatureMap Features, string Parameters)? ReadNetwork(string path) => Read(path, json => (string)json["loss"]! != ProblemOptions.Network ? ((FeatureMap, string)?)null
+    public static (FeatureMap Features, string Parameters)? ReadNetwork(string path) =>
+        Read(InputFile.Text(path, Expected), path, json => (string)json["loss"]! != ProblemOptions.Network ? ((FeatureMap, string)?)null
         : (FeaturesOf(json, [.. TextsOf(json["features"])]), (string)json["parameters"]!));
 
-    private static T Read<T>(string path, Func<JsonObject, T> read)
+    private static T Read<T>(string text, string path, Func<JsonObject, T> read)
     {
-        string text = InputFile.Text(path, Expected);
         try
         {
             JsonObject json = JsonNode.Parse(text)!.AsObject();

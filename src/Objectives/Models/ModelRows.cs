@@ -59,7 +59,7 @@ internal sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<stri
         if (SpellNegativeOtherwise(parts, model)) parts = Array.ConvertAll(parts, part => part.WithUnknownAsNegative());
         Table? labelled = Array.Find(parts, part => part.IsLabelled)?.Rows;
         Table rows = HeldOut.Joined([.. parts.Select(part => part.IsLabelled || labelled is null ? part.Rows : part.Rows.WithUnknownTargets(labelled.Outputs))]);
-        bool[] isKept = [.. parts.SelectMany(part => part.IsKept)];
+        bool[] isKept = parts is [var only] ? [.. only.IsKept] : [.. parts.SelectMany(part => part.IsKept)];
         string[] labels = [.. parts.SelectMany(part => part.UnknownLabels).Select(each => each.Label)];
         List<string> notes = [.. parts.SelectMany(part => part.Notes).Distinct()];
         if (rows.Rows < isKept.Length)
@@ -199,7 +199,7 @@ internal sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<stri
         ModelScore.RequireRoom(model, data.Rows, data.Source);
         bool isWide = map.Columns.Count > SparseRows.MostDenseColumns && map.Categories.Count + map.Fills.Count == 0;
         if (data.Content is SparseRows && isWide) return OfSparse(data, model, given);
-        data = data with { Content = new Numbers<double>(data.Values) };
+        if (data.Content is not Numbers<double>) data = data with { Content = new Numbers<double>(data.Values) };
         ModelColumns columns = ModelColumns.Of(data, model);
         if (given.IgnoresTargets) columns = columns.WithoutTargets(data);
         columns.RequireWholeLists(data, given, map);

@@ -66,14 +66,29 @@ internal sealed record ModelScore
             double concordance = isLabelled ? Harrell.Concordance(rows, [.. found.Select(row => row[0])]) : double.NaN;
             return new() { Rows = rows.Rows, Predictions = found, Scores = new(0, 0), Concordance = concordance };
         }
-        // a model that is nothing but its intercepts has the same loss
-        Streams.RowLoss loss = model.Loss.OfRow(model.Loss.Labels == Labels.Vectors ? model.Outputs.Count : model.Features.Classes.Count);
+        Streams.RowLoss loss = LossOf(model);
         ModelScore score = model.IsClassifier ? OfClasses(found, loss) : OfNumbers(found, loss);
         if (!isLabelled) return score;
         double sum = 0;
         for (int r = 0; r < found.Count; r++) sum += loss.Value(found.Row(r), [1], rows.Target(r));
         score = score with { Loss = sum / found.Count };
         return model.IsClassifier ? score with { Confusion = Confused(model, rows, score.Predictions) } : WithErrors(score, rows);
+    }
+
+    /// <summary>The loss of a model that is nothing but its intercepts. It takes a row's outputs as these, with the feature 1.</summary>
+    internal static Streams.RowLoss LossOf(IPredictor model) =>
+        model.Loss.OfRow(model.Loss.Labels == Labels.Vectors ? model.Outputs.Count : model.Features.Classes.Count);
+
+    /// <summary>Writes the <see cref="Scores"/> of a row's outputs.</summary>
+    internal static void WriteScores(ReadOnlySpan<double> outputs, Streams.RowLoss loss, Span<double> scores)
+    {
+        if (outputs.Length == 1)
+        {
+            scores[0] = loss.Predict(outputs, [1], 0);
+            return;
+        }
+        outputs.CopyTo(scores);
+        Softmax.Normalise(scores);
     }
 
     private static ModelScore OfClasses(RowOutputs found, Streams.RowLoss loss)
@@ -83,8 +98,7 @@ internal sealed record ModelScore
         for (int r = 0; r < found.Count; r++)
         {
             classes.Row(r)[0] = ClassOf(found.Row(r));
-            if (found.Width == 1) scores.Row(r)[0] = loss.Predict(found.Row(r), [1], 0);
-            else Shares(found[r]).CopyTo(scores.Row(r));
+            WriteScores(found.Row(r), loss, scores.Row(r));
         }
         return new() { Rows = found.Count, Predictions = classes, Scores = scores };
     }

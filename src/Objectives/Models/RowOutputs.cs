@@ -18,6 +18,15 @@ internal sealed class RowOutputs(int rows, int width) : IReadOnlyList<double[]>
     /// <summary>A row's numbers, to read or write them.</summary>
     public Span<double> Row(int row) => _numbers.AsSpan(row * width, width);
 
+    /// <summary>Whether no number is infinite or NaN.</summary>
+    public bool AreFinite()
+    {
+        foreach (double number in _numbers)
+            if (!double.IsFinite(number))
+                return false;
+        return true;
+    }
+
     public IEnumerator<double[]> GetEnumerator() => Enumerable.Range(0, rows).Select(row => this[row]).GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();

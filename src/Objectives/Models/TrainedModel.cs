@@ -64,6 +64,11 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
         GatedUnit[] units = [.. Units];
         RowOutputs found = new(rows.Rows, terms.Length);
         if (units.Length > 0) rows.MakeDense();
+        if (rows.Sparse is { } compressed && ranges is [])
+        {
+            for (int o = 0; o < terms.Length; o++) terms[o].Write(compressed, found, o);
+            return found;
+        }
         Func<int, ReadOnlySpan<double>> entriesOf = rows.EntryReader();
         for (int r = 0; r < found.Count; r++)
         {

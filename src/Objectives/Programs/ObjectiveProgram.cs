@@ -166,7 +166,9 @@ internal sealed class ObjectiveProgram : IDisposable, IFreesRows
     {
         copy.Ask(new(Operation.Describe, node), _options.KeepsState ? ProgramDescription.WithState : "");
         ProgramDescription said = ProgramDescription.Parse(copy.Text) ?? throw copy.Failure($" described itself by '{copy.Text}', which has no dimension, or other parameters");
-        return said.Protocol == ProgramOptions.Protocol ? said : throw copy.Failure($" speaks protocol {said.Protocol}, and this gossip {ProgramOptions.Protocol}; take the gossip.py that came with it");
+        return said.Protocol == ProgramOptions.Protocol ? said
+            : throw copy.Failure(
+                $" speaks protocol {said.Protocol}, and this gossip {ProgramOptions.Protocol}; take the Python package that came with it");
     }
 
     private void Open(ProgramCopy copy, int node) => copy.Open(node, _said, _options.KeepsState ? 1 + _said.State : Together);

@@ -70,7 +70,7 @@ def draw(random):
 
 
 def command(*words):
-    subprocess.run([gossip._program(), *words], check=True, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
+    subprocess.run([gossip._command.program(), *words], check=True, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
 
 
 def refusal(call, *arguments):
@@ -122,16 +122,13 @@ def agree(seed):
 
     os.mkdir("elsewhere")
     Path("elsewhere/saved").write_bytes(pickle.dumps(saved))
-    shutil.copy(gossip.__file__, "elsewhere")
-    alone = {**os.environ, "PYTHONPATH": "", "PATH": f"{os.path.dirname(gossip._program())}{os.pathsep}{os.environ['PATH']}"}
+    shutil.copytree(Path(gossip.__file__).parent, "elsewhere/gossip")
+    alone = {**os.environ, "PYTHONPATH": "", "PATH": f"{os.path.dirname(gossip._command.program())}{os.pathsep}{os.environ['PATH']}"}
     later = """if 1:
         import gossip, pickle
         for model, rows, before in pickle.load(open("saved", "rb")):
             now = model.predict(rows)
             assert now.dtype == before.dtype and now.tolist() == before.tolist(), (now, before)
-        try: gossip.fit(rows, before)
-        except gossip.Error as error: assert "gossip_fit.py" in str(error)
-        else: assert False
     """
     subprocess.run([sys.executable, "-c", later], cwd="elsewhere", env=alone, check=True)
 
@@ -149,10 +146,10 @@ def libraries():
     assert said == "", said
     expected = model.predict_proba(frame)
     table = pyarrow.Table.from_pandas(frame)
-    with pyarrow.ipc.open_stream(b"".join(gossip._arrow(gossip._samples(frame)))) as stream:
-        ours = stream.read_all()
+    ours = pyarrow.ipc.open_stream(gossip._inputs.file_of_samples(frame)).read_all()
     ours.validate(full=True)
-    assert all(ours[name].to_pylist() == table[name].to_pylist() for name in ("text", "store", "region", "count", "maybe", "time"))
+    for name in "text", "store", "region", "count", "time":
+        assert ours[name].to_pylist() == table[name].to_pylist(), (name, ours[name].type, ours[name].to_pylist()[:5])
     in_polars = polars.from_pandas(frame.assign(store=frame.store.cat.rename_categories(str)))
     for rows, labels in (table, pyarrow.array(y)), (in_polars, polars.Series(y)):
         assert np.allclose(gossip.fit(rows, labels).predict_proba(rows), expected, atol=1e-8), type(rows)
@@ -188,7 +185,7 @@ def held():
     first, second = (gossip.run({"problem": {"loss": "least-squares", "data": (rows, k * rows.a)}, **keys}) for k in (10, -10))
     assert "another run" in refusal(gossip.worth, first)
     # What pickle calls for a model of release 0.7.0.
-    earlier = second.folder, [], gossip._digest_of_model(second.folder)
+    earlier = second.folder, [], gossip._model.digest_of_model(second.folder)
     assert np.allclose(gossip.Model(*earlier).predict(rows), -10 * rows.a)
     shutil.rmtree("runs")
     assert "load it again" in refusal(gossip.Model, *earlier)

@@ -44,14 +44,14 @@ loaded.load_state_dict(torch.load("model.pt"))
 assert abs(loss(loaded(rows.tensors[0]), rows.tensors[1]).item() - model.measure(x)["loss"]) < 1e-5
 
 # A private run adds no noise to these statistics, so it takes such a module only in evaluation mode.
-gossip._is_private = True
+gossip._torch._is_private = True
 gossip.from_torch(network(), loss, data.DataLoader(rows, 10))
 try:
     gossip.from_torch(network(), loss, data.DataLoader(rows, 10), training=True)
     raise AssertionError("a private run has taken BatchNorm's statistics")
 except ValueError as refusal:
     assert "without noise" in str(refusal)
-gossip._is_private = False
+gossip._torch._is_private = False
 
 
 def language_model():

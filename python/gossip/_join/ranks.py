@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 import torch
 import torch.distributed as dist
 
-from . import host
+from .._command import Error
 from .node import notify
 from .tensors import Tensors
 
@@ -68,14 +68,14 @@ class Ranks:
         first, *others = self._gather({name: numbers.to("cpu", torch.float32) for name, numbers in samples.items()})
         for name, numbers in first.items():
             if not all(torch.allclose(other[name], numbers, 1e-3, 1e-6, equal_nan=True) for other in others):
-                raise host.Error(
+                raise Error(
                     f"model: found '{name}' unequal among the ranks, which are one peer; train them with DistributedDataParallel, "
                     "or give each rank a name of its own to make it a peer"
                 )
 
     def require_no_late_group(self) -> None:
         if _is_distributed() and not self._had_group:
-            raise host.Error("ranks: found a process group that began inside the block; call init_process_group before gossip.join")
+            raise Error("ranks: found a process group that began inside the block; call init_process_group before gossip.join")
 
     def _gather(self, own: Any) -> list[Any]:
         everybody: list[Any] = [None] * dist.get_world_size()

@@ -17,7 +17,8 @@ from typing import Any
 import torch
 from torch.optim.optimizer import register_optimizer_step_post_hook, register_optimizer_step_pre_hook
 
-from . import host, state
+from .._command import Error
+from . import state
 from .inputs import Inputs
 from .node import Node, plain
 from .optimizers import Optimizers
@@ -62,7 +63,7 @@ class Peer:
     def index(self) -> int:
         """This peer's number, from 0, which no other present peer has. Add it to a seed, so that peers read different batches."""
         if self._place is None:
-            raise host.Error("peer.index: found a peer that has not joined yet, expected it inside the block")
+            raise Error("peer.index: found a peer that has not joined yet, expected it inside the block")
         return self._place[0]
 
     def sampler(self, dataset: Sized, seed: int = 0) -> Shard:
@@ -75,7 +76,7 @@ class Peer:
     def step(self) -> None:
         """Counts a step that no optimizer has announced: an update by hand, or the replay of a CUDA graph."""
         if not self._is_training:
-            raise host.Error("peer.step: found a peer that does not train, expected it inside the block")
+            raise Error("peer.step: found a peer that does not train, expected it inside the block")
         self._require_open_job()
         self._optimizers.is_captured = False
         if not self._was_announced:
@@ -128,22 +129,20 @@ class Peer:
         self._say(f"finish {digest}")
         try:
             self._obey(until="end")
-        except host.Error as error:
+        except Error as error:
             if changed:
-                raise host.Error(f"{error}; the frozen '{changed[0]}' has changed here, and frozen weights never travel") from None
+                raise Error(f"{error}; the frozen '{changed[0]}' has changed here, and frozen weights never travel") from None
             raise
 
     def _shards(self) -> list[tuple[int, int]]:
         """The number and the count of this peer, and of this rank within it."""
         if self._place is None:
-            raise host.Error("peer.sampler: found it in use before the peer has joined, expected that inside the block")
+            raise Error("peer.sampler: found it in use before the peer has joined, expected that inside the block")
         return [(0, 1) if self._stream else self._place, (self._ranks.rank, self._ranks.count)]
 
     def _require_open_job(self) -> None:
         if self.is_over:
-            raise host.Error(
-                "folder: found a step in a job that is over, expected none while peer.is_over, or another folder for a new job"
-            )
+            raise Error("folder: found a step in a job that is over, expected none while peer.is_over, or another folder for a new job")
 
     def _before_step(self, optimizer: Any, args: object, keywords: object) -> None:
         if self._optimizers.begin(optimizer, self._tensors):
@@ -208,7 +207,7 @@ class Peer:
         elif word == "over":
             self.is_over = True
         elif word == "error:":
-            raise host.Error(rest)
+            raise Error(rest)
 
     def _carry_out(self, order: str, fragment: str, offset: int, count: int) -> None:
         if order == "add" and not self._is_training:

@@ -7,7 +7,7 @@ from typing import Any
 
 import torch
 
-from . import host
+from .._command import Error
 from .node import notify
 from .tensors import Tensors, trained_by
 
@@ -61,7 +61,7 @@ class Optimizers:
 
     def require_steps_of_graph(self) -> None:
         if self.is_captured:
-            raise host.Error("optimizer: found its step in a CUDA graph, whose replays nobody has counted; call peer.step() after each")
+            raise Error("optimizer: found its step in a CUDA graph, whose replays nobody has counted; call peer.step() after each")
 
     def _meet(self, optimizer: Any, tensors: Tensors) -> None:
         tensors.look()

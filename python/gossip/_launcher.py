@@ -5,13 +5,13 @@ import signal
 import subprocess
 import sys
 
-import gossip
+from . import _command
 
 
 def main() -> None:
     # The scripts that the program starts get this Python, also where its environment is not activated.
     os.environ["PATH"] = os.pathsep.join([os.path.dirname(sys.executable), os.environ.get("PATH", "")])
-    program = gossip._program()
+    program = _command.program()
     if sys.platform == "win32":
         # The program hears Ctrl-C itself, and must not be killed while it saves its state.
         signal.signal(signal.SIGINT, lambda *_: None)

@@ -8,7 +8,7 @@ from typing import Any
 
 import torch
 
-from . import host
+from .._command import Error
 from .node import notify
 from .ranks import Ranks
 from .tensors import Tensors, is_narrow, sample
@@ -56,7 +56,7 @@ class Watch:
             has_moved = now != self._last
             changes += bool(has_moved.float().mean() > 0.25)
             if changes == _STRIKES:
-                raise host.Error(
+                raise Error(
                     f"model: found that '{self._name_at(has_moved)}' is trained without an optimizer's step; "
                     "call peer.step() after each update"
                 )
@@ -117,7 +117,7 @@ class Watch:
         self._tensors.find_masters_in_state(optimizers)
         for optimizer in optimizers:
             for tensor in self._tensors.strangers_in(optimizer):
-                raise host.Error(
+                raise Error(
                     f"optimizer: found that {type(optimizer).__name__} trains a tensor of the shape {list(tensor.shape)} "
                     "outside the model, which never travels; give join its module or its optimizer"
                 )
@@ -131,7 +131,7 @@ class Watch:
             if name not in before or torch.allclose(numbers, before[name].to(numbers), 0, 0, equal_nan=True):
                 continue
             if name in self._frozen_changes:
-                raise host.Error(
+                raise Error(
                     f"model: found that the frozen '{name}' keeps changing, but it never travels; make it a buffer, or keep it outside"
                 )
             self._frozen_changes.add(name)
@@ -150,7 +150,7 @@ class Watch:
             return
         name = self._name_at(is_corrected)
         if is_narrow(self._tensors.trainable[name]):
-            raise host.Error(
+            raise Error(
                 f"model: found that each step overwrites the peers' corrections of '{name}'; "
                 "master weights have to be float32 tensors of the same shape, in the optimizer's groups or in its state"
             )

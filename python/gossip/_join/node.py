@@ -18,7 +18,8 @@ from typing import IO, Any
 
 import torch
 
-from . import host
+from .._command import Error, start
+from .._files import open_shared
 
 _SECONDS_TO_LEAVE = 10
 _ORDERS = ("mirror", "copy", "add", "set", "allow", "state", "save", "save-buffers", "restore", "over", "start", "end", "error:")
@@ -40,10 +41,10 @@ def plain(name: str, value: Any) -> Any:
             return int(number)
         if name == "every" and isinstance(number, numbers.Real) and math.isfinite(number):
             return float(number)
-        raise host.Error(f"{name}: found {value!r}, expected {'a number' if name == 'every' else 'a whole number'}")
+        raise Error(f"{name}: found {value!r}, expected {'a number' if name == 'every' else 'a whole number'}")
     if isinstance(value, (str, os.PathLike)):
         return os.fspath(value)
-    raise host.Error(f"{name}: found a value of the type {type(value).__name__}, expected text")
+    raise Error(f"{name}: found a value of the type {type(value).__name__}, expected text")
 
 
 class Node:
@@ -51,7 +52,7 @@ class Node:
 
     def __init__(self, request: dict[str, Any]) -> None:
         # The node hears no Ctrl-C. It leaves when this process closes its input, or dies.
-        self._process = host.start(["peer"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self._process = start(["peer"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         assert self._process.stdin and self._process.stdout
         self._input = self._process.stdin
         self._lines: queue.SimpleQueue[str] = queue.SimpleQueue()
@@ -98,7 +99,7 @@ class Node:
 
     def _map(self, path: str) -> None:
         try:
-            with host.open_shared(path) as file:
+            with open_shared(path) as file:
                 self._mirror = torch.frombuffer(mmap.mmap(file.fileno(), 0), dtype=torch.float32)
         except FileNotFoundError:
             return  # The node has ended, and its last line says why.

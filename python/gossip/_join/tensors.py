@@ -11,7 +11,7 @@ from typing import Any
 import torch
 from torch import nn
 
-from . import host
+from .._command import Error
 
 _WRAPPERS = (nn.parallel.DistributedDataParallel, nn.DataParallel)
 _WRAPPED = ("_orig_mod", "_checkpoint_wrapped_module")
@@ -28,7 +28,7 @@ def modules_of(model: Any) -> dict[str, Any]:
         modules = {"": model}
     for each in modules.values():
         if not isinstance(each, nn.Module):
-            raise host.Error(f"model: found a value of the type {type(each).__name__}, expected a torch.nn.Module, or a list of them")
+            raise Error(f"model: found a value of the type {type(each).__name__}, expected a torch.nn.Module, or a list of them")
     return modules
 
 
@@ -43,7 +43,7 @@ def require_pair(modules: dict[str, Any], optimizers: list[Any]) -> None:
     trained = [tensor for optimizer in optimizers for tensor in trained_by(optimizer)]
     masters = (is_master(tensor, weight, sample(weight)) for tensor in trained for weight in narrow)
     if optimizers and (not all(map(trained_by, optimizers)) or (ids.isdisjoint(map(id, trained)) and not any(masters))):
-        raise host.Error("optimizer: found none of the model's parameters in it, expected the optimizer that trains this model")
+        raise Error("optimizer: found none of the model's parameters in it, expected the optimizer that trains this model")
 
 
 def sample(tensor: Any, count: int = 64) -> Any:
@@ -120,14 +120,14 @@ class Tensors:
         for name, shape in self._shapes.items():
             if name not in found or found[name].shape != shape:
                 now = f"the shape {list(found[name].shape)} of" if name in found else "no"
-                raise host.Error(f"model: found {now} '{name}', expected it as at the block's start; change or shard no layer inside")
+                raise Error(f"model: found {now} '{name}', expected it as at the block's start; change or shard no layer inside")
             _require_plain(name, found[name])
         self.trainable = {name: found[name] for name in self.trainable}
         self._buffers = {name: found[name] for name in self._buffers}
         self.frozen = {name: tensor for name, tensor in parameters.items() if name not in self._shapes}
         for name, tensor in self.frozen.items():
             if tensor.requires_grad and tensor.grad is not None:
-                raise host.Error(
+                raise Error(
                     f"model: found gradients for '{name}', which was frozen or absent at the block's start and so never travels; "
                     "let it require gradients at the start and freeze it inside, or begin a new block"
                 )
@@ -254,7 +254,7 @@ class Tensors:
 def _require_plain(name: str, tensor: Any) -> None:
     is_sharded = type(tensor.data) is not torch.Tensor or any(getattr(tensor, mark, None) is not None for mark in _SHARDED)
     if is_sharded or tensor.is_meta or not tensor.is_floating_point():
-        raise host.Error(f"model: found '{name}', which is complex, sharded or not loaded; expected plain floating-point weights")
+        raise Error(f"model: found '{name}', which is complex, sharded or not loaded; expected plain floating-point weights")
 
 
 def _pinned(count: int) -> Any:
