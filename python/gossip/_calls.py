@@ -78,7 +78,7 @@ def call(host: Host, head: dict[str, Any], loan: Loan, number: int = 0) -> tuple
 
 
 def long_call(host: Host, head: dict[str, Any], loan: Loan, saves: bool) -> tuple[Any, bytes]:
-    """The same for a call that Ctrl-C ends. One that `saves` its state is waited for then.
+    """The same for a call that Ctrl-C ends. One that `saves` its state, or whose memory may vanish, is waited for then.
 
     Python hears no signal inside a call, so another thread makes it. That thread holds the loan until the library has let go of it.
     """
@@ -99,7 +99,7 @@ def long_call(host: Host, head: dict[str, Any], loan: Loan, saves: bool) -> tupl
         end = next_of(ends)
     except BaseException:
         host.cancel(number)
-        if saves and thread.is_alive():
+        if (saves or not loan.is_kept_alive) and thread.is_alive():
             thread.join()
         raise
     if isinstance(end, BaseException):

@@ -136,13 +136,17 @@ class Classifier(ClassifierMixin, Linear):  # type: ignore[misc]
         labels = column_or_1d(labels, warn=True)
         check_classification_targets(labels)
         classes, codes = np.unique(labels, return_inverse=True)
-        if len(classes) < 2:
-            raise Refusal(f"y: found only one class, {classes[0]!r}, expected two or more")
         for key in {"problem.positive", "problem.classes", "problem.test"} & flat(self.set or {}).keys():
             raise Refusal(f"set: found {key}, expected none: the classes are those of y; gossip.fit takes this key")
         if self.class_weight is not None:
             of_classes = compute_class_weight(self.class_weight, classes=classes, y=labels, sample_weight=weights)
             weights = of_classes[codes] * (1 if weights is None else weights)
+        if weights is not None:
+            # Rows without weight are left out, and so is a class that has no others.
+            is_present = np.bincount(codes, weights) > 0
+            classes, codes = classes[is_present], np.maximum(np.cumsum(is_present) - 1, 0)[codes]
+        if len(classes) < 2:
+            raise Refusal(f"y: found only one class, {classes.tolist()}, expected two or more")
         self._train(rows, codes, weights, "logistic" if len(classes) == 2 else "softmax")
         self.classes_ = classes
         return self

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ctypes
 import datetime
 import math
+import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
@@ -32,6 +33,9 @@ from ._command import Error
 
 MOST_INDEX = 2**31 - 1
 
+BECOME_TEXTS = r"(?i)struct|object|\bmap|\btime(32|64|\b)|list\W+(\w+: )?(large_)?(str|bin|cat|enum|list|dict)"
+"""The types of polars and Arrow that only Python can spell: records, objects, times of day, and lists of other things than numbers."""
+
 
 class Loan:
     """The memory that the library reads during one call. It stays alive as long as this object does."""
@@ -40,6 +44,11 @@ class Loan:
         self.is_in_process = is_in_process
         self.buffers: list[tuple[int, int]] = []  # the address and the bytes of each
         self.owners: list[Any] = []
+
+    @property
+    def is_kept_alive(self) -> bool:
+        """Whether nobody else can free this memory, as the owner of a mapping or of shared memory can."""
+        return all(map(is_numpys, self.owners))
 
     def lend(self, array: Any, length: int | None = None) -> int:
         """Returns the number by which a request names an array. One that is not contiguous spans `length` bytes."""
@@ -72,7 +81,9 @@ class Loan:
 
     def takes_stream(self, frame: Any) -> bool:
         """Whether a frame can pass through Arrow's C interface. pandas would import pyarrow for that, and copy its columns."""
-        return self.is_in_process and is_frame(frame) and hasattr(frame, "__arrow_c_stream__") and not hasattr(frame, "iloc")
+        if not (self.is_in_process and is_frame(frame) and hasattr(frame, "__arrow_c_stream__")) or hasattr(frame, "iloc"):
+            return False
+        return not re.search(BECOME_TEXTS, str(frame.dtypes if hasattr(frame, "dtypes") else frame.schema.types))
 
     def stream(self, frame: Any) -> int:
         self.owners.append(frame.__arrow_c_stream__())
@@ -100,6 +111,10 @@ class Samples(NamedTuple):
     targets: list[str]
     has_names: bool
     weights: str | None  # the column of the rows' weights
+
+
+def is_numpys(array: Any) -> bool:
+    return isinstance(array, np.ndarray) and (array.base is None or is_numpys(array.base))
 
 
 def spelt(text: str) -> str:

@@ -34,11 +34,13 @@ public sealed class Models_in_Python : IDisposable
 
     [FullTheory]
     [InlineData("conventions"), InlineData("weights"), InlineData("search"), InlineData("long_tables"), InlineData("meanings")]
+    [InlineData("without_weight")]
     public void Are_estimators_of_scikit_learn(string check) => Run("estimators.py", [check], "pandas", "sklearn");
 
     [FullTheory]
     [InlineData("layouts"), InlineData("holds_nothing"), InlineData("threads"), InlineData("forks"), InlineData("interrupted")]
     [InlineData("limited"), InlineData("bad_inputs"), InlineData("other_methods"), InlineData("killed")]
+    [InlineData("further_columns"), InlineData("flat_valley"), InlineData("interrupted_in_a_mapping")]
     public void Are_fitted_by_a_good_guest(string check) => Run("guest.py", [check], "numpy");
 
     [FullFact]

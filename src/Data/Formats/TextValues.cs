@@ -45,7 +45,8 @@ internal static class TextValues
                 mixed.Remove(column);
             }
         }
-        return data with { Words = words, Mixed = mixed, Types = types };
+        data = data with { Words = words, Mixed = mixed, Types = types };
+        return options is { PoolsRareTexts: true, Needed: null } ? StrayTexts.AmongNumbers(data, [.. options.Codes, .. levels]) : data;
     }
 
     /// <summary>The table with numbers in a column whose texts are all numbers, in place. A regression takes such a target.</summary>
@@ -77,7 +78,9 @@ internal static class TextValues
         }
     }
 
-    private static double Number(string text) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number) ? number : double.NaN;
+    /// <summary>The number that a text is; else NaN.</summary>
+    public static double Number(string text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number) ? number : double.NaN;
 
     private static string Text(double number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -128,9 +128,10 @@ internal sealed class FeatureFit(TableSet read, ColumnOptions options, Merge mer
         if (Merge.RowsOf(usable) == 0 && Tables[0].Rows > 0)
             throw Gaps.NoRowLeft(Tables[0], drops, options.AdmitsNoRows);
         string lack = drops ? "value in some columns" : "target";
+        lack += Merge.HasAllRows || options is not { IsForPredictions: true, RowWeights: not null } ? "" : ", or no weight";
         if (Merge.NoteOfLeftOut(Tables.Sum(table => (long)table.Rows), usable.Sum(table => (long)table.Rows), lack) is { } note)
             Notes.Add(note);
-        Tables = usable;
+        Tables = Array.ConvertAll(usable, table => Gaps.Weighted(table, options));
         Test = Test is null ? null : Gaps.Usable(Test, options.Missing, options.AdmitsNoRows && !Merge.HasAllRows);
     }
 

@@ -13,6 +13,15 @@ internal static class Gaps
     public static Table Usable(Table table, MissingValues how, bool admitsNone) =>
         table.HasGaps ? Whole(table, how == MissingValues.Drop, admitsNone) : table;
 
+    /// <summary>For predictions, a table without its rows of weight 0, which must move no fill or scale. Some row stays.</summary>
+    public static Table Weighted(Table table, ColumnOptions options)
+    {
+        if (options is not { IsForPredictions: true, RowWeights: { } name } || table.Columns.ToList().IndexOf(name) is not (>= 0 and var k))
+            return table;
+        int[] rows = [.. Enumerable.Range(0, table.Rows).Where(row => table.At(row, k) != 0)];
+        return rows.Length == table.Rows || rows is [] ? table : table.Part(rows);
+    }
+
     /// <summary>The features that some row lacks.</summary>
     public static IEnumerable<int> ColumnsOf(Table table)
     {

@@ -264,8 +264,11 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             known[text] = number = texts.Count;
             if (!written.SequenceEqual(text)) KeepSpelling(text.ToString(), written);
         }
-        Put(BitConverter.Int64BitsToDouble(OfText + number + 1));
+        Put(CellOfText(number));
     }
+
+    /// <summary>What stands among numbers for the text with some place.</summary>
+    public static double CellOfText(int place) => BitConverter.Int64BitsToDouble(OfText + place + 1);
 
     /// <summary>Notes that the numbers of a column are written as codes are.</summary>
     public void Doubt(int column) => _padded.Add(column);
@@ -316,7 +319,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             bool hasNumbers = false;
             for (int at = column; at < values.Length && !hasNumbers; at += _width) hasNumbers = !double.IsNaN(values[at]);
             for (int at = column; at < values.Length; at += _width)
-                if (TextOf(values[at]) is { } text) values[at] = hasNumbers ? BitConverter.Int64BitsToDouble(OfText + place[text] + 1) : place[text];
+                if (TextOf(values[at]) is { } text) values[at] = hasNumbers ? CellOfText(place[text]) : place[text];
             (hasNumbers ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
         string[]? names = given?.Select(field => NameOf(field, options)).ToArray();

@@ -55,7 +55,9 @@ internal sealed class RowView : RowNumbers
 
     /// <summary>What makes the features of cells that stand side by side, if at most a bias follows it; else null.</summary>
     public Standardisation? OfPlainCells =>
-        _steps is [Standardisation] or [Standardisation, Bias] && Rows > 0 && !CellsOf(0).IsEmpty ? (Standardisation)_steps[0] : null;
+        _steps is [Standardisation] or [Standardisation, Bias] && Rows > 0 && _used > 0 && CellsOf(0).Length >= _used
+            ? (Standardisation)_steps[0]
+            : null;
 
     /// <summary>The same rows after a further step.</summary>
     public RowView Then(RowStep step) => new(this, _places, [.. _steps, step]);

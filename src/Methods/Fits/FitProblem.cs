@@ -18,6 +18,9 @@ internal sealed record FitProblem(GlmFamily Family, ModelShape Shape, bool HasIn
     /// <summary>Whether gradients are preconditioned by the whitening of the columns.</summary>
     public bool Whitens { get; init; }
 
+    /// <summary>Whether whitening is asked for one output of dense rows, whose columns are too many for a cheap Gram matrix.</summary>
+    public bool IsWide { get; init; }
+
     /// <summary>The columns that nearly repeat the free intercept, and that could not be centred in the rows.</summary>
     public IReadOnlyList<FarColumn> FarColumns { get; init; } = [];
 

@@ -7,9 +7,11 @@ namespace Gossip.Methods.Fits;
 /// optimum. Until then, that distance is an estimate: the larger of the quasi-Newton decrement and of the distance that the last fifth of
 /// the steps has covered.
 /// </summary>
-internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDescent(problem, Memory)
+internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDescent(problem, problem.IsWide ? LongMemory : Memory)
 {
-    private const int Memory = 10;
+    /// <summary>The pairs that are kept. Beside the passes over a wide dense table, more cost little, and halve the passes.</summary>
+    private const int Memory = 10,
+        LongMemory = 64;
 
     /// <summary>The step after which the preconditioner is measured anew. The curvature changes little afterwards.</summary>
     private const int Refresh = 8;
@@ -23,22 +25,18 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
     /// <summary>Within so many tolerances, the next step may be the last.</summary>
     private const double LastStep = 2;
 
-    /// <summary>The Gram matrix of more columns takes as long as several passes: about one for each so many columns.</summary>
-    private const int LeastForLateWhitening = 256,
-        ColumnsPerPass = 16;
+    /// <summary>The Gram matrix takes about as long as a pass for each so many columns.</summary>
+    private const int ColumnsPerPass = 16;
 
     private readonly List<double> _values = [];
     private DecrementBound? _bound;
     private bool _isWithinTolerance;
 
     /// <summary>
-    /// The step from which on gradients are whitened. A costly whitening waits until the steps have cost as much, since many tables need
-    /// none. That takes a penalty, whose certificate keeps the fit from ending in a flat valley.
+    /// The step from which on gradients are whitened. That of a wide table waits until the steps have cost as much, since most are
+    /// certified before. An estimate cannot end the wait, since it does not see the flat valleys between correlated columns.
     /// </summary>
-    private int WhiteningStep =>
-        Problem is { Shape: { Outputs: 1, Width: > LeastForLateWhitening }, Penalty.IsZero: false }
-            ? Problem.Shape.Width / ColumnsPerPass
-            : 0;
+    private int _whiteningStep = problem is { IsWide: true, Penalty.IsZero: false } ? problem.Shape.Width / ColumnsPerPass : 0;
 
     protected override IEnumerable<SumRequest> Steps()
     {
@@ -90,12 +88,16 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
         _isWithinTolerance = Distance <= tolerance && (!IsEstimate || _values.Count > window || decrement == 0);
         bool awaitsCertificate = IsEstimate && _bound is not null && estimate > tolerance / Loosest;
         bool isStuck = !(decrement > 0) || (_values.Count > 4 * window && IsRounding(decrease));
-        return isStuck || (_isWithinTolerance && !awaitsCertificate);
+        bool ends = isStuck || (_isWithinTolerance && !awaitsCertificate);
+        if (!IsEstimate || !Problem.Whitens || _values.Count > _whiteningStep)
+            return ends;
+        (_whiteningStep, _isWithinTolerance) = (ends ? _values.Count : _whiteningStep, false);
+        return !(decrement > 0);
     }
 
-    private FitProblem ProblemIn(int step) => Problem with { Whitens = Problem.Whitens && step >= WhiteningStep };
+    private FitProblem ProblemIn(int step) => Problem with { Whitens = Problem.Whitens && step >= _whiteningStep };
 
-    private bool Refreshes(int step) => ProblemIn(step).Whitens ? step == WhiteningStep : step == Refresh && !Problem.Family.IsQuadratic;
+    private bool Refreshes(int step) => ProblemIn(step).Whitens ? step == _whiteningStep : step == Refresh && !Problem.Family.IsQuadratic;
 
     /// <summary>The further sums with which the next point could be certified.</summary>
     private Wanted ForCertificate() =>

@@ -270,7 +270,7 @@ internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, 
         return padded;
     }
 
-    private void Unpad(Span<double> padded, Span<double> vector)
+    private void Unpad(ReadOnlySpan<double> padded, Span<double> vector)
     {
         if (!IsTight && !vector.IsEmpty)
             Rearrange(padded, _design.StepsOf(_outputs), vector, (shape.Width, 1));

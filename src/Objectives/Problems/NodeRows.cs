@@ -17,7 +17,7 @@ internal sealed class NodeRows
         (_options, _read, WithGaps) = (options, read, read.Tables[0]);
         if (options.TestShare is { } share && HeldOut.Of(read.Tables, share, options.Seed, [node]) is var (kept, test))
             (WithGaps, Test) = (kept[0], test);
-        Training = Gaps.Usable(WithGaps, options.Table.Missing, options.Table.AdmitsNoRows);
+        Training = Gaps.Weighted(Gaps.Usable(WithGaps, options.Table.Missing, options.Table.AdmitsNoRows), options.Table);
     }
 
     /// <summary>The rows that are not held out.</summary>

@@ -78,7 +78,8 @@ internal static class MethodDefaults
         if (given.IsForEstimates ? coefficients <= FitOptions.MostForNewton : FitOptions.NameFor(coefficients) == "newton" && !isCostly)
             return [new(Key, "newton", "the exact model of all rows, in about ten passes"), .. OfSample(given, loss, rows, coefficients)];
         Default lbfgs = new(Key, "lbfgs", $"about {coefficients} coefficients are too many for Hessians");
-        if (given.IsForEstimates || loss == "poisson")
+        // A weak penalty has a flat optimum, and whoever compares penalties needs each one's own.
+        if (given.IsForEstimates || loss == "poisson" || (given.Has("problem.l2") && !given.Has("problem.regulariser")))
             return [lbfgs];
         // A distance of t standard errors costs t²/2N of the mean loss. That is 1/8√N here, while N test rows have an error of 1/√N.
         string tolerance = (Math.Pow(given.Facts!.Rows, 0.25) / 2).ToString("0.#", CultureInfo.InvariantCulture);

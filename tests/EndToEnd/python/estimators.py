@@ -13,7 +13,7 @@ import scipy.sparse
 from sklearn import linear_model, model_selection, pipeline, preprocessing
 from sklearn.utils.estimator_checks import check_estimator
 
-NO_REPETITIONS = "weights are relative: the default penalty and the scales of the columns follow from the rows, which count once each"
+NO_REPETITIONS = "each row counts once in the scales of the columns, and in the choice of a short table's penalty"
 EXCEPTIONS = {f"check_sample_weight_equivalence_on_{kind}_data": NO_REPETITIONS for kind in ("dense", "sparse")}
 
 
@@ -52,6 +52,18 @@ def weights():
                 assert np.allclose(own.decision_function(rows), (X @ own.coef_.T + own.intercept_).squeeze())
 
 
+def without_weight():
+    """Such rows have no effect, even with wild cells and a class of their own."""
+    X, score, weight = table(5)
+    X[::7, 2] = np.nan
+    wild, weight[:3] = X.copy(), 0
+    wild[:3] = -9999
+    labels = np.r_[[1] * 3, 2 * np.digitize(score[3:], [-1, 2])]
+    for make, y, ask in (gossip.Regressor, score, "predict"), (gossip.Classifier, labels, "predict_proba"):
+        own, without = make().fit(wild, y, weight), make().fit(X[3:], y[3:], weight[3:])
+        assert np.allclose(getattr(own, ask)(X), getattr(without, ask)(X), atol=1e-6), ask
+
+
 def search():
     X, score, _ = table(2)
     steps = pipeline.make_pipeline(preprocessing.PolynomialFeatures(2, include_bias=False), gossip.Classifier())
@@ -88,6 +100,9 @@ def meanings():
     for fit in gossip.fit, gossip.Regressor().fit:
         assert "index" in refusal(fit, frame, y.sort_values())
     assert "'a'" in refusal(gossip.fit, frame.set_axis(list("abcdea"), axis=1), y)
+    spelt = frame.assign(b=frame.b.round(3).astype(str).mask(frame.index == 150, "<0.1"))
+    assert "151: found '<0.1' in column b" in refusal(gossip.fit, spelt, y)
+    assert gossip.fit(spelt, y, {"problem.drop": ["b"]}).score(spelt, y) > 0
     ring = np.roll(np.eye(5), 1, 0) + np.roll(np.eye(5), -1, 0)
     for graph in ring, ring.astype(int), ring.astype(bool), scipy.sparse.csr_matrix(ring):
         assert len(gossip.plan(graph).edges) == 5, graph

@@ -4,6 +4,7 @@ The references are the command on the Parquet file that pandas writes, and targe
 """
 
 import collections
+import datetime
 import decimal
 import json
 import os
@@ -153,6 +154,9 @@ def libraries():
     in_polars = polars.from_pandas(frame.assign(store=frame.store.cat.rename_categories(str)))
     for rows, labels in (table, pyarrow.array(y)), (in_polars, polars.Series(y)):
         assert np.allclose(gossip.fit(rows, labels).predict_proba(rows), expected, atol=1e-8), type(rows)
+    noon = [datetime.time(12 if label == "up" else 0) for label in y]
+    for odd in polars.DataFrame({"at": noon}), pyarrow.table({"at": noon}), polars.DataFrame({"tags": [[label] for label in y.tolist()]}):
+        assert gossip.fit(odd, y).predict(odd).tolist() == y.tolist(), odd
     Row, shuffled = collections.namedtuple("Row", frame.columns[::-1]), frame[frame.columns[::-1]]
     tuples = [Row(*cells) for cells in shuffled.itertuples(index=False)]
     for rows in table.select(list(shuffled)), in_polars.select(list(shuffled)), tuples, shuffled.to_records(index=False):

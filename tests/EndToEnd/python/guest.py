@@ -4,6 +4,8 @@ The reference is numpy's least squares, which a fit without a penalty must repro
 """
 
 import concurrent.futures
+import contextlib
+import mmap
 import os
 import pickle
 import resource
@@ -56,6 +58,23 @@ def layouts():
     assert os.listdir() == [] and children() == []
 
 
+def further_columns():
+    """A column of y that is no target is a feature beside those of X."""
+    X, y = table(1, rows=140_000, width=9)
+    model = gossip.fit(X[:, :8].copy(), np.c_[X[:, 8], y], {**EXACT, "problem.target": "y2"})
+    assert np.allclose(model.predict(X), least_squares(X, y), atol=1e-6)
+
+
+def flat_valley():
+    """The only sign of z is the tiny difference between two columns of a wide table."""
+    random = np.random.default_rng(1)
+    X, z = random.normal(size=(6000, 600)), random.normal(size=6000)
+    X[:, 1] = X[:, 0] + 1e-4 * z
+    y = X[:, 2] + z + random.normal(size=6000) / 2
+    found = gossip.fit(X, y, {"problem.l2": 1e-12}).predict(X)
+    assert np.mean((found - y) ** 2) < 1.01 * np.mean((least_squares(X, y) - y) ** 2)
+
+
 def holds_nothing():
     assert is_right(0)
     before = len(os.listdir("/proc/self/fd"))
@@ -97,6 +116,19 @@ def interrupted():
         assert is_right(2)
     else:
         raise AssertionError("the fit has ended")
+
+
+def interrupted_in_a_mapping():
+    """Its owner closes the mapping as soon as the fit has raised."""
+    assert is_right(0)
+    X, y = table(1, rows=40_000, width=400)
+    threading.Timer(1, os.kill, [os.getpid(), signal.SIGINT]).start()
+    with contextlib.suppress(KeyboardInterrupt), mmap.mmap(-1, X.nbytes) as memory:
+        mapped = np.ndarray(X.shape, buffer=memory)
+        mapped[:] = X
+        while True:
+            gossip.fit(mapped, y, {"method": "newton"})
+    assert is_right(2)
 
 
 def limited():

@@ -60,6 +60,7 @@ internal sealed class FitParts : IFitNodes
         {
             // Other tables have the Hessian's diagonal for their scaling.
             Whitens = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape.Width <= FullWhitening.MostColumns,
+            IsWide = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape is { Outputs: 1, Width: > 256 },
             FarColumns = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables, entries) : [],
         };
         Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables);
