@@ -31,6 +31,7 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
     private readonly List<double> _values = [];
     private DecrementBound? _bound;
     private bool _isWithinTolerance;
+    private int _steps;
 
     /// <summary>
     /// The step from which on gradients are whitened. That of a wide table waits until the steps have cost as much, since most are
@@ -72,8 +73,15 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
 
     protected override void EndStep(int step)
     {
-        if (Refreshes(step))
-            Preconditioner = Preconditioner.Of(ProblemIn(step), At, Penalty.L2, Preconditioner);
+        _steps = step;
+        if (!Refreshes(step))
+            return;
+        Preconditioner = Preconditioner.Of(ProblemIn(step), At, Penalty.L2, Preconditioner);
+        if (!ProblemIn(step).Whitens)
+            return;
+        // The steps so far have not seen the valleys, and say nothing of what is left.
+        Pairs.Clear();
+        _values.Clear();
     }
 
     protected override bool Ends(double decrement)
@@ -89,9 +97,9 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : LbfgsDesc
         bool awaitsCertificate = IsEstimate && _bound is not null && estimate > tolerance / Loosest;
         bool isStuck = !(decrement > 0) || (_values.Count > 4 * window && IsRounding(decrease));
         bool ends = isStuck || (_isWithinTolerance && !awaitsCertificate);
-        if (!IsEstimate || !Problem.Whitens || _values.Count > _whiteningStep)
+        if (!IsEstimate || !Problem.Whitens || _steps >= _whiteningStep)
             return ends;
-        (_whiteningStep, _isWithinTolerance) = (ends ? _values.Count : _whiteningStep, false);
+        (_whiteningStep, _isWithinTolerance) = (ends ? _steps + 1 : _whiteningStep, false);
         return !(decrement > 0);
     }
 
