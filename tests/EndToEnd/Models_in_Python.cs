@@ -34,7 +34,7 @@ public sealed class Models_in_Python : IDisposable
 
     [FullTheory]
     [InlineData("conventions"), InlineData("weights"), InlineData("search"), InlineData("long_tables"), InlineData("meanings")]
-    [InlineData("without_weight")]
+    [InlineData("without_weight"), InlineData("common_words")]
     public void Are_estimators_of_scikit_learn(string check) => Run("estimators.py", [check], "pandas", "sklearn");
 
     [FullTheory]

@@ -21,7 +21,7 @@ internal sealed record FitProblem(GlmFamily Family, ModelShape Shape, bool HasIn
     /// <summary>Whether whitening is asked for one output of dense rows, whose columns are too many for a cheap Gram matrix.</summary>
     public bool IsWide { get; init; }
 
-    /// <summary>The columns that nearly repeat the free intercept, and that could not be centred in the rows.</summary>
+    /// <summary>The columns that partly repeat the free intercept, and that could not be centred in the rows.</summary>
     public IReadOnlyList<FarColumn> FarColumns { get; init; } = [];
 
     /// <summary>All parameters, with intercepts before features. The first class of softmax comes last, as the baseline.</summary>
@@ -35,8 +35,12 @@ internal sealed record FitProblem(GlmFamily Family, ModelShape Shape, bool HasIn
     }
 }
 
-/// <summary>A column whose mean lies many deviations from 0, as that of Unix times does.</summary>
+/// <summary>A column whose mean lies away from 0, as that of Unix times or of a common word does.</summary>
 /// <param name="Place">Its place among the parameters of an output.</param>
 /// <param name="Mean">Its mean.</param>
 /// <param name="Deviations">That mean in standard deviations.</param>
-internal readonly record struct FarColumn(int Place, double Mean, double Deviations);
+internal readonly record struct FarColumn(int Place, double Mean, double Deviations)
+{
+    /// <summary>A mean of so many deviations hides a column behind the intercept.</summary>
+    public const double Hiding = 100;
+}

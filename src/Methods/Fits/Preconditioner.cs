@@ -26,7 +26,8 @@ internal abstract class Preconditioner
     public abstract void Solve(double c, double[] v, double[] result);
 
     private static bool SuitsKronecker(FitProblem problem) =>
-        problem is { Shape: { Outputs: > 1, Width: <= (int)MostFeatures } shape, Penalty.Kinks: null, FarColumns: [] }
+        problem is { Shape: { Outputs: > 1, Width: <= (int)MostFeatures } shape, Penalty.Kinks: null }
+        && problem.FarColumns.All(column => Math.Abs(column.Deviations) <= FarColumn.Hiding)
         && shape.Outputs * RowTotals.Triangle(shape.Width) <= MostNumbers;
 
     private sealed class Unscaled : Preconditioner

@@ -3,8 +3,10 @@
 The references are scikit-learn's own checks and models.
 """
 
+import json
 import sys
 import warnings
+from pathlib import Path
 
 import gossip
 import numpy as np
@@ -89,6 +91,18 @@ def long_tables():
             # A standard error of these coefficients is about 0.005, and that of the rare one about 1.
             apart = np.abs(own.fit(rows, y).coef_ - best.fit(rows, y).coef_) * rows.std(0)
             assert apart.max() < 2e-4, (loss, apart.max())
+
+
+def common_words():
+    """Together they repeat the intercept. Without their centring, this fit takes about forty passes."""
+    random = np.random.default_rng(7)
+    words = (8000 ** random.random(8000 * 40)).astype(int) - 1
+    X = preprocessing.normalize(scipy.sparse.csr_matrix((np.ones(len(words)), (np.arange(len(words)) // 40, words))))
+    y = (4 * X @ random.normal(size=(X.shape[1], 8)) + random.gumbel(size=(8000, 8))).argmax(1)
+    model = gossip.fit(X, y, {"problem.loss": "softmax"}, out="kept")
+    peer = linear_model.LogisticRegression(solver="newton-cg", tol=1e-8).fit(X, y)
+    assert np.abs(model.predict_proba(X) - peer.predict_proba(X)).mean() < 1e-3
+    assert json.loads(Path("kept/run/summary.json").read_text())["fit"]["passes"] <= 20
 
 
 def meanings():

@@ -11,8 +11,8 @@ namespace Gossip.Runs.Families.Fits;
 /// </summary>
 internal sealed class FitCentres
 {
-    /// <summary>A mean of so many deviations hides a column behind the intercept.</summary>
-    private const double Far = 100;
+    /// <summary>A column in one row of 10,000 has a mean of so many deviations. Together, commoner ones repeat the intercept.</summary>
+    private const double Common = 0.01;
 
     private readonly double[] _byFeature;
     private readonly FitColumns _columns;
@@ -45,13 +45,15 @@ internal sealed class FitCentres
     /// <param name="columns">Its features.</param>
     /// <param name="tables">The rows that are here.</param>
     /// <param name="entries">The rows that have each feature; null where that is not known.</param>
-    public static FarColumn[] FarColumns(FitProblem problem, FitColumns columns, PreparedTables tables, long[]? entries)
+    /// <param name="takesCommon">Whether all common columns count. That saves most passes over texts and categories.</param>
+    public static FarColumn[] FarColumns(FitProblem problem, FitColumns columns, PreparedTables tables, long[]? entries, bool takesCommon)
     {
         if (!HasFreeIntercept(problem) || problem.Penalty.Kinks is not null || tables.Nodes[0].Sparse is not { } rows)
             return [];
         HashSet<int> centred = [.. rows.FullColumns];
+        double least = takesCommon && entries is not null ? Common : FarColumn.Hiding;
         // A zero in one row of a hundred already keeps a mean within ten deviations.
-        if (entries is not null && !columns.Kept.SkipLast(1).Any(k => entries[k] > 0.99 * entries[^1] && !centred.Contains(k)))
+        if (!takesCommon && entries is not null && !columns.Kept.SkipLast(1).Any(k => entries[k] > 0.99 * entries[^1] && !centred.Contains(k)))
             return [];
         FeatureSums sums = tables.Merge.OfPrepared(tables.Nodes, tables.Features);
         return
@@ -59,7 +61,7 @@ internal sealed class FitCentres
             .. from kept in columns.Kept.SkipLast(1).Index()
             let k = kept.Item
             let deviations = sums[k].Mean * sums.FactorOf(k)
-            where Math.Abs(deviations) > Far && !centred.Contains(k)
+            where Math.Abs(deviations) > least && !centred.Contains(k)
             select new FarColumn(kept.Index, sums[k].Mean, deviations),
         ];
     }
