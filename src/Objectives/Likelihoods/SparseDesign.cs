@@ -70,7 +70,7 @@ internal sealed unsafe class SparseDesign(SparseRows a, bool hasBias) : Design
             for (int r = 0; r + 1 < starts.Length; r++)
             {
                 if (outputs == 1)
-                    t[r] = SparseKernels.Dot(columns, values, starts[r], starts[r + 1], from) + (hasBias ? *bias : 0);
+                    t[r] = SparseKernels.Dot(columns, values, starts[r], starts[r + 1], from, hasBias ? bias : null);
                 for (int o = 0; outputs > 1 && o < room; o += Lanes)
                 {
                     Vector256<double> sum = hasBias ? Vector256.Load(bias + o) : default;

@@ -12,7 +12,7 @@ internal sealed record Huber([Key("the residual beyond which the loss is linear"
     protected override Formulas Link => new(Delta);
 
     /// <summary>φ.</summary>
-    public readonly struct Formulas(double δ) : IPointwiseLoss, IExpandsEight
+    public readonly struct Formulas(double δ) : IPointwiseLoss
     {
         /// <inheritdoc/>
         public double MinCurvature => 0;
@@ -35,12 +35,6 @@ internal sealed record Huber([Key("the residual beyond which the loss is linear"
             double e = Beyond(t - b), after = Beyond(t - b + delta);
             if (e * after > 0) return 0;
             return (delta + e - after) * (delta + e + after) / 2;
-        }
-
-        Derivatives IExpandsEight.Expand(Vector512<double> t, Vector512<double> b)
-        {
-            Vector512<double> slope = Slope(t, b);
-            return new(slope * (t - b - slope / 2), slope, Vector512.Equals(slope, t - b) & Vector512<double>.One);
         }
 
         private double Beyond(double r) => r - Math.Clamp(r, -δ, δ);

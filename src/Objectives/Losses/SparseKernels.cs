@@ -37,9 +37,12 @@ internal static unsafe class SparseKernels
             Add(columns, values, starts[row], starts[row + 1], c, to);
     }
 
-    /// <summary>The product of x with the entries from e to the end. Four sums hide the latency of the scattered loads.</summary>
+    /// <summary>
+    /// The product of x with the entries from e to the end. Four sums hide the latency of the scattered loads. A bias is added as a last
+    /// entry of 1 would be, so that a row gives the same bits whether it stores that entry or not.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static double Dot(int* columns, double* values, nint e, nint end, double* x)
+    public static double Dot(int* columns, double* values, nint e, nint end, double* x, double* bias = null)
     {
         (double s0, double s1, double s2, double s3) = (0, 0, 0, 0);
         for (; e + 4 <= end; e += 4)
@@ -49,9 +52,16 @@ internal static unsafe class SparseKernels
             s2 = Math.FusedMultiplyAdd(values[e + 2], x[(uint)columns[e + 2]], s2);
             s3 = Math.FusedMultiplyAdd(values[e + 3], x[(uint)columns[e + 3]], s3);
         }
+        if (bias is not null && e + 3 == end)
+        {
+            s0 = Math.FusedMultiplyAdd(values[e], x[(uint)columns[e]], s0);
+            s1 = Math.FusedMultiplyAdd(values[e + 1], x[(uint)columns[e + 1]], s1);
+            s2 = Math.FusedMultiplyAdd(values[e + 2], x[(uint)columns[e + 2]], s2);
+            return s0 + s1 + (s2 + (s3 + *bias));
+        }
         for (; e < end; e++)
             s0 = Math.FusedMultiplyAdd(values[e], x[(uint)columns[e]], s0);
-        return s0 + s1 + (s2 + s3);
+        return (bias is null ? s0 : s0 + *bias) + s1 + (s2 + s3);
     }
 
     /// <summary>Adds c times the entries from e to the end, which are of one row, to y.</summary>
