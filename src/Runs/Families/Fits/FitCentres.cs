@@ -53,7 +53,11 @@ internal sealed class FitCentres
         HashSet<int> centred = [.. rows.FullColumns];
         double least = takesCommon && entries is not null ? Common : FarColumn.Hiding;
         // A zero in one row of a hundred already keeps a mean within ten deviations.
-        if (!takesCommon && entries is not null && !columns.Kept.SkipLast(1).Any(k => entries[k] > 0.99 * entries[^1] && !centred.Contains(k)))
+        if (
+            !takesCommon
+            && entries is not null
+            && !columns.Kept.SkipLast(1).Any(k => entries[k] > 0.99 * entries[^1] && !centred.Contains(k))
+        )
             return [];
         FeatureSums sums = tables.Merge.OfPrepared(tables.Nodes, tables.Features);
         return

@@ -61,7 +61,9 @@ internal sealed class FitParts : IFitNodes
             // Other tables have the Hessian's diagonal for their scaling.
             Whitens = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape.Width <= FullWhitening.MostColumns,
             IsWide = Whitenings.IsAsked(experiment) && tables.Nodes[0].Sparse is null && shape is { Outputs: 1, Width: > 256 },
-            FarColumns = isLbfgs ? FitCentres.FarColumns(Problem, Columns, tables, entries, experiment.Purpose != Config.Purposes.Paper) : [],
+            FarColumns = isLbfgs
+                ? FitCentres.FarColumns(Problem, Columns, tables, entries, experiment.Purpose != Config.Purposes.Paper)
+                : [],
         };
         Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables);
         Start = ModelStart.Of(experiment, Loss) is { } model ? Columns.ParametersOf(model, outputs, k => Centres?[k] ?? 0) : null;
